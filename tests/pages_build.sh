@@ -18,6 +18,7 @@ node test/reasons.mjs "$folder"
 node test/draws.mjs "$folder"
 node test/inventories.mjs
 node test/bills.mjs "$folder"
+node test/tables.mjs "$folder"
 node test/declared_files.mjs "$folder"
 node test/key_text.mjs "$folder"
 node test/lists.mjs "$folder"

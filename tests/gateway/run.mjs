@@ -34,7 +34,7 @@ describe(`tanji-gateway on ${city.isPostgres ? 'PostgreSQL' : 'SQLite'}${city.is
   if (!isWhole) return;
 
   test('every route succeeded at least once', () => {
-    const isOfOffice = ({ tags, operationId }) => tags.includes('Office') || tags.includes('Help') || operationId === 'addCoupons';
+    const isOfOffice = ({ tags, operationId }) => tags.includes('Office') || tags.includes('Help') || operationId.endsWith('Coupons');
     const hasSucceeded = ({ operationId }) => [200, 202].some((status) => oracle.seen.get(operationId).has(status));
     const unused = oracle.operations.filter((each) => isOfOffice(each) === isOffice && !hasSucceeded(each)).map((each) => each.operationId);
     // grants.test.mjs and the demo's test have these, and only a browser gets the page.

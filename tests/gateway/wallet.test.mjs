@@ -304,7 +304,8 @@ describe('wallet', () => {
     refused(await claim(me, replaced.code), 404, 'claim_unknown');
     refused(await claim(owner, code), 409, 'account_exists');
     refused(await claim(me, code, { over_14: false }), 403, 'guardian_required');
-    const { evidence } = answer(await me.ask('/claim', { code: code.toLowerCase().replaceAll('-', ' ').replaceAll('0', 'o') }));
+    const fullWidth = (letter) => String.fromCharCode(letter.charCodeAt(0) + 0xfee0);
+    const { evidence } = answer(await me.ask('/claim', { code: code.toLowerCase().replaceAll('-', ' ').replaceAll('0', 'o').replace(/\w/g, fullWidth) }));
     refused(await recover(me, { claim: code, policy, over_14: true }, { account: owner.account, evidence }), 403, 'not_signed');
     refused(await recover(me, {}, { account, evidence }), 403, 'not_signed');
 

@@ -1,7 +1,12 @@
 #include "tools/lib/table/table.h"
 
+#include "tests/support/folders.h"
 #include "tests/table/packed.h"
+#include "tools/lib/table/encoding.h"
 #include "tools/lib/table/workbook.h"
+
+#include <filesystem>
+#include <fstream>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -69,6 +74,36 @@ TEST(Table, OneTableInManyFormsIsOneTable) {
     EXPECT_EQ(content(utf16(u"km,用户\n2.4,张三\n1.8,u2,\n", false)), expected);
     // GB18030, as a Chinese Excel saves it
     EXPECT_EQ(content("\xD3\xC3\xBB\xA7,km\n\xD5\xC5\xC8\xFD,2.4\nu2,1.8\n"), expected);
+}
+
+// The first column, with the zeros that its format adds.
+std::string shown_codes(const Table& table) {
+    std::string text;
+    const RowsPtr rows = table.rows();
+    for (Row row; rows->next(row);) {
+        const std::size_t digits = row.notes.empty() ? 1 : row.notes.front().digits;
+        text += fmt::format("{} {:0>{}}", row.line, trimmed(row.cells.front()), digits);
+        text += row.is_hidden ? " hidden\n" : "\n";
+    }
+    return text;
+}
+
+TEST(Table, ReadsTheSharedFilesAsThePagesDo) {
+    const auto folder = std::filesystem::path(tests::data_folder) / "table/shared";
+    for (std::filesystem::path path : std::filesystem::directory_iterator(folder)) {
+        if (path.extension() != ".rows") {
+            continue;
+        }
+        SCOPED_TRACE(path);
+        std::string expected;
+        std::getline(std::ifstream(path), expected, '\0');
+        const auto table = Table::open(path.replace_extension(), {.columns = {{"券码"}}});
+        if (table) {
+            EXPECT_EQ(shown_codes(*table), expected);
+        } else {
+            EXPECT_THAT(table.error().english + '\n', HasSubstr(expected.substr(1)));
+        }
+    }
 }
 
 TEST(Table, TheHeaderIsFoundBelowATitle) {

@@ -207,7 +207,7 @@ const sheet = (name, heading, amount, state) => ({ name, state, rows: [['月份'
 writeSheets(book, [sheet('旧表', '用电量(度)', '900.0', 'hidden'), sheet('用电', '用电量(度)', '1000.0'), sheet('用气', '天然气(m³)', '80.0')]);
 assert.deepEqual((await proposed(readFileSync(book))).map(({ said }) => said), ['power 1000', 'gas 80']);
 const source = await readSource(new File([readFileSync(book)], 'bills.xlsx'), { 7: { line: 2, file: 'bills.xlsx' } }, [7]);
-assert.deepEqual(source, { heading: ['月份', '用电量(度)'], rows: { 7: ['2025-01-31', '1000.0'] } });
+assert.deepEqual(source, { heading: ['月份', '用电量(度)'], rows: { 7: ['2025-01-31', '1000'] } });
 
 // Limits, and files that are no tables.
 const many = (count) => `日期,表号,用电量(度)\n${Array.from({ length: count }, (_, n) => `2025-03-01,M${n},12.5`).join('\n')}`;

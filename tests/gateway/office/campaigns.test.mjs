@@ -55,8 +55,12 @@ describe('campaigns', () => {
     await launch('Check-in', '<i>每日签到</i>', 20, period('1'), '1.00');
     await launch('List', '环保志愿者', 500, async () => {
       const rows = [volunteer.number, ` +86 ${volunteer.number}`, freshNumber(), '1.38E+10'].map((cell, n) => `${n + 1},${cell}\r\n`);
+      const short = Buffer.from(`志愿者,\n姓名,手机号\n甲,13900001001\n${'乙,1390000100\n'.repeat(30)}`);
+      await page.setInputFiles('[name=entries]', { name: 'short.csv', mimeType: 'text/csv', buffer: short });
+      assert.match(await textIn(author, '[data-list]'), /line 4–33 of the file/);
       const heading = Buffer.from('d0f2bac52ccad6bbfabac50d0a', 'hex'); // 序号,手机号 in GBK
       await page.setInputFiles('[name=entries]', { name: '名单.csv', mimeType: 'text/csv', buffer: Buffer.concat([heading, Buffer.from(rows.join(''))]) });
+      await page.getByText('Entries: 4.').waitFor();
       assert.equal(await textIn(author, '[data-list]'), 'Entries: 4. Unreadable, and not paid: line 5 of the file.');
       await look(author, 'campaign-form');
     }, '5.00');

@@ -96,6 +96,17 @@ describe('coupons', () => {
     assert.ok(screen.includes(`••••${codes[0].slice(-2)}`));
     await look(window, 'coupons');
     await press(window, '单车 7 天卡');
+    await press(window, 'Withdraw codes');
+    await press(window, 'Withdraw all unsold codes');
+    await shows(page, 'tr', /单车 7 天卡.*Sold out/s);
+    await page.fill('[name=codes]', `卡号,密码,状态\n${codes[1]},4001,已使用\n${codes[2]},4002,未使用`);
+    await press(window, 'Read');
+    await page.waitForSelector('.counts');
+    await look(window, 'coupons-columns');
+    await press(window, 'Import 1 codes');
+    await shows(page, '[data-news]', /imported/);
+    assert.equal((await data.ok(`/v1/offers/${offer}/codes`, { codes: [`${codes[2]} / 4002`] })).known, 1);
+    await press(window, '单车 7 天卡');
     await press(window, 'Close the offer');
     await press(window, 'Close it for good');
     await shows(page, 'tr', /单车 7 天卡.*Closed/s);
@@ -144,6 +155,23 @@ describe('coupons', () => {
     assert.equal(codeIn(order, box), codes[2]);
     assert.deepEqual(await countsOf(offer), { offer, imported: 4, sent: 3, burned: 0, left: 1, low: false });
     assert.ok((await data.ok('/v1/cases?source=alarm')).data.some(({ kind }) => kind === 'coupons_restored'));
+  });
+
+  test('withdrawn codes are not sold, and can be imported again', async () => {
+    const [offer, codes] = [await publish(), newCodes(4)];
+    const path = `/v1/offers/${offer}/codes`;
+    const buy = async () => ended(me, await reserve(offer));
+    await data.ok(path, { codes: codes.slice(0, 3) });
+    await shop.runJobs('coupons');
+    await buy();
+    assert.equal(refusal(await data.post('/v1/offers/absent/codes/withdraw', {})), '404 offer_unknown');
+    for (const withdrawn of [2, 0]) assert.deepEqual(await data.ok(`${path}/withdraw`, {}), { withdrawn });
+    assert.equal((await buy()).state, 'released');
+    const corrected = [codes[0], codes[2], codes[3], ...newCodes(1)];
+    assert.deepEqual(await data.ok(path, { codes: corrected }), { added: 3, repeated: 0, known: 1 });
+    await shop.runJobs('coupons');
+    assert.equal((await stockOf(offer)).remaining, '3');
+    assert.equal(codeIn(await buy(), box), codes[2]);
   });
 
   test('data staff manage only coupon offers', async () => {

@@ -147,12 +147,12 @@ export async function columnsIn(file: Blob): Promise<CodeColumn[]> {
 }
 
 /**
- * Why the chosen cells cannot be imported, or null. Excel keeps only 15 digits of a number, so longer numeric codes
- * that all end in zeros have probably been rounded.
+ * Why the chosen cells cannot be imported, or null. Excel keeps only 15 digits of a number, and 6 in a CSV file,
+ * so long numeric codes that all end in zeros have probably been rounded.
  */
 export function faultOf(chosen: Cell[], all: Cell[]): string | null {
-  const long = all.filter(({ text }) => /^\d{16,}$/.test(text));
-  const areRounded = long.length > 2 && long.every(({ text }) => /^\d{15}0+$/.test(text));
+  const long = all.filter(({ text }) => /^\d{12,}$/.test(text));
+  const areRounded = long.length > 2 && long.every(({ text }) => /^(\d{6}|\d{15})0+$/.test(text));
   const damaged =
     all.find(({ text }) => /^\d(\.\d+)?E\+\d+$|^\d\.\d+E\d\d$/i.test(text)) ??
     (areRounded ? long[0] : undefined);

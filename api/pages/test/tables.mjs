@@ -1,0 +1,49 @@
+#!/usr/bin/env node
+// The pages' table reader on the files that the C++ reader passes too, and the coupons found in tables.
+//
+//     node test/tables.mjs FOLDER
+import assert from 'node:assert/strict';
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { loadParts } from './parts.mjs';
+
+globalThis.document = { baseURI: 'http://node.example/' };
+Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' }, configurable: true });
+const { sheetsOf, columnsIn, faultOf, withPartner } = await loadParts(
+  `export * from './src/parts/table_file.ts';
+  export * from './src/office/coupons_file.ts';`,
+  join(process.argv[2], 'tables.mjs'),
+);
+const shared = new URL('../../../tests/table/shared/', import.meta.url);
+const read = (name) => readFileSync(new URL(name, shared));
+
+async function shownIn(name) {
+  const [sheet] = await sheetsOf(new Blob([read(name)]));
+  let text = '';
+  for await (const { line, cells, isHidden } of sheet.rows((number) => number > 1)) {
+    text += `${line} ${cells[0]}${isHidden ? ' hidden' : ''}\n`;
+  }
+  return text;
+}
+
+for (const name of readdirSync(shared).filter((each) => each.endsWith('.rows'))) {
+  const [expected, shown] = [`${read(name)}`, shownIn(name.replace('.rows', ''))];
+  if (expected.startsWith('!')) await assert.rejects(shown, RegExp(expected.slice(1, -1)), name);
+  else assert.equal(await shown, expected, name);
+}
+
+const columnIn = async (content) => (await columnsIn(new Blob([content])))[0];
+const texts = (cells) => cells.map(({ text }) => text);
+for (const content of ['券码\n`1001\n`1002', "'1001\n'1002", 'code\n1001.0\n1002.0']) {
+  assert.deepEqual(texts((await columnIn(content)).codes), ['1001', '1002']);
+}
+const filtered = await columnIn(read('filtered.xlsx'));
+assert.deepEqual([texts(filtered.codes), filtered.hiddenRows], [['1002'], 2]);
+for (const content of [read('rounded.xlsx'), '880012000000\n880013000000\n880013000000']) {
+  const { codes } = await columnIn(content);
+  assert.match(faultOf(codes, codes), /rounded/);
+}
+const cards = await columnIn('卡号,密码\n88001,4001\n88002,');
+assert.match(withPartner(cards.codes, cards.partner).fault, /missing in line 3/);
+const masked = await columnIn(read('masked.xlsx'));
+assert.deepEqual(texts(masked.codes), ['N00012-3456']);
