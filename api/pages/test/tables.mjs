@@ -3,8 +3,11 @@
 //
 //     node test/tables.mjs FOLDER
 import assert from 'node:assert/strict';
+import { Blob } from 'node:buffer';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import process from 'node:process';
+import { URL } from 'node:url';
 import { loadParts } from './parts.mjs';
 
 globalThis.document = { baseURI: 'http://node.example/' };
