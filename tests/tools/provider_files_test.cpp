@@ -259,6 +259,25 @@ TEST_F(ProviderFilesTest, NeighbouringStationsGiveTheShortestPath) {
     EXPECT_EQ(ring.between("A", "X"), std::nullopt);
 }
 
+TEST_F(ProviderFilesTest, PlaceholdersJoinNoLines) {
+    for (const char* const none : {"", "-", "／", "NULL", "无", "起点", "0"}) {
+        const std::string rows =
+            fmt::format("from,to,km\n{0},W,0\nW,C,15\n{0},N,0\nN,C,14\n", none);
+        DistanceTable lines(write("lines.csv", rows), false);
+        EXPECT_EQ(lines.between("W", "N"), 29'000) << none;
+        lines.add_neighbours("-", "W", 1);
+        EXPECT_FALSE(lines.has(none)) << none;
+    }
+}
+
+TEST_F(ProviderFilesTest, TheShortestOfARepeatedRouteCounts) {
+    const DistanceTable twice(
+        write("twice.csv", "from,to,metres\n0,1,5\n0,1,2\n0,1,9\n1,2,3\n2,1,4\n"), false
+    );
+    EXPECT_EQ(twice.between("0", "2"), 5);
+    EXPECT_EQ(twice.between("2", "0"), 6);
+}
+
 TEST_F(ProviderFilesTest, AGapInATableOfAllPairsIsNotFilledWithADetour) {
     std::string pairs = "from,to,km\n";
     for (int i = 1; i <= 20; ++i) {

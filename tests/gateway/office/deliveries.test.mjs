@@ -192,6 +192,58 @@ describe('deliveries in the office', () => {
     await until(async () => (await bo.ask('/messages')).body.data.some(({ text }) => text.includes('linked to another account')));
   });
 
+  test('only the same station is suggested, and staff cannot make a placeholder one', async () => {
+    const [ann] = await riders(1);
+    const names = ['罗湖北', '1号线罗湖站', '/'];
+    await readFile(gateFile(...names.map((name, n) => gateRide(ann, `1${n}`, 10).map((row) => row.replace('罗湖', name)))));
+    const { stations } = await data.ok('/v1/rejects');
+    assert.deepEqual(names.map((name) => stations.find((each) => each.name === name)?.suggestion), [null, '罗湖', undefined]);
+    const [{ scene }] = (await data.ok('/v1/stations')).data;
+    assert.match((await data.post('/v1/stations', { scene, name: '无', neighbours: [{ station: '罗湖', metres: 1 }] })).text, /is a placeholder/);
+    assert.match((await data.post('/v1/aliases', { name: '/', station: '罗湖' })).text, /is a placeholder/);
+    await metro.ok(`/v1/deliveries/${(await lastDelivery()).delivery}/withdraw`, {});
+  });
+
+  test('a file with other modes of travel is held', async () => {
+    const [ann] = await riders(1);
+    for (const [modes, expected] of [[['地铁', '出租车'], 'held mode_ignored'], [['taxi'], 'held mode_ignored'], [['地铁'], 'live null']]) {
+      const rows = modes.map((mode, n) => gateRide(ann, `1${n}`, 10).map((row) => `${row},${mode}`));
+      await readFile(gateFile(...rows).replace('station', 'station,出行方式'));
+      const { delivery, state, reason } = await lastDelivery();
+      assert.equal(`${state} ${reason}`, expected);
+      await metro.ok(`/v1/deliveries/${delivery}/withdraw`, {});
+    }
+  });
+
+  test('a card unlike those in the files is refused at the desk, and is an alarm if it is linked', { skip }, async (test) => {
+    await metro.sql('DELETE FROM card_shapes'); // as before the first file
+    await metro.sql('DELETE FROM unmatched_cards');
+    const [early] = await riders(2, { cards: ['u1234567', 'U7654321'] });
+    const alarmOf = (me) => until(() => chat.of('metro').find((line) => line.includes(`link ${me.links.metro} may never earn`)));
+    await readFile(gateFile(gateRide({ cards: { metro: 'U1234567' } }, '08', 10)));
+    assert.match(await alarmOf(early), /has 8 characters \(digits, small letters\), but .* have 8 characters \(digits, capital letters\)/);
+    const [late] = await riders(1, { cards: ['U123-4567'] });
+    assert.match(await alarmOf(late), /hyphens/);
+
+    const clerk = await staffOf(metro, 'clerk');
+    await clerk.ok('/v1/link-tickets', { card: 'U1234567' });
+    const window = await openOffice(test, clerk, '#/support');
+    await press(window, 'Link a card');
+    await window.page.fill('[name=number]', '1234567');
+    await press(window, 'Make a code');
+    assert.match(await textIn(window, '[role=alert]'), /has 7 characters \(digits\), but/);
+    await look(window, 'support-shape');
+    await window.page.check('[name=any_shape]');
+    await press(window, 'Make a code');
+    assert.match(await textIn(window, '[role=status]'), /link 4567/);
+
+    for (const [me, left] of [[early, 1], [late, 0]]) {
+      await metro.ok('/v1/links/end', { link: me.links.metro });
+      assert.deepEqual(await metro.runJobs('card_shapes'), []);
+      assert.equal((await metro.sql("SELECT cause FROM alarm_causes WHERE kind = 'card_shape' AND times > 0")).length, left);
+    }
+  });
+
   test('an upload that only one of two scenes wants raises no alarm, and one that neither wants does', async () => {
     const map = fs.readFileSync(`${metro.folder}/map.toml`, 'utf8');
     for (const line of ['a', 'b']) fs.writeFileSync(`${metro.folder}/${line}.toml`, `${map.replace('SZMC', line)}[only]\nline = "${line}"\n`);

@@ -4,6 +4,7 @@
 #include "tools/cmd/gateway/commands.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/gateway/backup/backups.h"
+#include "tools/gateway/links/card_shapes.h"
 #include "tools/lib/version/version.h"
 
 #include <csignal>
@@ -36,6 +37,7 @@ int main(int argc, char** argv) {
     // `jobs` runs their jobs in this order: a ride is reported, attested, earned and spent.
     const std::vector parts{
         gateway::links_part(),
+        gateway::card_shapes_part(),
         gateway::rides_part(),
         gateway::verdicts_part(),
         gateway::grants_part(),

@@ -145,7 +145,18 @@ std::optional<Suspicion> find_reason_to_hold(
                late)
         };
     }
-    return find_mass_reduction(gateway, intake.totals(), delivery, pairs);
+    auto reduction = find_mass_reduction(gateway, intake.totals(), delivery, pairs);
+    if (!reduction && intake.summary().ignores_mode) {
+        return Suspicion{"mode_ignored", ignored_mode_text()};
+    }
+    return reduction;
+}
+
+Message ignored_mode_text() {
+    return tr(
+        "it names other modes of travel, in a column that the map ignores: name those that count "
+        "under `only` in the map"
+    );
 }
 
 FactPage::Deliveries states_if_taken(const DeliveryRow& delivery) {

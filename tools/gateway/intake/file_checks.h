@@ -27,6 +27,8 @@ std::optional<Suspicion> find_reason_to_hold(
     const std::optional<DeliveryRow>& namesake,
     std::span<const RidePair> pairs
 );
+// For `mode_ignored`, which is the reason only if there is no other.
+Message ignored_mode_text();
 // The delivery is live, and the one that it replaces is withdrawn.
 FactPage::Deliveries states_if_taken(const DeliveryRow& delivery);
 

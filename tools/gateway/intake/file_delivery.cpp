@@ -83,6 +83,7 @@ public:
         }
         derive_due(gateway_);  // so that the checks compare with what is wanted now
         activate_or_hold();
+        check_card_shapes(gateway_);
         return report(derive_due(gateway_));
     }
 
@@ -174,6 +175,7 @@ private:
                 refused.save_lines(db_, delivery_.id);
             }
             update_delivery(db_, delivery_, is_live);
+            store_file_shapes(db_, delivery_.scene, delivery_.id, intake_.totals().shapes);
             if (is_live && pairs.empty()) {
                 intake_.totals().late.save_lines(db_, delivery_.id);
             } else if (is_live) {
@@ -266,6 +268,9 @@ private:
                     tr("its status column has several values, and all rows were taken: name those "
                        "that count under `only` in the map")
                 );
+            }
+            if (intake_.summary().ignores_mode && delivery_.reason != "mode_ignored") {
+                alarm("mode_ignored", ignored_mode_text());
             }
             if (is_repeated_ && delivery_.rows > 0 && !file_.is_held) {
                 alarm(

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "tools/gateway/intake/intake.h"
+#include "tools/gateway/links/card_shapes.h"
 
 #include <cstdint>
 #include <deque>
@@ -20,6 +21,7 @@ class FileIntake {
 public:
     // What the checks of a file need to know.
     struct Totals {
+        ShapeCounts shapes;  // of all cards, linked or not
         RefusedRows refused;
         RefusedRows late;           // stored all the same, see RideIntake::keep_late_rows()
         std::int64_t parsed = 0;    // rows other than entries that passed the filter

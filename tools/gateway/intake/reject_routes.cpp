@@ -12,21 +12,30 @@ namespace {
 
 constexpr std::size_t stations_listed_max = 200;
 
-// A known name within the unknown one, as 罗湖 is in 罗湖站, or the other way round. Otherwise one
-// that is spelt alike.
+// The name without its line and the word for a station: 罗湖 for 1号线罗湖站.
+std::string bare_station_name(const std::string& name) {
+    constexpr std::string_view line = "号线";
+    std::string key = table::name_key(name);
+    if (const std::size_t at = key.find(line); at != std::string::npos && !key.contains('(')) {
+        key.erase(0, at + line.size());
+    }
+    for (const std::string_view suffix : {"地铁站", "站", "station"}) {
+        if (key.ends_with(suffix)) {
+            return key.substr(0, key.size() - suffix.size());
+        }
+    }
+    return key;
+}
+
+// The only known station with the same bare name. A similar one is another station, as 罗湖北 is.
 std::optional<std::string> suggest_station(
     const std::string& name, const std::vector<std::string>& known
 ) {
-    const auto difference = [&](const std::string& other) {
-        const auto [shorter, longer] = std::minmax({name.size(), other.size()});
-        const bool is_part = name.contains(other) || other.contains(name);
-        return is_part && 2 * shorter >= longer ? longer - shorter : SIZE_MAX;
-    };
-    const auto best = std::ranges::min_element(known, {}, difference);
-    if (best != known.end() && difference(*best) != SIZE_MAX) {
-        return *best;
+    const std::string bare = bare_station_name(name);
+    if (bare.empty() || std::ranges::count(known, bare, bare_station_name) != 1) {
+        return std::nullopt;
     }
-    return table::is_ascii(name) ? tools::closest_match(name, known) : std::nullopt;
+    return *std::ranges::find(known, bare, bare_station_name);
 }
 
 // Hides a station's name that has many digits, because a wrong map could have put cards into the
@@ -65,7 +74,8 @@ Json list_rejects(Gateway& gateway) {
         if (!row.text("reason").empty()) {
             reasons[{scene, row.text("reason")}] = row.integer("n");
         } else if (const tools::DistanceTable* const table = valuer.stations_of(scene);
-                   table != nullptr && !table->has(valuer.resolve(*table, name))) {
+                   table != nullptr && tools::is_station_name(name) &&
+                   !table->has(valuer.resolve(*table, name))) {
             stations[{scene, redacted_station(table::ordinary(name))}] += row.integer("n");
         }
     }
@@ -119,7 +129,9 @@ Json set_alias(Gateway& gateway, Call& call) {
             }
         );
     };
-    if (!station.empty() && (name.empty() || is_known(name))) {
+    if (!station.empty() && !tools::is_station_name(name)) {
+        in.error("name", tr("is a placeholder, not a station's name"));
+    } else if (!station.empty() && is_known(name)) {
         in.error("name", tr("must be a name that no table of distances has"));
     }
     if (!station.empty() && !is_known(station)) {

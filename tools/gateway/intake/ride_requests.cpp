@@ -3,6 +3,7 @@
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/intake/intake.h"
+#include "tools/gateway/links/card_shapes.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/ride_data/deliveries.h"
 #include "tools/gateway/ride_data/ride_table.h"
@@ -273,6 +274,7 @@ Json take_rides(Gateway& gateway, Call& call) try {
         rows = offered;
         results.clear();
         const auto links = links_of_cards(db, digests);
+        note_reported_cards(db, digests);
         DeliveryRow delivery = delivery_of_today(gateway, rules.scene.key);
         for (OfferedRow& row : rows) {
             row.fact.account = account_for(links, row.digest, row.fact);

@@ -55,6 +55,8 @@ Json set_station(Gateway& gateway, const Call& call) {
     }
     if (name.empty() || (known->is_in_file(name) && !neighbours.empty())) {
         in.error("name", tr("must be a name that no table of distances has"));
+    } else if (!neighbours.empty() && !tools::is_station_name(name)) {
+        in.error("name", tr("is a placeholder, not a station's name"));
     }
     in.finish();
     Database& db = gateway.db();

@@ -1,7 +1,9 @@
 // The provider's side of a link: it issues tickets for cards whose holder it knows, and turns a
 // countersigned consent into the card's one live link. No request leads from a card to an account.
 
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
+#include "tools/gateway/links/card_shapes.h"
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/links/scene_terms.h"
@@ -58,6 +60,7 @@ Json body_with_digest(const Call& call, const std::string& digest) {
 struct NamedCard {
     std::string digest;
     std::string hint;
+    CardShape shape = 0;  // unknown in an approved request
 };
 
 NamedCard read_named_card(Gateway& gateway, const Call& call, FieldReader& in) {
@@ -67,7 +70,7 @@ NamedCard read_named_card(Gateway& gateway, const Call& call, FieldReader& in) {
         return {digest, link ? link->text("hint") : ""};
     }
     const std::string card = read_card(in);
-    return {card_digest(gateway, card, in.has("meter")), hint_of_card(card)};
+    return {card_digest(gateway, card, in.has("meter")), hint_of_card(card), shape_of_card(card)};
 }
 
 // The card's links, beginning with the latest.
@@ -111,6 +114,7 @@ Json issue_ticket(Gateway& gateway, Call& call) {
     const std::string kind = kind_in(in);
     const std::string scenes = gateway.state<SceneTerms>().read_scenes(in, kind);
     const auto first_day = read_day(in, "first_day");
+    const bool is_confirmed = in.boolean("any_shape", false);
     const Day earliest = first_day ? today() - report_within_days(gateway) : 0;
     if (first_day && (*first_day < earliest || *first_day > today())) {
         in.error("first_day", tr("must be between {} and today", text_of_day(earliest)));
@@ -128,6 +132,11 @@ Json issue_ticket(Gateway& gateway, Call& call) {
             tr("This number is already linked. Its holder can unlink it in their wallet. If they "
                "cannot, identify them, and unlink it here first")
         );
+        if (!call.approval && !is_confirmed) {
+            const Message mismatch = note_card_shape(gateway.db(), digest, card.shape, scenes);
+            const bool is_strict = gateway.state<RideSetup>().settings.is_strict;
+            need(mismatch.empty() || !call.staff || !is_strict, 409, "card_shape", mismatch);
+        }
         audit_object(gateway, call, link);
         gateway.charge(call, "tickets");
         std::vector<Row> others = links_of_card(gateway.db(), digest);
@@ -409,6 +418,7 @@ TimeS store_link(
         purge_facts_of(gateway, consent.account);
     }
     announce_link(gateway, id, consent.first_day, start);
+    check_card_shapes(gateway, card);
     return start.since;
 }
 
@@ -742,6 +752,10 @@ void add_provider_links(Gateway& gateway) {
     on("status", report_link_status);
     on("consents", report_consents);
     on("dispute", report_dispute);
+    gateway.daily("card_shapes", [&gateway] {
+        delete_unlinked_shapes(gateway.db());
+        recheck_alarms(gateway, {"card_shape"}, [&] { check_card_shapes(gateway); });
+    });
 }
 
 }  // namespace tanji::gateway

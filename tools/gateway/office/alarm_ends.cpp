@@ -40,6 +40,7 @@ bool is_alarm_decided(Database& db, const std::string& kind) {
         "asked",
         "count_differs",
         "exported_later",
+        "mode_ignored",
         "rides_late",
         "rides_shifted",
         "same_name",

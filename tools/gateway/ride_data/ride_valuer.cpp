@@ -71,7 +71,9 @@ const std::string& RideValuer::resolve(const tools::DistanceTable& table, const 
     if (!aliases_) {
         std::map<std::string, std::string> aliases = assumed_aliases_;
         for (const Row& alias : db_.all("SELECT name, station FROM aliases")) {
-            aliases.try_emplace(alias.text("name"), alias.text("station"));
+            if (tools::is_station_name(alias.text("name"))) {
+                aliases.try_emplace(alias.text("name"), alias.text("station"));
+            }
         }
         aliases_ = std::move(aliases);
     }

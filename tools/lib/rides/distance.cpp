@@ -3,6 +3,7 @@
 #include "tools/lib/table/encoding.h"
 #include "tools/lib/table/number_column.h"
 #include "tools/lib/table/table.h"
+#include "tools/lib/table/table_finder.h"
 
 #include <algorithm>
 #include <array>
@@ -112,6 +113,14 @@ Amount great_circle_metres(const GeoPoint& from, const GeoPoint& to) {
     return static_cast<Amount>(std::floor(metres));
 }
 
+bool is_station_name(std::string_view text) {
+    static const table::Words& placeholders = table::words("no station");
+    const std::string name = table::ordinary(table::trimmed(text));
+    return name.find_first_not_of("-_/\\.?*#~() ") != std::string::npos &&
+           !table::is_uninformative(name) &&
+           std::ranges::count(placeholders, table::name_key(name), &table::Word::key) == 0;
+}
+
 DistanceTable::DistanceTable(const std::string& path, bool has_fares) : has_fares_(has_fares) {
     const table::Table table = open_distances(path, has_fares);
     const bool in_km = table.variant() == 1;
@@ -146,16 +155,29 @@ DistanceTable::DistanceTable(const std::string& path, bool has_fares) : has_fare
         return *number;
     };
     for (const table::RowsPtr rows = table.rows(); rows->next(row);) {
+        if (!has_fares && (!is_station_name(row.cells[from]) || !is_station_name(row.cells[to]))) {
+            continue;
+        }
         const Amount metres = number_at(way, in_km ? 6 : 3) / 1'000;
         if (has_fares) {
             const auto known = fares_.emplace(number_at(from, fare_decimals), metres).first;
             known->second = std::min(known->second, metres);
             continue;
         }
+        // 0 can be a station's code, but without a distance it marks the end of a line.
+        if (metres == 0 && (table::is_placeholder(table::trimmed(row.cells[from])) ||
+                            table::is_placeholder(table::trimmed(row.cells[to])))) {
+            continue;
+        }
         const std::size_t first = add_station(row.cells[from]);
         const std::size_t second = add_station(row.cells[to]);
-        ways_[first][second] = metres;
-        ways_[second].try_emplace(first, metres);
+        Amount& known = ways_[first].try_emplace(second, metres).first->second;
+        known = std::min(known, metres);
+    }
+    for (std::size_t first = 0; first < ways_.size(); ++first) {
+        for (const auto& [second, metres] : ways_[first]) {
+            ways_[second].try_emplace(first, metres);
+        }
     }
     const auto is_sparse = [](const auto& ways) { return ways.size() <= neighbours_max; };
     if (ways_.size() <= linked_stations_max && std::ranges::all_of(ways_, is_sparse)) {
@@ -188,7 +210,7 @@ void DistanceTable::add_neighbours(
     const std::string& one, const std::string& other, Amount metres
 ) {
     for (const auto& [from, to] : {std::pair(one, other), std::pair(other, one)}) {
-        if (!is_in_file(from)) {
+        if (!is_in_file(from) && is_station_name(from) && is_station_name(to)) {
             Amount& known = added_[from].try_emplace(to, metres).first->second;
             known = std::min(known, metres);
         }

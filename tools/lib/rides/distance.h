@@ -37,9 +37,13 @@ std::optional<GeoPoint> parse_point(std::string_view latitude, std::string_view 
 // documented, so that other programs get the same metres (docs/formats.md, "Importers").
 Amount great_circle_metres(const GeoPoint& from, const GeoPoint& to);
 
+// False for what stands in place of a station, such as an empty cell, `/`, `NULL` or `起点`.
+bool is_station_name(std::string_view text);
+
 // The routes through a network, from a file with the columns `from`, `to` and `metres` or `km`. A
 // route that it has in one direction only holds for both. A table of fares has the column `fare`
-// instead of the stations.
+// instead of the stations. A row without two names is no route, and of a repeated route the
+// shortest counts.
 class DistanceTable {
 public:
     // Throws a table::ReadError that names the file.

@@ -1,11 +1,13 @@
 #include "tools/lib/rides/row_filter.h"
 
 #include "tools/lib/rides/distance.h"
+#include "tools/lib/rides/plausibility.h"
 #include "tools/lib/table/encoding.h"
 #include "tools/lib/table/table_finder.h"
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 
 namespace tanji::tools {
 
@@ -58,6 +60,20 @@ bool is_cancelled(std::string_view cell) {
     return table::matches_word(cell, cancelled);
 }
 
+bool is_mode_column(std::string_view name) {
+    return table::matches_word(name, table::words("mode of travel"));
+}
+
+bool is_mode_of(std::string_view kind, std::string_view cell) {
+    static const std::map<std::string_view, const char*> lists{
+        {"metro.exit", "metro rides"},
+        {"bus.tap", "bus rides"},
+        {"bike.order", "bicycle rides"},
+        {"walk", "walks"},
+    };
+    return lists.contains(kind) && table::matches_word(cell, table::words(lists.at(kind)));
+}
+
 RowSelector::RowSelector(
     const table::Table& table, const TableMap& map, std::shared_ptr<ReversedIds> taken_back
 )
@@ -76,6 +92,14 @@ RowSelector::RowSelector(
             !std::ranges::count(filters_, ColumnIndex(column_index), &Filter::column_index)) {
             status_ = column_index;
             status_column_ = columns[column_index];
+        }
+    }
+    for (std::size_t i = 0; is_journey(map.kind) && i < columns.size(); ++i) {
+        const bool is_used =
+            std::ranges::count(filters_, ColumnIndex(i), &Filter::column_index) > 0 ||
+            std::ranges::count(map.keys, columns[i], &KeyColumn::column) > 0;
+        if (!is_used && is_mode_column(columns[i])) {
+            modes_.try_emplace(i);
         }
     }
 }
@@ -118,6 +142,11 @@ void RowSelector::select_row(const Row& row, bool is_dated) {
     if (is_dated && !status.empty() && statuses_.size() < statuses_shown &&
         std::ranges::count(statuses_, status) == 0) {
         statuses_.emplace_back(status);
+    }
+    for (auto& [column_index, modes] : modes_) {
+        if (is_dated && modes.size() < statuses_shown && !cell(column_index, row).empty()) {
+            modes.insert(table::folded(cell(column_index, row)));
+        }
     }
     if (status_ && is_cancelled(status)) {
         cancelled_ = cancelled_count_++ == 0 ? std::string(status) : cancelled_;
@@ -164,6 +193,12 @@ IgnoredStatus RowSelector::ignored_status() const {
                                   : IgnoredStatus::none;
 }
 
+bool RowSelector::ignores_mode() const {
+    return std::ranges::any_of(std::views::values(modes_), [&](const auto& modes) {
+        return modes.size() > 1 || (!modes.empty() && !is_mode_of(map_.kind, *modes.begin()));
+    });
+}
+
 Message RowSelector::words() const {
     Message words;
     if (units_ != 0) {
@@ -187,6 +222,15 @@ Message RowSelector::words() const {
             tr(", with several values in {} ({}): name those that count with `only` in the map",
                status_column_,
                fmt::join(statuses_, " / "));
+    }
+    for (const auto& [column_index, modes] : modes_) {
+        if (ignores_mode() && !modes.empty()) {
+            words +=
+                tr(", with modes of travel in column {} ({}): name those that count with `only` in "
+                   "the map",
+                   column_index + 1,
+                   fmt::join(modes, " / "));
+        }
     }
     return words;
 }

@@ -11,8 +11,10 @@
 #include "tools/lib/table/table.h"
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -49,6 +51,11 @@ bool is_status_column(std::string_view name);
 // Whether a cell there says that the row does not count: `Cancelled`, `已退款`.
 bool is_cancelled(std::string_view cell);
 
+// Whether a column with this name says how a person travelled: `mode`, `出行方式`.
+bool is_mode_column(std::string_view name);
+// Whether a cell there names this kind of event, as `地铁` does for `metro.exit`.
+bool is_mode_of(std::string_view kind, std::string_view cell);
+
 // The selection for one file. A row of units looks like `,,,km`, one of totals like `合计,,,186`.
 class RowSelector {
 public:
@@ -66,6 +73,8 @@ public:
     // What people should know: `, without the sums in line 14, with 2 rows that the sheet hides`.
     Message words() const;
     IgnoredStatus ignored_status() const;
+    // Whether a column that the map does not use has several modes of travel, or a foreign one.
+    bool ignores_mode() const;
 
     // How many rows of units and of sums the table has.
     std::uint64_t units_and_sums() const {
@@ -112,6 +121,8 @@ private:
     std::vector<std::string> statuses_;  // its first values in the wanted rows
     std::string cancelled_;              // an example
     std::uint64_t cancelled_count_ = 0;
+    // By the index of such a column, its first values in the wanted rows.
+    std::map<std::size_t, std::set<std::string>> modes_;
     std::uint64_t hidden_ = 0;  // by a filter in the sheet; they are read like the others
     bool begun_ = false;
     std::uint64_t units_ = 0;              // the line of the row with units, or 0

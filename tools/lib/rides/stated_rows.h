@@ -42,6 +42,7 @@ struct FileSummary {
     std::optional<std::uint64_t> stated_rows;
     std::optional<TimeS> exported;  // the latest time in `columns.exported`
     IgnoredStatus ignored_status = IgnoredStatus::none;
+    bool ignores_mode = false;  // see RowSelector
 };
 
 class StatedRows {

@@ -223,6 +223,20 @@ const fileAlarms = (): Record<string, Advice> => {
         'filter the status column in the map, and deliver the file again.',
       ),
     ],
+    mode_ignored: [
+      say('文件中有其他出行方式', 'A file names other modes of travel'),
+      forTechnician(
+        '在映射中筛选出行方式列，然后重报。',
+        'filter the column of modes in the map, and deliver the file again.',
+      ),
+    ],
+    card_shape: [
+      say('已绑定的号码与文件中的格式不符', 'A linked number is unlike those in the files'),
+      forTechnician(
+        '核对告警所列的绑定。如系输错，解绑后重新绑定，并补传行程。',
+        'check the link that the alarm names. If it is mistyped, end it, link the right number, and deliver its rides again.',
+      ),
+    ],
     card_damaged: advice(
       say('卡号被表格软件改坏', 'A spreadsheet damaged card numbers'),
       '请把卡号按文本导出，并替换文件。',

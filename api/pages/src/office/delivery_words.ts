@@ -97,6 +97,10 @@ export function holdText({ reason }: Delivery): string {
       '它与此前的文件同名，但少了其中一些行。如果它是更正版，请替换原文件。',
       'It has the name of an earlier file, but lacks some of its rows. If it is a correction, replace that file.',
     ),
+    mode_ignored: say(
+      '文件中有其他出行方式，而映射未筛选该列。如果采纳，所有行都将按本场景计分。',
+      'It names other modes of travel, and the map ignores that column. If you accept it, all rows earn as rides of this scene.',
+    ),
     rides_shifted: say(
       '它与此前的文件同名，但时间整体相差若干小时：其中一份可能是按 UTC 导出的。请替换原文件，否则会重复发放。',
       'It has the rides of an earlier file, moved by whole hours: one of them may be in UTC. Replace that file, or the rides are paid twice.',

@@ -78,6 +78,7 @@ async function issue(data: FormData): Promise<Result> {
   const created = await post<Ticket | PendingApproval>('v1/link-tickets', {
     [kind]: number,
     first_day: textOf(data, 'first_day') || null,
+    ...(data.has('any_shape') && { any_shape: true }),
   }).catch(errorAtField('number'));
   const ticket = { ...created, hint: number.slice(-4) };
   if (!old) return { ticket };
@@ -263,6 +264,11 @@ function cardFields(task: Task): View {
 export function Cards({ context }: { context: OfficeContext }): View {
   const [task, setTask] = useState<Task>('change');
   const [result, setResult] = useState<Result | null>(null);
+  const [isUnusual, setUnusual] = useState(false);
+  const offerOverride = (error: Refused): never => {
+    if (error.problem?.code === 'card_shape') setUnusual(true);
+    throw error;
+  };
   const tasks: [Task, string][] = [
     ['change', say('换卡', 'Change a card')],
     ['link', say('绑定新卡', 'Link a card')],
@@ -270,6 +276,7 @@ export function Cards({ context }: { context: OfficeContext }): View {
   ];
   const choose = (chosen: Task): void => {
     setTask(chosen);
+    setUnusual(false);
     setResult(null);
   };
   const buttons = {
@@ -293,7 +300,7 @@ export function Cards({ context }: { context: OfficeContext }): View {
             ${result.old && (result.old.untilMs ? oldCardNote : withdrawalNote)(result.old)}
             ${result.ticket && ticketView(result.ticket, context)}
           </div>
-          <button onClick=${() => setResult(null)}>${say('办理下一位', 'Next person')}</button>
+          <button onClick=${() => choose(task)}>${say('办理下一位', 'Next person')}</button>
         `
       : html`<${Form}
           key=${task}
@@ -302,10 +309,17 @@ export function Cards({ context }: { context: OfficeContext }): View {
             setResult(
               task === 'unlink'
                 ? { old: await unlink(data, 'number', data.has('withdraws') ? 0 : Date.now()) }
-                : await issue(data),
+                : await issue(data).catch(offerOverride),
             )}
         >
           ${cardFields(task)}
+          ${isUnusual && html`<label class="check">
+            <input type="checkbox" name="any_shape" />
+            ${say(
+              '已核对大小写和开头的 0：这是新卡种，仍要绑定',
+              'I checked capitals and leading zeros: link this new kind of card',
+            )}
+          </label>`}
         <//>`}
   </div>`;
 }

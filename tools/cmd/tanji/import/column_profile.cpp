@@ -61,7 +61,8 @@ void list_statuses(TableProfile& seen) {
     for (std::size_t column_index = 0; column_index < seen.columns.size(); ++column_index) {
         const ColumnProfile& column = seen.columns[column_index];
         if (!column.name.empty() && column.values.size() <= statuses_max &&
-            (is_status_column(column.name) || std::ranges::any_of(column.values, is_cancelled))) {
+            (is_status_column(column.name) || is_mode_column(column.name) ||
+             std::ranges::any_of(column.values, is_cancelled))) {
             column_indexes.push_back(column_index);
         }
     }

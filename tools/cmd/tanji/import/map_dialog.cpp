@@ -436,7 +436,10 @@ void make_map(CliContext& tool, const ImportOptions& options) {
     Remote remote(tool);
     const auto [methodology, is_published] = methodology_for(remote, options, columns, nullptr);
     tool.log_info(with_subject(file, table.found()));
-    tool.out << to_map_text(propose_map(methodology, columns), columns);
+    ProposedMap map = propose_map(methodology, columns);
+    std::ranges::find(map, "methodology", &ProposedLine::key)->is_guess =
+        options.methodology.empty();
+    tool.out << to_map_text(map, columns);
 }
 
 ChosenMap make_map_interactively(

@@ -1,6 +1,7 @@
 #include "tools/cmd/tanji/import/proposed_map.h"
 
 #include "tools/lib/rides/names.h"
+#include "tools/lib/rides/plausibility.h"
 #include "tools/lib/rides/record_maker.h"
 #include "tools/lib/rides/row_filter.h"
 #include "tools/lib/rides/table_map.h"
@@ -297,8 +298,13 @@ private:
         for (const ColumnProfile& column : columns_) {
             // Only the user knows which of several values count.
             const Texts statuses(column.statuses.begin(), column.statuses.end());
-            if (!statuses.empty() && statuses != Texts{""} && &column != gates_.column) {
-                const bool is_clear = statuses.size() == 1 && !is_cancelled(statuses[0]);
+            const bool is_mode = is_mode_column(column.name);
+            const bool is_filter =
+                &column != gates_.column && (!is_mode || is_journey(methodology_.kind));
+            if (!statuses.empty() && statuses != Texts{""} && is_filter) {
+                const bool is_clear =
+                    statuses.size() == 1 && (is_mode ? is_mode_of(methodology_.kind, statuses[0])
+                                                     : !is_cancelled(statuses[0]));
                 add_choice("only", column.name, is_clear ? statuses : Texts{}, statuses).about =
                     tr("the values that count");
                 continue;

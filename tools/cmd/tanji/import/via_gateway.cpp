@@ -72,6 +72,7 @@ Message named_doubt(const std::string& code) {
     return code == "count_differs"    ? tr("its rows differ from the count that it states")
            : code == "exported_later" ? tr("its export time lies in the future")
            : code == "rides_shifted"  ? tr("it moves the rides of its namesake by whole hours")
+           : code == "mode_ignored"   ? tr("it names other modes of travel")
            : code == "rides_late"     ? tr("most of its rides are past the reporting deadline")
            : code == "same_name"      ? tr("it lacks rows of an earlier file of that name")
            : code == "takes_back"     ? tr("it lowers or revokes many rides")

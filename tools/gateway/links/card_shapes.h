@@ -1,0 +1,40 @@
+// Finds linked numbers that are spelt unlike any in the provider's files, and so would never earn.
+// A shape is a number's length and the classes of its characters. `card_shapes` has those of each
+// scene's latest files, of which only live ones count. `unmatched_cards` has the shape of a linked
+// card or meter until a file has that shape too. No number is stored, and no digest changes.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+namespace tanji::gateway {
+
+using CardShape = std::int64_t;
+using ShapeCounts = std::map<CardShape, std::int64_t>;  // rows
+
+Part card_shapes_part();
+
+CardShape shape_of_card(std::string_view card);
+
+// REQUIRES: inside a transaction.
+void store_file_shapes(
+    Database& db, const std::string& scene, std::int64_t delivery, const ShapeCounts& shapes
+);
+
+// Remembers the shape of a ticket's card unless a file of these scenes has it. Returns how it
+// differs, which is empty if it fits or no file has come. REQUIRES: inside a transaction.
+Message note_card_shape(
+    Database& db, const std::string& digest, CardShape shape, const std::string& scenes
+);
+
+// Raises `card_shape` for each shape that live links have, and their files lack.
+// With a digest, it checks only that card.
+void check_card_shapes(Gateway& gateway, const std::string& digest = {});
+
+// A request has reported rides of these cards, so they earn whatever the files have.
+void note_reported_cards(Database& db, std::span<const std::string> digests);
+
+// Forgets the cards that have neither a ticket nor a link.
+void delete_unlinked_shapes(Database& db);
+
+}  // namespace tanji::gateway
