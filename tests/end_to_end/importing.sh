@@ -57,6 +57,11 @@ has '^start = \["日期", "进站时间"\]'
 said 0 import june.csv --map gates.toml --dry-run
 has 'GB18030, separated by commas, without the sums in line 14$'
 has '^records +12$'
+iconv -f GB18030 -t UTF-8 june.csv | sed '$d; 1s/$/,出行方式/; 2s/$/,出租车/; 3,$s/$/,地铁/' >modes.csv
+said 0 import modes.csv --map gates.toml --dry-run
+has 'column 7 names modes of travel .出租车 / 地铁.'
+said 0 import --make-map modes.csv --methodology metro-shenzhen@1
+has '^"出行方式" = .*出租车'
 iconv -f GB18030 -t UTF-8 june.csv | sed '3s/11.5$/1.5/' >wrong.csv
 said 8 import wrong.csv --map gates.toml --dry-run
 has 'rejected: malformed +wrong.csv, line 14: the row has no 卡号'

@@ -59,6 +59,7 @@ public:
     void restart() override;
     Message found() const override { return columns_.found; }
     IgnoredStatus ignored_status() const override { return columns_.wanted.ignored_status(); }
+    Message mode_warning() const override { return columns_.wanted.mode_warning(); }
     SkippedRows left_out() const override { return columns_.wanted.left_out(); }
 
 protected:

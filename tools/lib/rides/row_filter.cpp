@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <functional>
-#include <ranges>
 
 namespace tanji::tools {
 
@@ -193,10 +192,18 @@ IgnoredStatus RowSelector::ignored_status() const {
                                   : IgnoredStatus::none;
 }
 
-bool RowSelector::ignores_mode() const {
-    return std::ranges::any_of(std::views::values(modes_), [&](const auto& modes) {
-        return modes.size() > 1 || (!modes.empty() && !is_mode_of(map_.kind, *modes.begin()));
-    });
+Message RowSelector::mode_warning() const {
+    for (const auto& [column_index, modes] : modes_) {
+        if (modes.size() > 1 || (!modes.empty() && !is_mode_of(map_.kind, *modes.begin()))) {
+            return tr(
+                "column {} names modes of travel ({}), and all of them earn: name those that count "
+                "with `only` in the map",
+                column_index + 1,
+                fmt::join(modes, " / ")
+            );
+        }
+    }
+    return {};
 }
 
 Message RowSelector::words() const {
@@ -222,15 +229,6 @@ Message RowSelector::words() const {
             tr(", with several values in {} ({}): name those that count with `only` in the map",
                status_column_,
                fmt::join(statuses_, " / "));
-    }
-    for (const auto& [column_index, modes] : modes_) {
-        if (ignores_mode() && !modes.empty()) {
-            words +=
-                tr(", with modes of travel in column {} ({}): name those that count with `only` in "
-                   "the map",
-                   column_index + 1,
-                   fmt::join(modes, " / "));
-        }
     }
     return words;
 }

@@ -73,8 +73,8 @@ public:
     // What people should know: `, without the sums in line 14, with 2 rows that the sheet hides`.
     Message words() const;
     IgnoredStatus ignored_status() const;
-    // Whether a column that the map does not use has several modes of travel, or a foreign one.
-    bool ignores_mode() const;
+    // Empty unless a column that the map ignores has several modes of travel, or a foreign one.
+    Message mode_warning() const;
 
     // How many rows of units and of sums the table has.
     std::uint64_t units_and_sums() const {

@@ -91,6 +91,8 @@ public:
     // first`.
     virtual Message found() const = 0;
     virtual IgnoredStatus ignored_status() const = 0;
+    // Names the modes of travel that the map ignores, if there are any.
+    virtual Message mode_warning() const { return {}; }
     // REQUIRES: all rows were read.
     virtual SkippedRows left_out() const = 0;
 };

@@ -419,6 +419,11 @@ private:
     }
 
     void warn_of_rows() {
+        for (std::size_t i = 0; i < options_.files.size(); ++i) {
+            if (const Message warning = rows_->mode_warning(i); !warning.empty()) {
+                warnings_->add("in {}, {}", options_.files[i], warning);
+            }
+        }
         if (unlisted_ > 0) {
             warnings_->add(
                 "{} rows are skipped, because their cards are not in {}",
