@@ -42,6 +42,7 @@ async function afterDays(days) {
 async function begin(rides) {
   await metro.restart({ rides });
   const [me] = await riders(1);
+  await metro.sql('DELETE FROM unmatched_cards'); // other suites link cards of other shapes
   let hours = 0;
   me.trip = (km) => ride(me.cards.metro, km * 1000, daysAgo(2) + hours++ * 3_600_000);
   const [{ last }] = await metro.sql('SELECT COALESCE(MAX(id), 0) AS last FROM deliveries');

@@ -437,8 +437,11 @@ void make_map(CliContext& tool, const ImportOptions& options) {
     const auto [methodology, is_published] = methodology_for(remote, options, columns, nullptr);
     tool.log_info(with_subject(file, table.found()));
     ProposedMap map = propose_map(methodology, columns);
-    std::ranges::find(map, "methodology", &ProposedLine::key)->is_guess =
-        options.methodology.empty();
+    if (options.methodology.empty()) {
+        ProposedLine& line = *std::ranges::find(map, "methodology", &ProposedLine::key);
+        line.is_guess = true;
+        line.about = Message(methodology.title.en, methodology.title.zh);
+    }
     tool.out << to_map_text(map, columns);
 }
 
