@@ -43,7 +43,7 @@ void count_rides(Gateway& gateway, const PageResult& result, Day first_day) {
         const std::string& outcome = key.second;
         const Attention attention = attention_of(outcome);
         if (attention == Attention::lone_tap || outcome == "same_station" ||
-            outcome == "usual_unknown") {
+            outcome == "usual_unknown" || outcome == "meter_silent") {
             gateway.count("ride_rows_skipped", rows.count);
         } else if (outcome == "too_late" || outcome == "not_linked") {
             rides[outcome] += rows.count;

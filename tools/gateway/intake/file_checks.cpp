@@ -3,6 +3,8 @@
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/ride_data/ride_table.h"
+#include "tools/lib/base/format.h"
+#include "tools/lib/rides/day_readings.h"
 #include "tools/lib/rides/zone.h"
 
 #include <algorithm>
@@ -60,6 +62,100 @@ bool is_shifted(Database& db, const DeliveryRow& older, const DeliveryRow& newer
     });
     return 2 * shifted > std::ssize(before);
 }
+
+// Without what a spreadsheet changes: letter case and leading zeros.
+std::string plain_meter_number(const Fact& fact) {
+    std::string plain;
+    for (const char c : lowercase(fact.number)) {
+        if (c != '0' || !plain.ends_with('/')) {
+            plain += c;
+        }
+    }
+    return plain;
+}
+
+bool have_same_hours(const Fact& a, const Fact& b) {
+    const auto of_a = tools::DayReadings::from_texts(a.places).all();
+    const auto of_b = tools::DayReadings::from_texts(b.places).all();
+    return of_a.empty() || of_b.empty() ||
+           std::ranges::find_first_of(of_a, of_b, &tools::DayReading::overlaps) != of_a.end();
+}
+
+// Finds a link's days that a delivery states again under another meter number. Two meters are real
+// if the delivery has both, or if both already count on one of its days or the day before.
+class RenamedMeters {
+public:
+    RenamedMeters(Database& db, const DeliveryRow& delivery) : db_(db), delivery_(delivery) {}
+
+    std::optional<std::uint32_t> first_line() {
+        for (auto days = days_of_delivery(db_, delivery_.id, {}, sampled_days); !days.empty();
+             days = days_of_delivery(db_, delivery_.id, days.back(), sampled_days)) {
+            std::map<Day, std::vector<SqlValues>> accounts;
+            for (const facts::AccountDay& each : days) {
+                accounts[each.day].push_back({blob_of(each.account)});
+            }
+            for (const auto& [day, of_day] : accounts) {
+                for (const Row& row : run_in_bulk(
+                         db_,
+                         "SELECT day, account, facts FROM fact_days WHERE day IN ($1, $2) AND "
+                         "account IN ({})",
+                         {day - 1, day},
+                         of_day
+                     )) {
+                    compare_all(facts_in(row));
+                }
+            }
+        }
+        std::optional<std::uint32_t> first;
+        for (const auto& [pair, line] : suspects_) {
+            first = real_.contains(pair) ? first : std::min(first.value_or(line), line);
+        }
+        return first;
+    }
+
+private:
+    using Pair = std::array<std::string, 3>;  // a link and two numbers
+
+    void compare_all(const std::vector<Fact>& facts) {
+        for (const Fact& a : facts) {
+            for (const Fact& b : facts) {
+                if (a.kind == Fact::Kind::meter_day && b.kind == a.kind && a.link == b.link &&
+                    a.scene == b.scene && a.number != b.number) {
+                    compare(a, b);
+                }
+            }
+        }
+    }
+
+    void compare(const Fact& a, const Fact& b) {
+        const Pair pair{a.link, a.number, b.number};
+        const bool is_respelled = plain_meter_number(a) == plain_meter_number(b);
+        const auto line = line_of(a);
+        if ((counts(a) && counts(b)) || (line && line_of(b) && !is_respelled)) {
+            real_.insert(pair);
+        } else if (line && (counts(b) || line_of(b)) && (is_respelled || have_same_hours(a, b))) {
+            suspects_.try_emplace(pair, *line);
+        }
+    }
+
+    std::optional<std::uint32_t> line_of(const Fact& fact) const {
+        const auto own =
+            std::ranges::find(fact.statements, delivery_.id, &facts::Statement::delivery);
+        return own != fact.statements.end() ? std::optional(own->line) : std::nullopt;
+    }
+
+    bool counts(const Fact& fact) const {
+        return std::ranges::any_of(fact.statements, [&](const facts::Statement& each) {
+            return each.standing != facts::Statement::Standing::waiting &&
+                   each.delivery != delivery_.replaces;
+        });
+    }
+
+    Database& db_;
+    const DeliveryRow& delivery_;
+    std::set<Pair> real_;
+    std::map<Pair, std::uint32_t> suspects_;
+};
 
 std::optional<Suspicion> find_mass_reduction(
     Gateway& gateway,
@@ -121,6 +217,16 @@ std::optional<Suspicion> find_reason_to_hold(
             tr("it has the name of delivery {} and most of its rides, moved by whole hours. If it "
                "corrects that delivery, it must replace it",
                namesake->id)
+        };
+    }
+    const bool has_meters =
+        gateway.state<RideSetup>().rules(gateway, delivery.scene)->is_of_meters();
+    if (const auto line = has_meters ? RenamedMeters(db, delivery).first_line() : std::nullopt) {
+        return Suspicion{
+            "meter_renamed",
+            tr("line {} has a known day under another meter number. Unless that is a second meter, "
+               "the day would be paid twice",
+               *line)
         };
     }
     const std::int64_t lacking =

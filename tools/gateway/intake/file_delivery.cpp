@@ -272,6 +272,9 @@ private:
             if (intake_.summary().ignores_mode && delivery_.reason != "mode_ignored") {
                 alarm("mode_ignored", ignored_mode_text());
             }
+            if (!intake_.summary().ignored_ratio.empty()) {
+                alarm("ratio_ignored", intake_.summary().ignored_ratio);
+            }
             if (is_repeated_ && delivery_.rows > 0 && !file_.is_held) {
                 alarm(
                     "file_repeated",

@@ -3,6 +3,7 @@
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/base/format.h"
+#include "tools/lib/rides/day_readings.h"
 
 #include <algorithm>
 #include <array>
@@ -99,6 +100,7 @@ bool FileIntake::store(
     }
     tools::RegionGrids grids(rules_->import);
     std::uint64_t given = 0;
+    std::uint64_t shared_rows = 0;
     for (tools::StatedRows::Read read; redacted(*rules_, [&] { return rows_.next(read); });
          ++given) {
         auto* const stated = std::get_if<tools::StatedRow>(&read);
@@ -122,7 +124,11 @@ bool FileIntake::store(
                 static_cast<std::uint32_t>(rejected->line), "unreadable", rejected->reason
             );
         } else {
-            add(std::move(std::get<tools::StatedRow>(read)));
+            auto& row = std::get<tools::StatedRow>(read);
+            if (rows_.map().meter && tools::DayReadings::from_texts(row.places).only_closes()) {
+                ++shared_rows;
+            }
+            add(std::move(row));
         }
         if (gateway_.is_stopping()) {
             return false;
@@ -132,14 +138,14 @@ bool FileIntake::store(
     totals_.unlinked += static_cast<std::int64_t>(rows_.skipped() - rows_.skipped_entries());
     totals_.refused.add_count("left_out", static_cast<std::int64_t>(rows_.left_out()));
     // A meter's readings are added up to days.
-    const std::uint64_t accounted = given + rows_.left_out() + rows_.skipped();
+    const std::uint64_t accounted = given - shared_rows + rows_.left_out() + rows_.skipped();
     totals_.refused.add_count("merged", static_cast<std::int64_t>(summary().rows - accounted));
     return !gateway_.is_stopping();
 }
 
 void FileIntake::add_fault(const tools::RejectedRow& row, bool is_of_unlinked_gate) {
-    // Every file has single tickets, trips that went nowhere, or vacant homes.
-    constexpr std::array usual{"placeholder", "same_station", "too_short", "meter_silent"};
+    // Every file has single tickets, or trips that went nowhere.
+    constexpr std::array usual{"placeholder", "same_station", "too_short"};
     const bool is_usual = contains(usual, row.reason);
     totals_.skipped += is_usual || is_of_unlinked_gate ? 1 : 0;
     totals_.unlinked_faults += !is_usual && is_of_unlinked_gate ? 1 : 0;
@@ -159,13 +165,16 @@ void FileIntake::add(tools::StatedRow stated) {
         totals_.unlinked += is_entry ? 0 : 1;
         return;
     }
+    if (fact.shares_row() && fact.tag.empty()) {
+        return;  // the day before the first event key
+    }
     const std::array one{&fact};
     Bytes packed = facts::encode_facts(one);
     packed.shrink_to_fit();
     collected_.push_back({
         .digest = Hash::from_hex(last_digest_).value(),
         .account = {},
-        .tag = fact.tag.empty() ? 0 : std::hash<std::string>()(fact.tag),
+        .tag = fact.tag.empty() || fact.shares_row() ? 0 : std::hash<std::string>()(fact.tag),
         .line = line,
         .is_cancellation = fact.kind == Fact::Kind::cancellation,
         .end = fact.end,

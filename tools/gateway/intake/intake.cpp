@@ -3,6 +3,7 @@
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/base/format.h"
+#include "tools/lib/rides/day_readings.h"
 
 #include <algorithm>
 #include <cctype>
@@ -59,6 +60,15 @@ bool is_out_of_range(const Fact& day, RideValuer& valuer) {
         trip.inputs.at(i) = day.mean_days[i] > 0 ? day.thousandths / 1'000 : day.inputs.at(i);
     }
     return valuer.value(trip).reason == "input_out_of_range";
+}
+
+// A meter's day may be stored before it ends, once its readings were taken.
+TimeS last_stated_time(const Fact& fact) {
+    if (!fact.has_readings()) {
+        return fact.end;
+    }
+    const auto readings = tools::DayReadings::from_texts(fact.places).all();
+    return fact.start + std::ranges::max(readings, {}, &tools::DayReading::end).end;
 }
 
 void refuse_row(OfferedRow& row, std::string reason, Message detail) {
@@ -192,7 +202,7 @@ void RideIntake::store_covered(OfferedRow& row) {
         row.outcome = known->state == RideState::erased ? "erased" : "conflict";
     } else if (is_late && !row.is_late && page_.versions_of(fact).empty()) {
         row.outcome = "too_late";
-    } else if (fact.end > latest_end_) {
+    } else if (fact.end > latest_end_ && last_stated_time(fact) > latest_end_) {
         refuse_row(
             row,
             "in_future",
@@ -207,10 +217,7 @@ void RideIntake::store_covered(OfferedRow& row) {
                "folder rides.event_keys, readable only by its owner",
                to_text(civil_from_day(day_of(fact.end))))
         );
-    } else if (fact.kind == Fact::Kind::meter_day && fact.thousandths == 0) {
-        // A missing reading is often sent as 0. The catch-up day then lacks its baseline, too.
-        refuse_row(row, "meter_silent", {});
-    } else if (fact.kind == Fact::Kind::meter_day && is_out_of_range(fact, valuer_)) {
+    } else if (fact.thousandths > 0 && is_out_of_range(fact, valuer_)) {
         refuse_row(row, "input_out_of_range", {});
     } else if (const auto why = check_ ? check_(fact) : std::nullopt) {
         refuse_row(row, why->reason, why->detail);
@@ -307,7 +314,7 @@ void finish_rows(
 ) {
     const Message* damaged = nullptr;
     for (const OfferedRow& row : rows) {
-        if (!row.outcome.empty() && row.outcome != "not_linked") {
+        if (!row.outcome.empty() && row.outcome != "not_linked" && !row.fact.shares_row()) {
             refused.add(row.statement.line, row.outcome, row.why.reason);
         }
         damaged = row.why.reason == "card_damaged" ? &row.why.detail : damaged;

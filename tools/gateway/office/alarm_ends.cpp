@@ -43,6 +43,7 @@ bool is_alarm_decided(Database& db, const std::string& kind) {
         "mode_ignored",
         "rides_late",
         "rides_shifted",
+        "meter_renamed",
         "same_name",
         "takes_back"
     };

@@ -426,11 +426,10 @@ Fact& FactPage::find_or_add(Fact fact) {
 
 // --- Writing ---
 
-// Adds the fact to the balances of its deliveries, or subtracts it. A reinstatement is left out,
-// because it comes from the same row as its ride.
+// Adds the fact to the balances of its deliveries, or subtracts it.
 void FactPage::count(const Fact& fact, std::int64_t sign, std::string_view outcome) {
     for (const facts::Statement& statement : fact.statements) {
-        if (statement.delivery != facts::inherited && fact.kind != Fact::Kind::reinstatement) {
+        if (statement.delivery != facts::inherited && !fact.shares_row()) {
             const std::string name(outcome.empty() ? fact.outcome_of(statement) : outcome);
             tally_[{statement.delivery, name}] += sign;
         }

@@ -38,8 +38,16 @@ bool decides_its_tag(const Fact& fact) {
 }  // namespace
 
 Attention attention_of(std::string_view outcome) {
-    constexpr std::array<std::string_view, 8> final{
-        "", "ride", "stale", "superseded", "cancelled", "moved", "lowered", "usual_unknown"
+    constexpr std::array<std::string_view, 9> final{
+        "",
+        "ride",
+        "stale",
+        "superseded",
+        "cancelled",
+        "moved",
+        "lowered",
+        "usual_unknown",
+        "meter_silent"
     };
     return contains(final, outcome)                                  ? Attention::none
            : outcome == "entry_missing" || outcome == "exit_missing" ? Attention::lone_tap

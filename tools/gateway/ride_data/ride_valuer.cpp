@@ -105,7 +105,8 @@ std::string_view RideValuer::add_distances(
         inputs[i] = *metres;
         next += 2;
     }
-    return next == places.size() ? "" : "distance_unknown";  // the map has changed
+    const bool has_all = next == places.size() || trip.fact->has_readings();
+    return has_all ? "" : "distance_unknown";  // the map has changed
 }
 
 facts::Valuation RideValuer::value(const facts::Trip& trip, Message* why) {

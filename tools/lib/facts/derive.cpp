@@ -1,11 +1,11 @@
 #include "tools/lib/facts/derive.h"
 
 #include "ledger/base/crypto.h"
+#include "tools/lib/facts/meter_history.h"
 #include "tools/lib/rides/plausibility.h"
 
 #include <algorithm>
 #include <deque>
-#include <numeric>
 #include <optional>
 #include <tuple>
 
@@ -81,7 +81,7 @@ bool is_within_reach(const Tap& entry, const Tap& exit) {
 
 class Derivation {
 public:
-    explicit Derivation(Context& context) : context_(context) {}
+    explicit Derivation(Context& context) : context_(context), meters_(context) {}
 
     Derived run(std::span<Fact* const> facts, std::span<Fact* const> earlier) {
         std::vector<LiveFact*> entries;
@@ -92,8 +92,7 @@ public:
             }
         }
         const std::size_t live_count = live_.size();
-        learn_meter_days(facts);
-        learn_meter_days(earlier);
+        learn_meter_days(facts, earlier);
         std::vector<Tap> taps = taps_of_entries(std::move(entries));
         for (auto& [tag, each] : tags_) {
             sort_versions(each);
@@ -294,38 +293,18 @@ private:
 
     // --- Values ---
 
-    static auto key_of_meter_day(const Fact& fact, Day days_before) {
-        const Day day = tools::day_of_total(std::midpoint(fact.start, fact.end));
-        return std::tuple(fact.link, fact.scene, fact.number, day - days_before);
-    }
-
-    void learn_meter_days(std::span<Fact* const> facts) {
-        for (Fact* const fact : facts) {
-            if (LiveFact* const live = fact->kind == Kind::meter_day ? make_live(*fact) : nullptr) {
-                const LiveFact*& newest = meter_days_[key_of_meter_day(*fact, 0)];
-                newest = newest == nullptr || is_newer(live, newest) ? live : newest;
+    void learn_meter_days(std::span<Fact* const> facts, std::span<Fact* const> earlier) {
+        std::vector<const LiveFact*> days;
+        for (const auto& some : {facts, earlier}) {
+            for (Fact* const fact : some) {
+                days.push_back(fact->kind == Kind::meter_day ? make_live(*fact) : nullptr);
             }
         }
-    }
-
-    // False unless all earlier days are known.
-    bool add_baselines(Trip& trip) const {
-        const Fact& fact = *trip.fact;
-        for (std::size_t input = 0; input < fact.mean_days.size(); ++input) {
-            Int128 sum = 0;
-            const Day days = fact.mean_days[input];
-            for (Day back = 1; back <= days; ++back) {
-                const auto earlier = meter_days_.find(key_of_meter_day(fact, back));
-                if (earlier == meter_days_.end()) {
-                    return false;
-                }
-                sum += earlier->second->fact->thousandths;
-            }
-            if (days > 0) {
-                trip.inputs.at(input) = static_cast<Amount>(sum / (1'000 * Int128{days}));
-            }
+        std::erase(days, nullptr);
+        std::sort(days.rbegin(), days.rend(), is_newer);
+        for (const LiveFact* const day : days) {
+            meters_.add(*day->fact);
         }
-        return true;
     }
 
     Ride ride_of(const Version& version) {
@@ -334,8 +313,9 @@ private:
             return {.fact = &fact};
         }
         Trip trip{&fact, version.entry != nullptr ? version.entry->fact : nullptr, fact.inputs};
-        if (!add_baselines(trip)) {
-            return {.fact = &fact, .valuation = {.reason = "usual_unknown"}};
+        const std::string_view fault = fact.kind == Kind::meter_day ? meters_.complete(trip) : "";
+        if (!fault.empty()) {
+            return {.fact = &fact, .valuation = {.reason = std::string(fault)}};
         }
         Ride ride{.fact = &fact, .entry = trip.entry, .basis = trip.basis()};
         const KnownRide* const known = context_.known(fact.tag);
@@ -504,6 +484,10 @@ private:
                                     : ""
         );
         for (const Version& loser : std::span(tag.versions).subspan(tag.chosen + 1)) {
+            if (meters_.builds_on(*winner.fact->fact, *loser.fact->fact)) {
+                decide(loser, winner.fact->fact->outcome);
+                continue;
+            }
             supersede(loser, winner);
             if (winner.is_new() &&
                 loser.ranks(&LiveFact::strict_rank) > winner.ranks(&LiveFact::strict_rank)) {
@@ -535,8 +519,7 @@ private:
     Context& context_;
     std::deque<LiveFact> live_;
     std::map<std::string_view, TagFacts> tags_;
-    // The newest version, by link, scene, number and day.
-    std::map<std::tuple<std::string, std::string, std::string, Day>, const LiveFact*> meter_days_;
+    MeterHistory meters_;
     Derived derived_;
 };
 

@@ -12,8 +12,8 @@
 //    rides, and then the earlier start wins. A rejected ride blocks none.
 //
 // A fact's outcome is empty if it supports a ride. Otherwise it is `cancelled`, `moved`, `lowered`,
-// `entry_missing`, `exit_missing`, `usual_unknown`, `too_fast`, `same_times` or a reason of the
-// valuation.
+// `entry_missing`, `exit_missing`, `too_fast`, `same_times`, or a reason of a meter's day
+// (meter_history.h) or of the valuation.
 
 #pragma once
 

@@ -1,6 +1,7 @@
 #include "tools/lib/facts/fact.h"
 
 #include "ledger/base/archive.h"
+#include "tools/lib/rides/day_readings.h"
 
 #include <algorithm>
 
@@ -90,8 +91,15 @@ std::string_view Fact::outcome_of(const Statement& statement) const {
     return "waiting";
 }
 
+bool Fact::shares_row() const {
+    return kind == Kind::reinstatement ||
+           (has_readings() && tools::DayReadings::from_texts(places).only_closes());
+}
+
 Day Fact::days_before() const {
-    return mean_days.empty() ? 0 : std::ranges::max(mean_days);
+    const Day baseline = mean_days.empty() ? 0 : std::ranges::max(mean_days);
+    // One more shows whether the first of them follows a silence or a reset.
+    return baseline > 0 || has_readings() ? baseline + 1 : 0;
 }
 
 Bytes encode_facts(std::span<Fact* const> facts) {

@@ -93,11 +93,16 @@ struct Fact {
     std::vector<AccountDay> elsewhere = {};  // other places with facts of this tag
 
     bool takes_back() const { return kind == Kind::moved || kind == Kind::lowered; }
+    // A meter's readings are in `places`, where release 0.4.0 can read them and pays nothing for
+    // them.
+    bool has_readings() const { return kind == Kind::meter_day && !places.empty(); }
+    // Whether another fact comes from the same row, and stands for it in the delivery's balance.
+    bool shares_row() const;
     // All that can change a ride, except the link.
     Bytes value() const;
     // What a delivery's balance counts this statement as.
     std::string_view outcome_of(const Statement& statement) const;
-    // How many earlier days its baseline needs.
+    // How many earlier days it depends on.
     Day days_before() const;
 };
 

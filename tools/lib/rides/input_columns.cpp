@@ -209,7 +209,7 @@ Int128 InputColumns::billionths(
         reject(row, "input_malformed", "{}", with_subject(in.columns[i], number.error()));
     }
     const auto decimal = parse_decimal(*number, decimals_read);
-    if (!decimal || *decimal < 0) {
+    if (!decimal || (*decimal < 0 && !in.is_signed)) {
         reject(row, "input_malformed", "{}: {} is negative or too long", in.columns[i], *number);
     }
     if (bare.size() == cell.size()) {
@@ -239,7 +239,7 @@ Amount InputColumns::number(
         sum += billionths(in, i, cells.column_indexes[i], row, unit);
     }
     const auto whole = narrow(sum * unit.times * parts / (billion * unit.per));
-    if (!whole || *whole > amount_max) {
+    if (!whole || *whole > amount_max || *whole < -amount_max) {
         reject(row, "input_out_of_range", "{} is too large", in.columns.front());
     }
     return *whole;

@@ -83,6 +83,7 @@ NumberInColumns read_number(
         .power = {},
         .target_unit = wanted,
         .unit = {},
+        .is_signed = map.meter && !map.meter->is_register && input.name.starts_with("generated"),
     };
     const std::string unit = described.text("unit");
     if (number.columns.empty()) {
@@ -312,6 +313,7 @@ std::vector<std::vector<std::string>> columns_in(
     }
     add(map["gates"]["column"]);
     add(map["meter"]["registers"]);
+    add(map["meter"]["ratio"]);
     each_in("inputs", [&](const std::string& name, View input) {
         if (!inputs || std::ranges::count(*inputs, name) > 0) {
             for (const char* const key : {"column", "unit_column", "from", "to", "fare"}) {

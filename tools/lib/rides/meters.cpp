@@ -1,5 +1,7 @@
 #include "tools/lib/rides/meters.h"
 
+#include "tools/lib/rides/day_readings.h"
+#include "tools/lib/rides/distance.h"
 #include "tools/lib/table/encoding.h"
 #include "tools/lib/table/table_finder.h"
 
@@ -22,6 +24,7 @@ public:
     // Which register a row is about. 0 if the map names no such column. Throws a ReadError if the
     // register may not be added to the others.
     std::uint32_t number_in(const table::Row& row);
+    std::string name_of(std::uint32_t number) const { return registers_ ? names_.at(number) : ""; }
     // The same check for the columns that name the meter. Call it once for each meter.
     void check_meter(const table::Row& row) const;
 
@@ -38,6 +41,7 @@ private:
     std::optional<Column> registers_;
     std::vector<Column> of_meter_;
     std::map<std::string, std::uint32_t, std::less<>> numbers_;
+    std::vector<std::string> names_;
 };
 
 MeterRegisters::MeterRegisters(const table::Table& table, const TableMap& map) : map_(map) {
@@ -97,6 +101,7 @@ std::uint32_t MeterRegisters::number_in(const table::Row& row) {
     }
     const auto number = static_cast<std::uint32_t>(numbers_.size());
     numbers_.emplace(cell, number);
+    names_.push_back(table::name_key(cell));
     return number;
 }
 
@@ -187,6 +192,7 @@ void add_up_registers(std::vector<Reading>& readings) {
 
 constexpr std::size_t readings_max = 20'000'000;  // a gigabyte
 constexpr std::size_t rejected_max = 1'000'000;
+constexpr std::size_t stated_readings_max = 3'000;  // of a day
 constexpr TimeS last_minute_s = 60;
 constexpr TimeS meter_day_s = 86'400;
 
@@ -199,6 +205,9 @@ struct MeterDay {
     std::uint64_t line = 0;  // the first one
     Message read_error;      // why they are not a whole day
     Message doubt;           // why it needs review
+    std::vector<std::string> readings = {};
+    bool has_reset = false;
+    bool only_closes = false;
 };
 
 class MeterReader final : public RowReader {
@@ -213,20 +222,35 @@ public:
           columns_(std::move(columns)),
           zone_(*map_->zone),
           registers_(table, *map_),
-          omits_baselines_(options.omits_baselines),
+          states_readings_(options.states_readings),
+          ignored_ratio_(states_readings_ ? Message() : find_ignored_ratio(table, *map_)),
           known_days_(options.meter_days ? options.meter_days : std::make_shared<MeterDays>()) {
         if (!columns_.amounts.has_number()) {
             table::read_error("the map has no column with what the meter used");
         }
-        std::vector<Reading> readings = read_all(table, options);
-        if (map_->meter->is_register) {
-            sort_by_register(readings);
-            move_to_midnight(readings);
-            readings = consumption_between(readings);
+        if (const std::string ratio = map_->meter->ratio.value_or(""); !ratio.empty()) {
+            ratio_column_ = table.column_index(ratio);
         }
-        add_up_registers(readings);
-        add_days(readings);
-        if (describes_meters()) {
+        std::vector<Reading> readings = read_all(table, options);
+        sort_by_register(readings);
+        if (map_->meter->is_register) {
+            move_to_midnight(readings);
+        }
+        if (states_readings_) {
+            for (auto first = readings.begin(); first != readings.end();) {
+                const auto last =
+                    std::ranges::upper_bound(readings, first->meter, {}, &Reading::meter);
+                state_days({first, last});
+                first = last;
+            }
+        } else {
+            if (map_->meter->is_register) {
+                readings = consumption_between(readings);
+            }
+            add_up_registers(readings);
+            add_days(readings);
+        }
+        if (describes_meters() || ratio_column_) {
             reject_days_of_two_series();
         }
         warn_of_silent_meters();
@@ -252,7 +276,10 @@ public:
         return true;
     }
 
-    Message found() const override { return columns_.found + tr(", readings added up to days"); }
+    Message found() const override {
+        return columns_.found + tr(", readings added up to days") +
+               (ignored_ratio_.empty() ? Message() : Message("; ", "；") + ignored_ratio_);
+    }
     IgnoredStatus ignored_status() const override { return columns_.wanted.ignored_status(); }
     SkippedRows left_out() const override { return columns_.wanted.left_out(); }
 
@@ -292,17 +319,35 @@ private:
         return readings;
     }
 
-    // Some programs read a register at 23:59:59 for the whole day. What it shows then is what it
+    // Some programs read a register at 23:59:59 or 00:00:03. What it shows then is what it
     // shows at midnight, unless there is a reading for midnight.
     void move_to_midnight(std::vector<Reading>& counts) const {
         for (std::size_t i = 0; i < counts.size(); ++i) {
-            const TimeS midnight = day_at(counts[i].start).end;
+            const Span day = day_at(counts[i].start);
+            const TimeS midnight = day.end;
+            const bool is_first =
+                i == 0 || !counts[i - 1].is_beside(counts[i]) || counts[i - 1].start < day.start;
             const bool is_last = i + 1 == counts.size() || !counts[i + 1].is_beside(counts[i]) ||
                                  counts[i + 1].start > midnight;
             if (is_last && midnight - counts[i].start <= last_minute_s) {
                 counts[i].start = midnight;
+            } else if (is_first && counts[i].start - day.start < last_minute_s) {
+                counts[i].start = day.start;
             }
         }
+    }
+
+    Amount ratio_in(const table::Row& row) const {
+        if (!ratio_column_) {
+            return 1;
+        }
+        const std::string cell =
+            columns_.amounts.numbers().read(row.cells[*ratio_column_]).value_or("");
+        const Amount thousandths = parse_decimal(cell, 3).value_or(0);
+        if (thousandths <= 0 || thousandths % 1'000 != 0) {
+            reject(row, "input_malformed", "a transformer ratio must be a whole number from 1");
+        }
+        return thousandths / 1'000;
     }
 
     Reading read(const table::Row& row, const std::string& account) {
@@ -314,12 +359,16 @@ private:
         span.end += !map_->end.empty() && span.end % 60 == 59 ? 1 : 0;
         // A register shows its number at one time, which some files call the end.
         const bool at_end = map_->meter->is_register && map_->start.empty();
+        const Amount shown = columns_.amounts.read_thousandths(row, span.end - span.start);
+        if (std::abs(shown) > amount_max / ratios_[meter]) {
+            reject(row, "input_out_of_range", "{} is too large", map_->meter->ratio.value_or(""));
+        }
         return {
             .meter = meter,
             .part = part,
             .start = at_end ? span.end : span.start,
             .end = span.end,
-            .thousandths = columns_.amounts.read_thousandths(row, span.end - span.start),
+            .thousandths = shown * ratios_[meter],
             .line = row.line,
         };
     }
@@ -330,7 +379,8 @@ private:
         SourceRow meter;
         meter.subject = account;
         columns_.names.describe(row, meter);
-        std::string name = meter.event + '\n' + meter.subject;
+        const Amount ratio = ratio_in(row);
+        std::string name = fmt::format("{}\n{}\n{}", meter.event, meter.subject, ratio);
         if (describes_meters()) {
             meter.inputs = columns_.amounts.read_without_ways(row, meter_day_s);
             meter.inputs[reading_input()] = 0;
@@ -340,6 +390,7 @@ private:
             meter_numbers_.try_emplace(name, static_cast<std::uint32_t>(meters_.size()));
         if (is_new) {
             registers_.check_meter(row);
+            ratios_.push_back(ratio);
             meters_.push_back(std::move(meter));
         }
         return known->second;
@@ -361,6 +412,47 @@ private:
         const TimeS start = zone_.to_utc(midnight).value_or(time);
         midnight.date = civil_from_day(day_from_civil(midnight.date) + 1);
         return {start, zone_.to_utc(midnight).value_or(time)};
+    }
+
+    // Adds each day that the readings of one meter touch. A count at midnight touches two.
+    void state_days(std::span<const Reading> readings) {
+        const std::uint32_t meter = readings.front().meter;
+        const bool is_register = map_->meter->is_register;
+        DayReadings blank{.input = reading_input(), .ratio = ratios_[meter]};
+        std::map<TimeS, std::vector<const Reading*>> by_midnight;
+        for (const Reading& reading : readings) {
+            blank.registers.try_emplace(registers_.name_of(reading.part));
+            const TimeS midnight = day_at(reading.start).start;
+            by_midnight[midnight].push_back(&reading);
+            if (is_register && reading.start == midnight) {
+                by_midnight[day_at(midnight - 1).start].push_back(&reading);
+            }
+        }
+        for (const auto& [midnight, of_day] : by_midnight) {
+            const Span span = day_at(midnight);
+            DayReadings stated = blank;
+            stated.length_s = span.end - midnight;
+            for (const Reading* const each : of_day) {
+                const TimeS end = is_register ? each->start : each->end;
+                stated.registers[registers_.name_of(each->part)].insert(
+                    {each->start - midnight, end - midnight, each->thousandths}
+                );
+            }
+            const DayEnergy energy = stated.energy();
+            if (energy.state == DayEnergy::State::whole) {
+                stated.summarise();
+            }
+            const Day date = day_from_civil(zone_.to_local(midnight).date);
+            MeterDay day{meter, date, span, energy.thousandths, of_day.front()->line, {}, {}};
+            if (is_register || energy.thousandths == 0 || !map_->meter->registers.empty()) {
+                day.readings = stated.to_texts();
+            }
+            if (day.readings.size() > stated_readings_max) {
+                day.read_error = tr("readings of this day are missing");
+            }
+            day.only_closes = stated.only_closes();
+            days_.push_back(std::move(day));
+        }
     }
 
     // REQUIRES: the readings are in the order of their meters and times.
@@ -389,7 +481,7 @@ private:
         finish_day(before);
     }
 
-    static void add(MeterDay& day, const Reading* before, const Reading& reading) {
+    void add(MeterDay& day, const Reading* before, const Reading& reading) const {
         const TimeS expected = before == nullptr ? day.span.start : before->end;
         if (before != nullptr && before->start == reading.start) {
             day.read_error =
@@ -404,7 +496,8 @@ private:
             day.read_error = reading.start > expected ? tr("readings of this day are missing")
                                                       : tr("readings of this day overlap");
         }
-        if (reading.thousandths < 0) {
+        if (reading.thousandths < 0 && map_->meter->is_register) {
+            day.has_reset = true;
             day.read_error = tr("the register went back on this day");
         }
         day.thousandths += reading.thousandths;
@@ -413,6 +506,9 @@ private:
     void reject_days_of_two_series() {
         std::map<std::pair<std::string_view, Day>, MeterDay*> first;
         for (MeterDay& day : days_) {
+            if (day.only_closes) {
+                continue;
+            }
             const auto [known, is_new] =
                 first.try_emplace({meters_[day.meter].event, day.day}, &day);
             if (!is_new) {
@@ -458,6 +554,13 @@ private:
         if (last->end != day.span.end && day.read_error.empty()) {
             day.read_error = tr("readings of this day are missing");
         }
+        if (day.thousandths < 0 && day.read_error.empty()) {
+            day.read_error = tr("the sum of this day is negative");
+        }
+        const MeterDay* const before = days_.size() > 1 ? &days_[days_.size() - 2] : nullptr;
+        if (before != nullptr && before->has_reset && before->meter == day.meter) {
+            day.read_error = tr("the register went back just before this day");
+        }
         if (day.read_error.empty()) {
             known_days_->add(meters_[day.meter].event, day.day, day.thousandths);
         }
@@ -473,6 +576,7 @@ private:
         made.start = day.span.start;
         made.end = day.span.end - 1;  // still on that day
         made.doubt = day.doubt;
+        made.readings = day.readings;
         made.thousandths = day.thousandths;
         made.inputs.resize(map_->inputs.size());
         for (std::size_t i = 0; i < made.inputs.size(); ++i) {
@@ -484,7 +588,7 @@ private:
             const auto* const mean = std::get_if<MeanOfDaysBefore>(&source);
             const auto amount = fixed != nullptr  ? std::optional(*fixed)
                                 : mean == nullptr ? std::optional(day.thousandths / 1'000)
-                                : omits_baselines_
+                                : states_readings_
                                     ? std::optional<Amount>(0)
                                     : known_days_->mean_before(made.event, day.day, mean->days);
             if (!amount) {
@@ -506,7 +610,10 @@ private:
     MappedColumns columns_;
     Zone zone_;
     MeterRegisters registers_;
-    bool omits_baselines_;
+    bool states_readings_;
+    Message ignored_ratio_;
+    std::optional<std::size_t> ratio_column_;
+    std::vector<Amount> ratios_;  // of each of meters_
     std::shared_ptr<MeterDays> known_days_;
     std::unordered_map<std::string, std::uint32_t> meter_numbers_;
     std::vector<SourceRow> meters_;  // what all records of a meter have in common
@@ -541,6 +648,22 @@ std::optional<Amount> MeterDays::mean_before(const std::string& meter, Day day, 
         sum += use->thousandths;
     }
     return narrow(sum / (1'000 * Int128{days}));
+}
+
+Message find_ignored_ratio(const table::Table& table, const TableMap& map) {
+    for (std::size_t i = 0; map.meter && !map.meter->ratio && i < table.columns().size(); ++i) {
+        const table::RowsPtr rows = table.columns()[i].contains("倍率") ? table.rows() : nullptr;
+        for (table::Row row; rows && rows->next(row);) {
+            if (i < row.cells.size() &&
+                parse_decimal(table::trimmed(row.cells[i]), 0).value_or(1) > 1) {
+                return tr(
+                    "its transformer ratio (倍率) was not applied: name that column in "
+                    "meter.ratio, or leave that key empty if the values include it"
+                );
+            }
+        }
+    }
+    return {};
 }
 
 RowReaderPtr read_meters(

@@ -37,6 +37,9 @@ private:
     std::unordered_map<std::string, std::vector<DayUse>> meters_;  // each in the order of the days
 };
 
+// A warning if the table has transformer ratios above 1 that its map does not mention, or empty.
+Message find_ignored_ratio(const table::Table& table, const TableMap& map);
+
 // One record for each meter and day from the readings of meters (`meter` in a map).
 RowReaderPtr read_meters(
     const table::Table& table,

@@ -44,6 +44,7 @@ struct SourceRow {
     bool is_cancelled = false;        // only from StatedRows
     bool spans_imports = false;       // another import has the entry or the exit of this gate ride
     Amount thousandths = 0;           // what a meter used, before rounding
+    std::vector<std::string> readings = {};  // of a meter, as DayReadings stores them
 };
 
 // A row without a record, and the reason: a code for programs and a message for people.
@@ -107,7 +108,8 @@ class ReversedIds;
 struct ReadOptions {
     std::shared_ptr<MeterDays> meter_days = {};    // what meters used on each day
     std::shared_ptr<ReversedIds> taken_back = {};  // the reversals of all files
-    bool omits_baselines = false;                  // a mean of the days before is 0
+    // A meter's day comes with its readings, also if it is incomplete, and its baseline is 0.
+    bool states_readings = false;
     // Of meters: false skips the reading of this account.
     std::function<bool(const std::string&)> keeps_account = {};
 };

@@ -63,6 +63,7 @@ StatedRows::StatedRows(const std::string& file, const TableMapPtr& map, CardFilt
     summary_.ignores_mode = !columns_->wanted.mode_warning().empty();
     const std::uint64_t listed = columns_->counts.rows;
     summary_.data_rows = listed - std::min(listed, columns_->wanted.units_and_sums());
+    summary_.ignored_ratio = find_ignored_ratio(table_, *map_);
     summary_.stated_rows = find_stated_rows();
     summary_.exported = exported_column_ ? find_export_time() : std::nullopt;
     gate_column_ = map_->gates ? table_.column_index(map_->gates->column) : 0;
@@ -206,7 +207,7 @@ bool StatedRows::next(Read& read) {
 bool StatedRows::next_meter_day(Read& read) {
     if (!meter_days_) {
         const ReadOptions options{
-            .omits_baselines = true,
+            .states_readings = true,
             .keeps_account = [this](const std::string& meter) { return keeps(meter); },
         };
         left_out_ = columns_->wanted.units_and_sums();
@@ -218,7 +219,8 @@ bool StatedRows::next_meter_day(Read& read) {
         return false;
     }
     if (auto* const row = std::get_if<SourceRow>(&day)) {
-        read = StatedRow{StatedRow::Kind::meter_day, std::move(*row)};
+        std::vector<std::string> readings = std::move(row->readings);
+        read = StatedRow{StatedRow::Kind::meter_day, std::move(*row), std::move(readings)};
     } else {
         read = std::get<RejectedRow>(std::move(day));
     }

@@ -26,6 +26,7 @@ struct StatedRow {
     // from a table of distances or from earlier days are 0.
     SourceRow row;
     // Two for each input from a table of distances: the stations, or nothing and the fare.
+    // Of a meter's day, its readings (day_readings.h), unless its sum says all.
     std::vector<std::string> places = {};
 };
 
@@ -40,6 +41,7 @@ struct FileSummary {
     // As a line above or below the table says. Equals `data_rows` if any reading of these lines
     // fits.
     std::optional<std::uint64_t> stated_rows;
+    Message ignored_ratio;          // see find_ignored_ratio()
     std::optional<TimeS> exported;  // the latest time in `columns.exported`
     IgnoredStatus ignored_status = IgnoredStatus::none;
     bool ignores_mode = false;  // see RowSelector

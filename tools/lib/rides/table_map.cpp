@@ -125,6 +125,9 @@ private:
         }
         map_.meter =
             MeterReadings{.is_register = cells == "register", .registers = meter.text("registers")};
+        if (const std::string ratio = meter.text("ratio"); meter.has("ratio")) {
+            map_.meter->ratio = ratio;
+        }
         if (map_.meter->is_register && !map_.has_days()) {
             map_.lasts_s = 1;
         }

@@ -48,6 +48,7 @@ struct NumberInColumns {
     std::string power;                 // or the unit, if the columns have a power
     std::string target_unit;           // of the methodology
     Ratio unit;                        // from the unit of the columns to that of the methodology
+    bool is_signed = false;            // a plant draws a little power at night
 };
 // The great circle between two points, each in the columns of its latitude and longitude.
 struct GreatCircle {
@@ -102,6 +103,8 @@ struct GateRows {
 struct MeterReadings {
     bool is_register = false;  // the count since the meter was made, not what one interval used
     std::string registers;     // the column that tells apart rows that are added up
+    // The column with the transformer ratio. Empty: the map says that none applies.
+    std::optional<std::string> ratio = {};
 };
 
 // What a map says about a table.

@@ -71,6 +71,7 @@ private:
 Message named_doubt(const std::string& code) {
     return code == "count_differs"    ? tr("its rows differ from the count that it states")
            : code == "exported_later" ? tr("its export time lies in the future")
+           : code == "meter_renamed"  ? tr("it has known days under another meter number")
            : code == "rides_shifted"  ? tr("it moves the rides of its namesake by whole hours")
            : code == "mode_ignored"   ? tr("it names other modes of travel")
            : code == "rides_late"     ? tr("most of its rides are past the reporting deadline")
@@ -240,7 +241,8 @@ private:
     void count_rows(const JsonValue& delivery) {
         constexpr std::string_view skipped = ",not_linked,left_out,repeated,erased,link_ended,";
         constexpr std::string_view taken =
-            ",ride,held,pending,withdrawn,superseded,cancelled,moved,lowered,usual_unknown,"
+            ",ride,held,pending,withdrawn,superseded,cancelled,moved,lowered,usual_unknown,meter_"
+            "silent,"
             "entry_missing,exit_missing,";
         for (const auto& [outcome, rows] : balance_in(delivery)) {
             if (const std::string word = ',' + outcome + ','; !skipped.contains(word)) {
