@@ -26,12 +26,12 @@ deal_type = "巴士"
 value = 5000
 `;
 
-const settings = (bus = {}) => ({
+const settings = (bus = {}, power = {}) => ({
   rides: {
     ...{ name: 'metro', map: 'metro-gates', strict: true, grams_a_person_and_day: 100_000, files: ['szt*'] },
     scene: [
       { name: 'bus', map: 'bus.toml', files: ['szt*'], ...bus },
-      { name: 'power', map: 'state-grid-daily', terms: 'meter.txt', files: ['power*'] },
+      { name: 'power', map: 'state-grid-daily', terms: 'meter.txt', files: ['power*'], ...power },
     ],
   },
 });
@@ -299,11 +299,11 @@ describe('scenes', () => {
     });
 
     test('pays nothing for a silent day or its catch-up, and raises no alarm', async () => {
-      const [me, first] = [await household(10), today() - 10];
+      const [me, first] = [await household(17), today() - 17];
       const heard = chat.of('metro').length;
-      const delivery = await power(readings(me.number, usual(first, 7).set(first + 7, 0).set(first + 8, 28)));
+      const delivery = await power(readings(me.number, usual(first, 17).set(first + 7, 0).set(first + 8, 28)));
       await settle();
-      assert.deepEqual([await me.points(), (await metro.ok(`/v1/deliveries/${delivery}`)).balance], [0, { unreadable: 1, usual_unknown: 8 }]);
+      assert.deepEqual([await me.points(), (await metro.ok(`/v1/deliveries/${delivery}`)).balance], [0, { meter_silent: 1, ride: 1, usual_unknown: 15 }]);
       assert.deepEqual(chat.of('metro').slice(heard).filter((line) => line.includes('"power-')), []);
     });
 
@@ -351,6 +351,98 @@ describe('scenes', () => {
       await sees('ended', '[data-without-points]', '此前几天的用电量不全');
       await page.click('[data-unlink]');
       await until(async () => (await me.ask()).body.links[0].reason === 'user');
+    });
+  });
+
+  describe('readings in many files', () => {
+    async function useMap(cells, baseline = 'value = 20000') {
+      const map = `methodology = "household-electricity@1"
+region = "CN"
+operator = "SGCC"
+zone = "Asia/Shanghai"
+lasts = "12h"
+columns = { account = "home", number = "meter", start = "time" }
+meter = { cells = "${cells}", ratio = "倍率" }
+inputs.energy_wh = { column = "wh", unit = "Wh" }
+inputs.baseline_energy_wh.${baseline}`;
+      fs.writeFileSync(`${metro.folder}/halves.toml`, map);
+      await metro.restart(settings({}, { map: 'halves.toml' }));
+    }
+    const home = async () => Object.assign(await holder({ kind: 'meter', days: 7 }), { first: today() - 6, meter: `00${freshCard()}` });
+    /** A reading at each midnight and noon, behind a transformer with the ratio 2. */
+    const rowsOf = (me, values, meter = me.meter) => values.map((wh, n) => `${me.number},${meter},${dateOf(me.first + Math.floor(n / 2))} ${n % 2 ? 12 : '00'}:00,${wh},2`);
+    const savedAgain = (rows) => rows.map((row) => row.replace(/,0+/, ','));
+    async function file(rows) {
+      await read(['home,meter,time,wh,倍率', ...rows, ''].join('\n'), `power-${fresh().slice(0, 6)}.csv`);
+      const [{ id }] = await metro.sql('SELECT MAX(id) AS id FROM deliveries');
+      const delivery = await metro.ok(`/v1/deliveries/${id}`);
+      assert.equal(Object.values(delivery.balance).reduce((sum, n) => sum + Math.abs(n), 0), delivery.rows, JSON.stringify(delivery));
+      return delivery;
+    }
+    const decideOn = ({ delivery }, verb) => metro.ok(`/v1/deliveries/${delivery}/${verb}`, {});
+    async function energyOf(me) {
+      assert.deepEqual(await metro.runJobs('rides_derive'), []);
+      const rides = await metro.sql(`SELECT wanted FROM rides WHERE link = '${me.links.metro}' AND wanted <> '' ORDER BY ended`);
+      return rides.map(({ wanted }) => Number(wanted.split(' ')[5].split(',')[1]));
+    }
+
+    for (const cells of ['consumption', 'register']) {
+      test(`${cells}: cut, shuffled, repeated and saved again, they give the energy of one clean file`, async () => {
+        await useMap(cells);
+        for (let seed = 1; seed <= (process.env.TANJI_LONG ? 12 : 2); seed++) {
+          let state = seed * 7919;
+          const below = (limit) => (state = (state * 48_271) % 2_147_483_647) % limit;
+          const shuffled = (list) => list.map((each) => [below(1e6), each]).sort(([a], [b]) => a - b).map(([, each]) => each);
+          const [clean, pairs, files] = [[], [], [[], [], [], []]];
+          for (const event of ['none', 'silence', 'dropout']) {
+            const used = Array.from({ length: 12 }, () => 1 + below(4000));
+            const at = 1 + below(4);
+            if (event === 'silence') used.fill(0, 2 * at, 2 * at + 2);
+            let count = 1000;
+            const values = cells === 'register' ? [count, ...used.map((wh) => (count += wh))] : used;
+            if (event === 'dropout') values[2 * at] = 0;
+            const days = [0, 1, 2, 3, 4, 5].map((day) => 2 * (used[2 * day] + used[2 * day + 1]));
+            if (event === 'dropout' && cells === 'register') days.splice(at - 1, 2);
+            const [whole, cut] = await Promise.all([home(), home()]);
+            pairs.push({ whole, cut, days: days.filter(Boolean), label: `seed ${seed}, ${event}` });
+            clean.push(...rowsOf(whole, values));
+            for (const row of rowsOf(cut, values)) {
+              do files[below(4)].push(row);
+              while (below(4) === 0);
+            }
+          }
+          for (const rows of shuffled([clean, ...files, files[below(4)]])) assert.equal((await file(shuffled(rows))).state, 'live');
+          const again = await file(savedAgain(files[below(4)]));
+          assert.deepEqual([again.state, again.reason], ['held', 'meter_renamed']);
+          for (const { whole, cut, days, label } of pairs) assert.deepEqual([await energyOf(whole), await energyOf(cut)], [days, days], label);
+          await decideOn(again, 'withdraw');
+        }
+      });
+    }
+
+    test('one corrected count changes both its days, until its file is withdrawn', async () => {
+      await useMap('register');
+      const me = await home();
+      await file(rowsOf(me, [100, 200, 300, 400, 500]));
+      const correction = await file(rowsOf(me, [100, 200, 350]).slice(2));
+      assert.deepEqual(await energyOf(me), [500, 300]);
+      await decideOn(correction, 'withdraw');
+      assert.deepEqual(await energyOf(me), [400, 400]);
+    });
+
+    test('two meters count after one question, and the day of an exchange is no saving', async () => {
+      await useMap('consumption', 'mean_before = "1d"');
+      const [both, exchanged] = [await home(), await home()];
+      const [one, other] = [both.meter, freshCard()].map((meter) => rowsOf(both, [50, 50, 50, 50], meter));
+      await file(one.slice(0, 2));
+      const second = await file(other.slice(0, 2));
+      assert.equal(second.state, 'held');
+      await decideOn(second, 'accept');
+      for (const rows of [one, other]) await file(rows.slice(2));
+      assert.deepEqual(await energyOf(both), [200, 200]);
+
+      await file([...rowsOf(exchanged, [50, 50, 50, 0]), ...rowsOf(exchanged, [0, 0, 0, 50], freshCard()).slice(2)]);
+      assert.deepEqual(await energyOf(exchanged), []);
     });
   });
 });

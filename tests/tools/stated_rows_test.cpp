@@ -310,7 +310,10 @@ inputs.usual_wh.mean_before = "7d")";
         meters
     );
     EXPECT_THAT(
-        given, ElementsAre("input_malformed 33", "day 11 0h [3000,0] []", "day_incomplete 22")
+        given,
+        ElementsAre(
+            "input_malformed 33", "day 11 0h [3000,0] []", testing::StartsWith("day 22 0h [0,0]")
+        )
     );
     EXPECT_EQ(reader->skipped(), 2U);
 }

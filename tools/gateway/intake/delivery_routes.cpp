@@ -150,8 +150,7 @@ private:
             for (const facts::Statement& statement : fact.statements) {
                 const std::string_view outcome =
                     outcome_in_balance(delivery_, fact.outcome_of(statement));
-                if (statement.delivery == delivery_.id &&
-                    fact.kind != facts::Fact::Kind::reinstatement &&
+                if (statement.delivery == delivery_.id && !fact.shares_row() &&
                     (outcome_.empty() || outcome == outcome_)) {
                     add(statement.line, outcome, "", has_numbers_ ? fact.number : "");
                 }

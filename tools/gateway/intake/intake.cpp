@@ -71,6 +71,14 @@ TimeS last_stated_time(const Fact& fact) {
     return fact.start + std::ranges::max(readings, {}, &tools::DayReading::end).end;
 }
 
+// A part of a day corrects nothing on its own, nor does the same energy in another cut.
+bool may_correct(const Fact& readings, const StoredRide& known) {
+    const ledger::Record record = ride_record(readings.tag, known.known.valuation.values);
+    const std::size_t input = tools::DayReadings::from_texts(readings.places).input;
+    return readings.thousandths > 0 && input < record.inputs.size() &&
+           (record.inputs[input] != readings.inputs.at(input) || record.keys != readings.keys);
+}
+
 void refuse_row(OfferedRow& row, std::string reason, Message detail) {
     row.outcome = "unreadable";
     row.why = {row.statement.line, std::move(reason), std::move(detail)};
@@ -261,6 +269,10 @@ bool RideIntake::store_uncovered(OfferedRow& row, const CardLink* link) {
     const StoredRide* const known = page_.ride(fact.tag);
     if (known == nullptr || known->card.empty() || known->is_final()) {
         return link == nullptr || fact.kind != Fact::Kind::entry;
+    }
+    if (fact.has_readings() &&
+        (known->card == row.digest ? !may_correct(fact, *known) : fact.thousandths == 0)) {
+        return true;
     }
     const bool is_meter = valuer_.rules(fact.scene)->is_of_meters();
     if (fact.kind == Fact::Kind::cancellation) {

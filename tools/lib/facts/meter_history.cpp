@@ -38,7 +38,7 @@ void MeterHistory::add(const Fact& fact) {
         day.energy = day.readings.energy();
         // Only the sum of a whole day is kept, so a part cannot correct it.
         if (day.energy.state == EnergyState::open && older != nullptr &&
-            find(fact, 0)->energy.thousandths > 0) {
+            !day.readings.only_closes() && find(fact, 0)->energy.thousandths > 0) {
             day.energy.state = EnergyState::broken;
         }
     }

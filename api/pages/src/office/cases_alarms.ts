@@ -184,6 +184,18 @@ const fileAlarms = (): Record<string, Advice> => {
       say('同名文件缺少原有记录', 'A file of the same name lacks rows'),
       ...replace,
     ),
+    meter_renamed: advice(
+      say('同一天的电量换了表号再次报送', 'A known day came under another meter number'),
+      '请撤回文件；如确为另一块电表，请采纳。',
+      'Withdraw the file, or accept it if that is a second meter.',
+    ),
+    ratio_ignored: [
+      say('电量未乘以倍率', 'A transformer ratio was not applied'),
+      forTechnician(
+        '在映射中设置 meter.ratio，然后重报。',
+        'set meter.ratio in the map, and deliver the file again.',
+      ),
+    ],
     rides_shifted: advice(say('行程整体偏移了几个小时', 'Rides moved by whole hours'), ...replace),
     rides_late: advice(say('文件已过报送期限', 'A file is past the deadline'), ...replace),
     exported_later: advice(

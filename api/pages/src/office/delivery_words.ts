@@ -52,7 +52,13 @@ const outcomes = (): Record<string, [Group, string, string] | undefined> => ({
   conflict: ['lost', '其他单位已报送', 'Another provider reported it'],
   entry_missing: ['lost', '缺少进站记录', 'The entry is missing'],
   exit_missing: ['lost', '缺少出站记录', 'The exit is missing'],
-  usual_unknown: ['lost', '缺少此前几天的读数', 'Earlier readings are missing'],
+  usual_unknown: [
+    'lost',
+    '缺少当天或此前几天的读数',
+    'Readings of this or earlier days are missing',
+  ],
+  meter_silent: ['lost', '当天电量为零', 'The meter counted nothing'],
+  day_incomplete: ['lost', '读数中断、矛盾或回退', 'Readings have a gap, disagree or fall'],
   distance_unknown: ['lost', '里程表中没有该站或该区间', 'No distance for these stations'],
   same_station: ['lost', '同站进出', 'Entry and exit at one station'],
   too_fast: ['lost', '速度不合常理', 'Impossibly fast'],
@@ -100,6 +106,10 @@ export function holdText({ reason }: Delivery): string {
     mode_ignored: say(
       '文件中有其他出行方式，而映射未筛选该列。如果采纳，所有行都将按本场景计分。',
       'It names other modes of travel, and the map ignores that column. If you accept it, all rows earn as rides of this scene.',
+    ),
+    meter_renamed: say(
+      '其中的日期已用另一表号报送。确为另一块电表时才可采纳，否则会重复发放。',
+      'It has known days under another meter number. Accept it only if that is a second meter, or the days are paid twice.',
     ),
     rides_shifted: say(
       '它与此前的文件同名，但时间整体相差若干小时：其中一份可能是按 UTC 导出的。请替换原文件，否则会重复发放。',

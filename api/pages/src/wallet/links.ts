@@ -44,7 +44,11 @@ const sharedBy = ({ kind }: Kind): string =>
 function whyNoPoints(outcome: string): string {
   if (/^(ride|cancelled|moved|lowered)$/.test(outcome)) return '';
   const known: { [outcome: string]: string } = {
-    usual_unknown: say('此前几天的用电量不全，无法比较', 'too few earlier days to compare with'),
+    usual_unknown: say(
+      '当天或此前几天的用电量不全',
+      'readings of this or earlier days are missing',
+    ),
+    meter_silent: say('当天电量为零', 'the meter counted nothing'),
     entry_missing: say('缺少进站记录', 'the entry is missing'),
     exit_missing: say('缺少出站记录', 'the exit is missing'),
     same_station: say('同站进出', 'entry and exit at one station'),
