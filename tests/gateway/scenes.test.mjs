@@ -430,6 +430,17 @@ inputs.baseline_energy_wh.${baseline}`;
       assert.deepEqual(await energyOf(me), [400, 400]);
     });
 
+    test('another cut of the same counts revokes nothing after the link has ended', async () => {
+      await useMap('register', 'mean_before = "1d"');
+      const me = await home();
+      const rows = rowsOf(me, [100, 300, 500, 600, 700]);
+      for (const part of [rows.slice(0, 3), rows.slice(3)]) await file(part);
+      await settle();
+      await metro.ok('/v1/links/end', { meter: me.number });
+      for (const part of [rows, rows.slice(4)]) await file(part);
+      assert.deepEqual(await energyOf(me), [400]);
+    });
+
     test('two meters count after one question, and the day of an exchange is no saving', async () => {
       await useMap('consumption', 'mean_before = "1d"');
       const [both, exchanged] = [await home(), await home()];
