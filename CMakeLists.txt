@@ -322,7 +322,7 @@ file(CONFIGURE OUTPUT embedded/zh.inc CONTENT "@entries@}\n" @ONLY)
 # Tables in the files of other people's programs. Knows neither the ledger nor the command line.
 tanji_library(table tools/lib/table)
 target_link_libraries(table
-    PUBLIC text
+    PUBLIC text tools_base
     PRIVATE Boost::json PkgConfig::icu PkgConfig::uchardet PkgConfig::pugixml PkgConfig::zip
             PkgConfig::zlib)
 

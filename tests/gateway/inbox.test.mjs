@@ -200,6 +200,40 @@ describe('inbox', () => {
     await hears(/"mixed.zip" .* "b.txt": there is no column card/);
   });
 
+  test('names in GBK are readable, cards with letters are masked, and tar and Deflate64 are named', async () => {
+    const { csv, taken } = await begin({ files });
+    const [rides, note] = ['\xb3\xcb\xb3\xb5', '\xcb\xb5\xc3\xf7']; // 乘车, 说明
+    const bytes = (text) => Buffer.from(text, 'latin1');
+    const windows = zipOf({ 'RIDE.csv': csv(), 'NOTE.txt': 'daily\n' }).toString('latin1').replaceAll('RIDE', rides).replaceAll('NOTE', note);
+    const large = zipOf({ 'a.csv': csv() });
+    large[8] = large[large.lastIndexOf('PK\x01\x02') + 10] = 9; // the method
+    const tar = execFileSync('tar', ['-czC', metro.folder, '-f-', 'map.toml']);
+    put({ 'w.zip': bytes(windows), 'large.zip': large, 'a.tar.gz': tar, 'm-FHDEIHCCB-04a3f2bc.csv': csv(), '.plain': csv() });
+    fs.renameSync(`${inbox}/.plain`, Buffer.concat([Buffer.from(inbox), bytes(`/x${rides}.csv`)]));
+    await read();
+    assert.deepEqual(await taken(), ['m-*********-********.csv live', 'w.zip/乘车.csv live', 'x乘车.csv live']);
+    assert.deepEqual(left(), ['unreadable/a.tar.gz', 'unreadable/large.zip']);
+    for (const cause of [/"large.zip" .* Deflate64/, /"a.tar.gz" .* without tar/]) await hears(cause);
+  });
+
+  test('a file and an upload wait while the machine cannot unpack them', async () => {
+    const [usual, folder] = [city.env.TMPDIR, `${city.folder}/${fresh()}`];
+    city.env.TMPDIR = folder;
+    const { csv, taken } = await begin({ files }).finally(() => (city.env.TMPDIR = usual));
+    const [upload, zip] = [`/v1/uploads/${fresh()}`, zipOf({ 'b.csv': csv(), 'readme.txt': 'daily\n' })];
+    const finish = () => metro.post(upload, { name: 'b.zip', sha256: sha256(zip) });
+    await metro.call('PUT', `${upload}?offset=0`, zip, { headers: { 'content-type': 'application/octet-stream' } });
+    put({ 'a.csv.gz': gzipSync(csv()) });
+    await read();
+    await hears(/"a.csv.gz" .* wait: cannot make a temporary file/);
+    assert.deepEqual([(await finish()).body.code, await taken()], ['upload_failed', []]);
+    fs.mkdirSync(folder);
+    await city.advance(11);
+    await read();
+    assert.equal((await finish()).body.detail, null, 'the note is skipped');
+    assert.deepEqual([await taken(), fs.readdirSync(folder)], [['a.csv.gz live', 'b.zip/b.csv live'], []]);
+  });
+
   test('a file goes to every scene whose columns it has, and a kept one is read again with a new map', async () => {
     const map = fs.readFileSync(`${metro.folder}/map.toml`, 'utf8').replace('SZMC', 'TRAM');
     const useColumn = (name) => fs.writeFileSync(`${metro.folder}/tram.toml`, map.replace('"number"', `"${name}"`));
@@ -215,14 +249,16 @@ describe('inbox', () => {
 
     fs.writeFileSync(`${metro.folder}/tram.toml`, 'no map');
     await city.advance(11);
-    put({ 'f.csv': csv() });
+    put({ 'ea.csv': csv().replace('number', 'order'), 'f.csv': csv() });
     await read();
-    await hears(/\.csv" and all later files wait: tram.toml/); // a round before f.csv arrived names a kept file
-    assert.ok(left().includes('f.csv'));
+    await city.advance(11); // a round may have come before the files
+    await read();
+    await hears(/"ea.csv" and later files of its scene wait: tram.toml/);
+    assert.deepEqual([left()[0], (await taken()).slice(4)], ['ea.csv', ['f.csv live']]);
     useColumn('order');
     await city.advance(11);
     await read();
-    assert.deepEqual([(await taken()).slice(4), listed()], [['f.csv live', 'x/c.csv tram live'], kept]);
+    assert.deepEqual([(await taken()).slice(4), listed()], [['ea.csv tram live', 'f.csv live', 'x/c.csv tram live'], kept]);
   });
 
   test('a kept file that is read again undoes neither a correction nor a withdrawal', async () => {

@@ -138,6 +138,20 @@ describe('uploads', () => {
     assert.match(await via(file, ['--yes']), /is live.*rides: 0 added/s);
   });
 
+  test('a dry run of a known file pays no card that was linked since, and accepting it does', async () => {
+    const [[ann], card] = [await riders(1), newCard()];
+    const file = saved(csvOf([ann.trip(10), ride(card, 20_000)]));
+    await via(file, ['--yes']);
+    const [[bob], last] = [await riders(1, { cards: [card] }), await newest()];
+    assert.match(await via(file, ['--dry-run']), /rides: 1 added, 0 changed, 0 revoked/);
+    assert.deepEqual(await newest(), last);
+    await issue();
+    await havePoints([ann, bob], 10, 0);
+    await via(file, ['--yes']);
+    await issue();
+    await havePoints([ann, bob], 10, 20);
+  });
+
   test('--via accepts and replaces, and revives a withdrawn file only for a person', async () => {
     const [ann] = await riders(1);
     const file = saved(csvOf([ann.trip(10)]));

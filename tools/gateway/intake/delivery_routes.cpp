@@ -1,6 +1,7 @@
 #include "tools/gateway/intake/delivery_routes.h"
 
 #include "ledger/base/rules.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/intake/pairing.h"
@@ -322,6 +323,10 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
         }
         db.transaction([&] {
             lock_facts(db);
+            if (accepts && changed.front().rows > 0) {
+                gateway.mark(delivery_mark, std::to_string(now()));
+                end_alarm(gateway, "no_rides");
+            }
             need_delivery_approval(gateway, call, changed, preview, result.lowered > 0);
             audit_preview(gateway, call, result);
             queue_ride_pairs(db, pairs, PairCause::replacement);

@@ -20,10 +20,14 @@ bool is_date_stamp(std::string_view digits) {
            digits.substr(4, 2) <= "12" && digits.substr(6, 2) <= "31";
 }
 
-// Calls `visit` with the start and length of each run of digits.
-void each_number(const std::string& text, const auto& visit) {
+constexpr std::string_view name_digits = "0123456789";
+constexpr std::string_view card_capitals = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+constexpr std::string_view card_hex_digits = "0123456789abcdef";
+
+// Calls `visit` with the start and length of each run of these characters.
+void each_run_of(std::string_view characters, const std::string& text, const auto& visit) {
     for (std::size_t at = 0, size = 0; at < text.size(); at += size + 1) {
-        size = std::min(text.find_first_not_of("0123456789", at), text.size()) - at;
+        size = std::min(text.find_first_not_of(characters, at), text.size()) - at;
         visit(at, size);
     }
 }
@@ -82,6 +86,18 @@ public:
             return {};
         }
         derive_due(gateway_);  // so that the checks compare with what is wanted now
+        if (is_held_repeat_ &&
+            preview_deliveries(gateway_, states_if_taken(delivery_)).added == 0) {
+            db_.transaction([&] {
+                lock_facts(db_);
+                discard_delivery(db_, delivery_.id);
+            });
+            return {
+                .outcome = FileResult::Outcome::taken,
+                .delivery = delivery_.replaces,
+                .is_repeated = true
+            };
+        }
         activate_or_hold();
         check_card_shapes(gateway_);
         return report(derive_due(gateway_));
@@ -118,7 +134,9 @@ private:
                 "WHERE fingerprint = $1 AND state <> 'reading' ORDER BY id DESC",
                 {fresh.fingerprint}
             );
-            is_repeated_ = earlier && earlier->map == fresh.map;
+            const bool is_same = earlier && earlier->map == fresh.map;
+            is_held_repeat_ = is_same && file_.is_held && earlier->state == "live";
+            is_repeated_ = is_same && !is_held_repeat_;
             delivery_ = is_repeated_ ? *earlier : fresh;
             if (is_repeated_) {
                 return;
@@ -182,7 +200,8 @@ private:
                 queue_ride_pairs(db_, pairs, PairCause::replacement);
             }
             if (auto replaced = find_delivery(db_, "WHERE id = $1", {delivery_.replaces});
-                replaced && !is_repeated_ && (is_live || replaced->state == "held")) {
+                replaced && !is_repeated_ &&
+                (is_live || (replaced->state == "held" && !file_.is_held))) {
                 replaced->state = "withdrawn";
                 update_delivery(db_, *replaced, true);
             }
@@ -195,7 +214,7 @@ private:
                                  : how_to_decide(delivery_.id))
                 );
             }
-            if (delivery_.rows > 0) {
+            if (delivery_.rows > 0 && !file_.is_held) {
                 gateway_.mark(delivery_mark, std::to_string(now()));
                 end_alarm(gateway_, "no_rides");
             }
@@ -316,14 +335,29 @@ private:
     std::optional<DeliveryRow> namesake_;
     std::string earlier_hold_reason_;  // why an earlier reading of the same rows was held
     bool is_repeated_ = false;
+    // In the live delivery, rows of newly linked cards would count at once. So it is a replacement.
+    bool is_held_repeat_ = false;
     bool is_inherited_ = false;  // release 0.3.0 has read these bytes
 };
 
 }  // namespace
 
+bool is_like_lettered_card(const std::string& word) {
+    return word.size() >= 8 && !has_date_in_name(word) &&
+           (word.find_first_not_of(card_capitals) == std::string::npos ||
+            word.find_first_not_of(card_hex_digits) == std::string::npos);
+}
+
 std::string redacted_file_name(std::string name) {
     constexpr std::size_t bytes_max = 300;
-    each_number(name, [&](std::size_t at, std::size_t size) {
+    for (const std::string_view characters : {card_capitals, card_hex_digits}) {
+        each_run_of(characters, name, [&](std::size_t at, std::size_t size) {
+            if (is_like_lettered_card(name.substr(at, size))) {
+                name.replace(at, size, size, '*');
+            }
+        });
+    }
+    each_run_of(name_digits, name, [&](std::size_t at, std::size_t size) {
         if (size > 4 && !is_date_stamp(name.substr(at, size))) {
             name.replace(at, size, size, '*');
         }
@@ -333,7 +367,7 @@ std::string redacted_file_name(std::string name) {
 
 bool has_date_in_name(const std::string& name) {
     bool has_date = false;
-    each_number(name, [&](std::size_t at, std::size_t size) {
+    each_run_of(name_digits, name, [&](std::size_t at, std::size_t size) {
         has_date =
             has_date || is_date_stamp(name.substr(at, size)) || parse_date(name.substr(at, 10));
     });

@@ -47,8 +47,11 @@ struct FileResult {
 // Throws 503 `event_key_missing` if a linked ride has no key. REQUIRES: outside a transaction.
 FileResult deliver_file(Gateway& gateway, const RideRulesPtr& rules, const IncomingFile& file);
 
+// Whether a word could be a card with letters: eight or more capitals and digits, or hexadecimal
+// digits, without a date.
+bool is_like_lettered_card(const std::string& word);
 // A file's name for alarms, escaped and in quotes. More than four digits in a row could be a card,
-// and are masked unless they are a date.
+// and are masked unless they are a date. So are cards with letters.
 std::string redacted_file_name(std::string name);
 // Whether the name has a date such as 20270601 or 2027-06-01.
 bool has_date_in_name(const std::string& name);

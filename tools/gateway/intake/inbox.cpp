@@ -1,10 +1,10 @@
 #include "tools/gateway/intake/inbox.h"
 
 #include "tools/gateway/core/alarms.h"
-#include "tools/gateway/intake/file_delivery.h"
+#include "tools/gateway/intake/file_members.h"
 #include "tools/gateway/intake/inbox_evidence.h"
 #include "tools/lib/rides/stated_rows.h"
-#include "tools/lib/table/packed_file.h"
+#include "tools/lib/table/system_failure.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -68,11 +68,6 @@ bool is_diverted(const std::filesystem::path& file) {
 bool is_unchanged(const InboxEntry& entry) {
     return !is_diverted(entry.is_link ? entry.path.parent_path() : entry.path) &&
            file_version(entry.path) == entry.version;
-}
-
-std::vector<RideRulesPtr> fitting_scenes(std::vector<RideRulesPtr> all, const std::string& file) {
-    std::erase_if(all, [&](const auto& rules) { return !tools::open_mapped(file, *rules->map); });
-    return all;
 }
 
 std::uint64_t count_rows(const table::PackedFile& packed, const std::vector<RideRulesPtr>& scenes) {
@@ -163,7 +158,8 @@ bool RideInbox::has_rides(const InboxEntry& entry) const {
     const auto fits = [&] {
         return !fitting_scenes(setup_.all_rules(gateway_), entry.path).empty();
     };
-    return entry.version.second > 0 && tools::try_call(fits).value_or(false);
+    // In doubt it has, because markers and notes are deleted unread.
+    return entry.version.second > 0 && tools::try_call(fits).value_or(true);
 }
 
 // Kept files come first, because later ones may correct them.
@@ -225,18 +221,29 @@ void RideInbox::report_if_late(const InboxEntry& entry) {
 
 void RideInbox::report_waiting(const std::string& name, const Message& cause) {
     failed_at_ = now();
-    const Message text = tr("{} and all later files wait: {}", redacted_file_name(name), cause);
+    const Message text =
+        tr("{} and later files of its scene wait: {}", redacted_file_name(name), cause);
     gateway_.alarm("inbox_unread", cause.english, text);
 }
 
-// When a file has to wait, later ones wait too, because they may correct it.
-void RideInbox::read_ready(std::vector<InboxEntry> ready) {
-    auto loaded = tools::try_call([&] { return setup_.all_rules(gateway_); });
-    if (!loaded && loaded.error().cause != tools::Cause::unavailable) {
-        report_waiting(ready.back().name, loaded.error().translatable());
-        return;
+// A file that waits also stops its other scenes, because their later files may correct it.
+bool RideInbox::waits_for_scene(const InboxEntry& entry) {
+    const std::set<std::string>& scenes = watched_[entry.path].scenes;
+    const auto stopped = std::ranges::find_if(stopped_, [&](const auto& each) {
+        return scenes.contains(each.first);
+    });
+    if (entry.kept_at || stopped == stopped_.end()) {
+        return false;
     }
-    const std::vector<RideRulesPtr> all = tools::unwrap(std::move(loaded));
+    report_waiting(entry.name, stopped->second);
+    for (const std::string& scene : scenes) {
+        stopped_.try_emplace(scene, stopped->second);
+    }
+    return true;
+}
+
+void RideInbox::read_ready(std::vector<InboxEntry> ready) {
+    std::vector<RideRulesPtr> all = setup_.all_rules(gateway_);
     changed_maps_.clear();
     for (const RideRulesPtr& rules : all) {
         const std::string map = gateway_.mac({"inbox map", rules->map_text});
@@ -253,12 +260,19 @@ void RideInbox::read_ready(std::vector<InboxEntry> ready) {
          day_of(lacking_->loaded_at) == today())) {
         return;
     }
+    const RideRulesPtr first_scene = all.front();
+    stopped_.clear();
     for (const RideRulesPtr& rules : all) {
-        if (const auto fault = rules->table_fault()) {
-            report_waiting(ready.front().name, *fault);
-            return;
+        if (const auto fault = scene_fault(gateway_, rules->scene.key)) {
+            stopped_[rules->scene.key] = *fault;
+            changed_maps_.erase(map_mark(*rules));
+            failed_at_ = now();
         }
     }
+    // A file that fits no map goes to the first scene, and so waits for a broken one.
+    std::ranges::stable_partition(all, [&](const auto& of) {
+        return stopped_.contains(of->scene.key);
+    });
     const auto mark_maps = [&] {
         for (const auto& [mark, map] : std::exchange(changed_maps_, {})) {
             gateway_.mark(mark, map);
@@ -267,12 +281,15 @@ void RideInbox::read_ready(std::vector<InboxEntry> ready) {
     for (const InboxEntry& entry : ready) {
         if (!entry.kept_at) {
             mark_maps();
+        } else if (changed_maps_.empty()) {
+            continue;
         }
         Reading reading{all};
         std::erase_if(reading.scenes, [&](const RideRulesPtr& rules) {
             return !match_name(rules->scene, entry.name);
         });
-        const bool is_readme = matches_any({"readme.txt", "说明.txt"}, entry.path.filename());
+        const bool is_readme =
+            matches_any({"readme.txt", "说明.txt"}, std::filesystem::path(entry.name).filename());
         reading.is_skipped = is_readme ? !has_rides(entry) : is_empty_part(entry, ready);
         try {
             if (!reading.is_skipped) {
@@ -280,11 +297,17 @@ void RideInbox::read_ready(std::vector<InboxEntry> ready) {
             }
         } catch (const table::ReadError& error) {
             reading.cause = error.message;
+        } catch (const tools::Failure& failure) {
+            if (failure.code != table::system_failed) {
+                throw;
+            }
+            report_waiting(entry.name, failure.translatable());
+            return;
         } catch (const Problem& problem) {
             if (problem.code != "event_key_missing") {
                 throw;
             }
-            lacking_ = all.front();
+            lacking_ = first_scene;
             lacking_file_ = entry.name;
             return;
         }
@@ -299,13 +322,16 @@ void RideInbox::read_ready(std::vector<InboxEntry> ready) {
 }
 
 void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
-    static const std::vector<std::string> notes{
-        "*readme*", "*说明*", "*.pdf", "*.doc", "*.docx", "*.ok", "*.md5", "*.sha256", "*_SUCCESS"
-    };
-    reading.is_unfinished =
-        !is_unchanged(entry) || std::ranges::any_of(entry.evidence, is_diverted);
+    reading.is_unfinished = !is_unchanged(entry) ||
+                            std::ranges::any_of(entry.evidence, is_diverted) ||
+                            waits_for_scene(entry);
     if (reading.is_unfinished) {
         return;
+    }
+    if (!entry.kept_at && ::access(entry.path.c_str(), R_OK) != 0) {
+        table::system_failure(
+            "the file cannot be read: {}", std::generic_category().message(errno)
+        );
     }
     const Mismatch mismatch = compare_with_evidence(entry, [&] {
         return count_rows(table::PackedFile(entry.path), reading.scenes);
@@ -316,47 +342,33 @@ void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
         return;
     }
     const table::PackedFile packed(entry.path);
-    bool has_table = false;
-    for (const std::string& member : packed.members()) {
-        const table::Input input = packed.open(member);
-        const bool is_note = matches_any(notes, member);
-        std::vector<RideRulesPtr> takers = is_note || reading.scenes.size() > 1
-                                               ? fitting_scenes(reading.scenes, input.path())
-                                               : reading.scenes;
-        if (takers.empty() && !is_note) {
-            takers = {reading.scenes.front()};  // it names the cause
-        }
-        has_table = has_table || !takers.empty();
-        bool is_wanted = false;
-        for (const RideRulesPtr& rules : takers) {
-            if (entry.kept_at && !changed_maps_.contains(map_mark(*rules))) {
-                reading.is_kept = true;
-                continue;
-            }
-            const FileResult result = deliver_file(
-                gateway_,
-                rules,
-                {.path = input.path(),
-                 .name = member.empty() ? entry.name : entry.name + '/' + member,
-                 .exported = export_time(*rules, entry.name),
-                 .mismatch = mismatch.detail,
-                 .is_complete = [&] { return is_unchanged(entry); },
-                 .kept_at = entry.kept_at,
-                 .is_shared = is_wanted || rules != takers.back()}
-            );
-            is_wanted = is_wanted || !result.is_left_out;
-            reading.is_unfinished = result.outcome == FileResult::Outcome::unfinished;
-            if (reading.is_unfinished) {
-                return;
-            }
-            reading.is_kept = reading.is_kept || result.outcome != FileResult::Outcome::taken;
-            if (reading.cause.empty() && result.outcome == FileResult::Outcome::unreadable) {
-                reading.cause =
-                    with_subject(member.empty() ? "" : redacted_file_name(member), result.cause);
-            }
-        }
+    const std::vector<MemberScene> members = assign_members(packed, reading.scenes);
+    for (const MemberScene& each : members) {
+        watched_[entry.path].scenes.insert(each.rules->scene.key);
     }
-    reading.cause = has_table ? reading.cause : tr("there are no rows in it");
+    reading.is_unfinished = waits_for_scene(entry);
+    if (reading.is_unfinished) {
+        return;
+    }
+    const auto file_for = [&](const RideRules& rules) -> std::optional<IncomingFile> {
+        if (entry.kept_at && !changed_maps_.contains(map_mark(rules))) {
+            reading.is_kept = true;
+            return std::nullopt;
+        }
+        return IncomingFile{
+            .path = entry.path,
+            .name = entry.name,
+            .exported = export_time(rules, entry.name),
+            .mismatch = mismatch.detail,
+            .is_complete = [&entry] { return is_unchanged(entry); },
+            .kept_at = entry.kept_at,
+        };
+    };
+    for (const FileResult& result : deliver_members(gateway_, packed, members, file_for)) {
+        reading.is_unfinished = result.outcome == FileResult::Outcome::unfinished;
+        reading.is_kept = reading.is_kept || result.outcome != FileResult::Outcome::taken;
+        reading.cause = reading.cause.empty() ? result.cause : reading.cause;
+    }
 }
 
 void RideInbox::finish(const InboxEntry& entry, const Reading& reading) {

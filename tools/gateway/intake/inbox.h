@@ -3,7 +3,8 @@
 // reading. A file that cannot be read, or gives unusually little, moves to the subfolder
 // `unreadable` for a week, and is read again when a map changes. An unfinished upload is deleted
 // after a week without change. Whatever stays unread for a day is an alarm. Alarms name causes and
-// line numbers, and never quote a cell.
+// line numbers, and never quote a cell. After a failure of the machine, all files wait. A broken
+// map stops only the files of its scene.
 
 #pragma once
 
@@ -30,8 +31,9 @@ private:
     struct Watched {
         std::vector<FileVersion> versions;  // of the file and its evidence
         TimeS since = 0;
-        bool is_early = false;  // its evidence came first, and disagrees
-        bool is_read = false;   // but it could not be removed
+        bool is_early = false;              // its evidence came first, and disagrees
+        bool is_read = false;               // but it could not be removed
+        std::set<std::string> scenes = {};  // that take it, once it was opened
     };
     struct Reading;
 
@@ -40,6 +42,7 @@ private:
     std::vector<InboxEntry> find_ready();
     void read_ready(std::vector<InboxEntry> ready);
     void deliver(const InboxEntry& entry, Reading& reading);
+    bool waits_for_scene(const InboxEntry& entry);
     void finish(const InboxEntry& entry, const Reading& reading);
     void report_if_late(const InboxEntry& entry);
     void report_waiting(const std::string& name, const Message& cause);
@@ -50,9 +53,10 @@ private:
     std::map<std::filesystem::path, Watched> watched_;
     std::map<std::filesystem::path, int> evidence_uses_;  // by files that are not yet read
     std::map<std::string, std::string> changed_maps_;     // marks to set once kept files are read
+    std::map<std::string, Message> stopped_;              // the scenes whose files wait, and why
     std::deque<std::string> unchecked_;  // the latest files that were read without a checksum
     TimeS swept_at_ = 0;
-    TimeS failed_at_ = 0;       // a map or table did not load
+    TimeS failed_at_ = 0;       // a file had to wait
     std::string lacking_file_;  // it missed an event key
     RideRulesPtr lacking_;      // in these rules
 };

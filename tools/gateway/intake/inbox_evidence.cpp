@@ -64,7 +64,7 @@ Mismatch compare_with_evidence(
         // a.md5 may be about a.json, and not about a.csv.
         const std::string other = is_checksum ? name.substr(0, name.rfind('.') + 1) : ".";
         if (is_own && file.stem() != entry.path.filename() && text.contains(other) &&
-            !text.contains(name)) {
+            !text.contains(name) && !text.contains(lowercase(entry.path.filename().string()))) {
             continue;
         }
         const bool is_md5 = has_checksum ? found.length(1) == 32 : matches_any({"*.md5"}, file);

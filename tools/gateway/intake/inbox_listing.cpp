@@ -1,5 +1,7 @@
 #include "tools/gateway/intake/inbox_listing.h"
 
+#include "tools/lib/table/packed_file.h"
+
 #include <algorithm>
 #include <map>
 
@@ -46,7 +48,7 @@ void list_folder(
     bool follows_links = false
 ) {
     for (const auto& found : std::filesystem::directory_iterator(folder)) {
-        const std::string name = found.path().filename().string();
+        const std::string name = table::decoded_file_name(found.path().filename());
         InboxEntry entry{found.path(), prefix + name, file_version(found.path())};
         std::error_code error;
         const std::filesystem::file_status status = found.symlink_status(error);
@@ -71,7 +73,7 @@ void list_folder(
 
 // unreadable/a/1811808000-3f9c-b.csv arrived as a/b.csv.
 void restore_name(InboxEntry& entry) {
-    const std::string file = entry.path.filename().string();
+    const std::string file = std::filesystem::path(entry.name).filename();
     const std::size_t dash = file.find('-');
     entry.kept_at = parse_amount(file.substr(0, dash)).value_or(now());
     entry.name.replace(entry.name.size() - file.size(), file.find('-', dash + 1) + 1, "");

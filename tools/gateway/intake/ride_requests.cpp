@@ -236,6 +236,7 @@ Json take_rides(Gateway& gateway, Call& call) try {
         settings.find_scene(body.text_or("scene", settings.name_of("")));
     RideValuer valuer(gateway);
     const RideRules& rules = *valuer.rules(scene != nullptr ? scene->key : "");
+    gateway.state<RideSetup>().rules(gateway, rules.scene.key);  // throws if its own map is broken
     if (scene == nullptr || rules.is_of_meters()) {
         body.error(
             "scene",

@@ -1,12 +1,11 @@
 #include "tools/gateway/intake/uploads.h"
 
 #include "tools/gateway/intake/delivery_routes.h"
-#include "tools/gateway/intake/file_delivery.h"
+#include "tools/gateway/intake/file_members.h"
 #include "tools/gateway/ride_data/fact_page.h"
 #include "tools/lib/base/file_digest.h"
 #include "tools/lib/base/files.h"
-#include "tools/lib/rides/mapped_rows.h"
-#include "tools/lib/table/packed_file.h"
+#include "tools/lib/table/system_failure.h"
 
 #include <algorithm>
 
@@ -93,42 +92,36 @@ Json append_part(Gateway& gateway, Call& call, const fs::path& file) {
 
 // Returns the receipt: the deliveries, and the last cause for which a scene could not read it.
 Json deliver_upload(Gateway& gateway, const IncomingFile& file, const std::string& scene) {
-    RideSetup& setup = gateway.state<RideSetup>();
+    std::vector<RideRulesPtr> scenes = gateway.state<RideSetup>().all_rules(gateway);
+    std::erase_if(scenes, [&](const auto& of) {
+        return !scene.empty() && of->scene.name != scene;
+    });
     std::vector<Json> data;
     Message cause;
-    const auto deliver = [&](const RideRulesPtr& rules, const IncomingFile& member) {
-        const FileResult result = deliver_file(gateway, rules, member);
-        const bool is_read = result.outcome != FileResult::Outcome::unfinished;
-        need(is_read, 503, "upload_failed", tr("the gateway is stopping: send the request again"));
-        if (const auto row = find_delivery(gateway.db(), "WHERE id = $1", {result.delivery})) {
-            data.push_back(delivery_json(gateway, *row).add("repeated", result.is_repeated));
-        }
-        cause = result.cause.empty() ? cause : result.cause;
-        return !result.is_left_out;
-    };
     try {
         const table::PackedFile packed(file.path);
-        for (const std::string& name : packed.members()) {
-            const table::Input input = packed.open(name);
-            IncomingFile member = file;
-            member.path = input.path();
-            member.name += name.empty() ? "" : '/' + name;
-            std::vector<RideRulesPtr> scenes = setup.all_rules(gateway);
-            std::erase_if(scenes, [&](const RideRulesPtr& of) {
-                return scene.empty() ? !tools::open_mapped(member.path, *of->map)
-                                     : of->scene.name != scene;
-            });
-            if (scenes.empty()) {
-                scenes = {setup.rules(gateway)};  // it names the cause
+        const std::vector<MemberScene> members = assign_members(packed, scenes);
+        for (const MemberScene& each : members) {
+            if (const auto fault = scene_fault(gateway, each.rules->scene.key)) {
+                throw Problem(503, "upload_failed", *fault);
             }
-            bool is_wanted = false;
-            for (const RideRulesPtr& rules : scenes) {
-                member.is_shared = is_wanted || rules != scenes.back();
-                is_wanted = deliver(rules, member) || is_wanted;
+        }
+        const auto file_for = [&](const RideRules&) { return file; };
+        for (const FileResult& result : deliver_members(gateway, packed, members, file_for)) {
+            const bool is_read = result.outcome != FileResult::Outcome::unfinished;
+            need(
+                is_read, 503, "upload_failed", tr("the gateway is stopping: send the request again")
+            );
+            if (const auto row = find_delivery(gateway.db(), "WHERE id = $1", {result.delivery})) {
+                data.push_back(delivery_json(gateway, *row).add("repeated", result.is_repeated));
             }
+            cause = result.cause.empty() ? cause : result.cause;
         }
     } catch (const table::ReadError& error) {
         cause = error.message;
+    } catch (const tools::Failure& failure) {
+        need(failure.code != table::system_failed, 503, "upload_failed", failure.translatable());
+        throw;
     }
     return json_object(
         {{"data", data}, {"detail", or_null(cause.english)}, {"detail_zh", or_null(cause.in("zh"))}}

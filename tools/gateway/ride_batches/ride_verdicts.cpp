@@ -115,6 +115,19 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
         touch_ride_batch(db, batch.corrects.value_or(""));
         request_cap_checks(db, id);
         gateway.count("rides_conflict", mark_conflicting_rides(db, id, conflicts));
+        if (!conflicts.empty() && db.one(
+                                      "SELECT n FROM rides WHERE batch = $1 AND state = 'conflict' "
+                                      "AND refused IS NOT NULL LIMIT 1",
+                                      {id}
+                                  )) {
+            gateway.alarm(
+                "correction_refused",
+                id,
+                tr("corrected rides of batch {} earn nothing, because their revocation forbade a "
+                   "new report, or another report came first",
+                   id)
+            );
+        }
         std::int64_t wrong = mark_sent_rides_wrong(db, id, refused);
         if (is_issued) {
             gateway.count("rides_issued", issue_sent_rides(db, id));

@@ -204,7 +204,13 @@ std::vector<RideRulesPtr> RideSetup::all_rules(Gateway& gateway) {
     std::vector<RideRulesPtr> all;
     all.reserve(settings.scenes.size());
     for (const SceneSettings& scene : settings.scenes) {
-        all.push_back(rules(gateway, scene.key));
+        const auto loaded = tools::try_call([&] { return rules(gateway, scene.key); });
+        const std::scoped_lock lock(mutex_);
+        const bool is_broken = !loaded && loaded.error().cause != tools::Cause::unavailable;
+        all.push_back(
+            is_broken && last_valid_.contains(scene.key) ? last_valid_.at(scene.key)
+                                                         : tools::unwrap(loaded)
+        );
     }
     return all;
 }
@@ -238,7 +244,11 @@ std::map<std::string, EarningPeriods> earning_periods(Gateway& gateway) {
 }
 
 std::int64_t report_within_days(Gateway& gateway) {
-    return gateway.state<RideSetup>().rules(gateway)->versions.front().report_within_days;
+    return gateway.state<RideSetup>()
+        .all_rules(gateway)
+        .front()
+        ->versions.front()
+        .report_within_days;
 }
 
 }  // namespace tanji::gateway

@@ -1,12 +1,18 @@
 #include "tools/lib/table/input.h"
 
+#include "tools/lib/table/system_failure.h"
+
 #include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <system_error>
+
+#include <fcntl.h>
+#include <unistd.h>
 
 namespace tanji::table {
 
@@ -18,6 +24,15 @@ std::string reason_of(int error) {
     return std::generic_category().message(error);
 }
 
+std::FILE* open_unnamed(std::string pattern) {
+    const int descriptor = ::mkostemp(pattern.data(), O_CLOEXEC);
+    if (descriptor < 0) {
+        return nullptr;
+    }
+    ::unlink(pattern.c_str());
+    return ::fdopen(descriptor, "w+");
+}
+
 class FileStream final : public ByteStream {
 public:
     explicit FileStream(std::FILE* file) : file_(file, &std::fclose) {}
@@ -25,7 +40,7 @@ public:
     std::size_t read(char* to, std::size_t max) override {
         const std::size_t count = std::fread(to, 1, max, file_.get());
         if (count == 0 && std::ferror(file_.get()) != 0) {
-            read_error("the file cannot be read: {}", reason_of(errno));
+            system_failure("the file cannot be read: {}", reason_of(errno));
         }
         return count;
     }
@@ -67,9 +82,14 @@ Input Input::open(const std::string& path) {
 }
 
 Input Input::copy_of(ByteStream& stream) {
-    std::FILE* const file = std::tmpfile();
+    std::error_code error;
+    const std::string name =
+        fs::temp_directory_path(error) / "tanji-XXXXXX";  // tmpfile() ignores TMPDIR
+    std::FILE* const file = error ? nullptr : open_unnamed(name);
     if (file == nullptr) {
-        read_error("cannot make a temporary file: {}", reason_of(errno));
+        system_failure(
+            "cannot make a temporary file: {}", reason_of(error ? error.value() : errno)
+        );
     }
     Input input;
     input.temporary_ = std::shared_ptr<std::FILE>(file, &std::fclose);
@@ -81,13 +101,17 @@ Input Input::copy_of(ByteStream& stream) {
         is_written = std::fwrite(bytes.data(), 1, count, file) == count;
     }
     if (!is_written || std::fflush(file) != 0) {
-        read_error("cannot write a temporary file: {}", reason_of(errno));
+        system_failure("cannot write a temporary file: {}", reason_of(errno));
     }
     return input;
 }
 
 ByteStreamPtr Input::stream() const {
     std::FILE* const file = std::fopen(path_.c_str(), "rbe");
+    constexpr std::array wrong_name{ENOENT, EACCES, ENOTDIR, ELOOP, ENAMETOOLONG, ENXIO};
+    if (file == nullptr && std::ranges::count(wrong_name, errno) == 0) {
+        system_failure("the file cannot be read: {}", reason_of(errno));
+    }
     if (file == nullptr) {
         read_error("the file cannot be read: {}", reason_of(errno));
     }

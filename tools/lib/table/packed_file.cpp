@@ -1,7 +1,11 @@
 #include "tools/lib/table/packed_file.h"
 
+#include "tools/lib/table/encoding.h"
+#include "tools/lib/table/system_failure.h"
+
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <filesystem>
 #include <fstream>
 
@@ -12,10 +16,10 @@ namespace {
 
 constexpr std::size_t members_max = 1'000;
 
-bool has_magic(const Input& input, std::string_view magic) {
-    std::string front(magic.size(), '\0');
-    input.stream()->read(front.data(), front.size());
-    return front == magic;
+bool has_magic(const Input& input, std::string_view magic, std::size_t offset = 0) {
+    std::string front(offset + magic.size(), '\0');
+    return input.stream()->read(front.data(), front.size()) == front.size() &&
+           front.ends_with(magic);
 }
 
 // Counts what a file unpacks to, because its own statement may be false.
@@ -100,7 +104,9 @@ void check_zip_end(const Input& input) {
     std::ifstream in(input.path(), std::ios::binary | std::ios::ate);
     const auto size = static_cast<std::size_t>(in.tellg());
     std::string tail(std::min(size, 1UZ << 17U), '\0');
-    in.seekg(-std::ssize(tail), std::ios::end).read(tail.data(), std::ssize(tail));
+    if (!in.seekg(-std::ssize(tail), std::ios::end).read(tail.data(), std::ssize(tail))) {
+        system_failure("the file cannot be read: {}", std::generic_category().message(errno));
+    }
     const auto number = [&](std::size_t at, std::size_t bytes) {
         std::uint64_t value = 0;
         while (bytes-- > 0) {
@@ -124,12 +130,26 @@ void check_zip_end(const Input& input) {
 
 }  // namespace
 
+std::string decoded_file_name(const std::string& name) {
+    if (is_ascii(name) || decoded(name, "UTF-8") == name) {
+        return name;
+    }
+    const std::string chinese = decoded(name, "GB18030");
+    return chinese.contains(damaged_character) ? name : chinese;
+}
+
 Input without_gzip(const Input& input) {
     if (!has_magic(input, "\x1F\x8B")) {
         return input;
     }
     GzipStream stream(input);
-    return Input::copy_of(stream);
+    Input content = Input::copy_of(stream);
+    constexpr std::size_t tar_magic_at = 257;
+    if (has_magic(content, {"ustar\0", 6}, tar_magic_at) ||
+        has_magic(content, {"ustar  \0", 8}, tar_magic_at)) {
+        read_error("a .tar.gz cannot be read; use zip, or gzip each file without tar");
+    }
+    return content;
 }
 
 PackedFile::PackedFile(const std::string& path) : input_(without_gzip(Input::open(path))) {

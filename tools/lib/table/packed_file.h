@@ -1,6 +1,7 @@
 // Unpacks gzip files, and zip files with several members. The bytes go to temporary files without a
 // name, so none survives the process. A file may unpack to 4,000 MB, and above 256 MB to 300 times
-// its size. A zip file may have 1,000 members. Everything here throws a ReadError.
+// its size. A zip file may have 1,000 members. Everything here throws a ReadError, or a
+// system_failure().
 
 #pragma once
 
@@ -9,6 +10,9 @@
 #include <optional>
 
 namespace tanji::table {
+
+// A file's name in UTF-8. Chinese Windows writes GBK. A name that is neither stays as it is.
+std::string decoded_file_name(const std::string& name);
 
 // The content of a gzip file. Any other input is returned as it is.
 Input without_gzip(const Input& input);

@@ -1,6 +1,8 @@
 #include "tools/lib/table/workbook.h"
 
 #include "ledger/base/time.h"
+#include "tools/lib/table/packed_file.h"
+#include "tools/lib/table/system_failure.h"
 #include "tools/lib/table/xml.h"
 
 #include <algorithm>
@@ -430,6 +432,23 @@ namespace {
 constexpr std::uint64_t ratio_max = 300;
 constexpr std::uint64_t harmless_bytes = 256'000'000;
 
+void fail_if_system_error(int zip_code) {
+    if (zip_code == ZIP_ER_OPEN || zip_code == ZIP_ER_READ || zip_code == ZIP_ER_MEMORY) {
+        system_failure("the system failed to read the zip file (libzip error {})", zip_code);
+    }
+}
+
+// libzip alone would take GBK for CP437.
+std::string zip_entry_name(zip_t* archive, zip_uint64_t index) {
+    const char* const raw = zip_get_name(archive, index, ZIP_FL_ENC_RAW);
+    const char* const guessed = zip_get_name(archive, index, 0);
+    if (raw == nullptr || guessed == nullptr) {
+        return "";
+    }
+    const std::string name = decoded_file_name(raw);
+    return name != raw ? name : guessed;
+}
+
 class EntryStream final : public ByteStream {
 public:
     EntryStream(std::shared_ptr<zip> archive, zip_file_t* file, std::uint64_t size)
@@ -441,6 +460,7 @@ public:
         const zip_int64_t count = zip_fread(file_.get(), to, max);
         const bool ends_early = count == 0 && left_ > 0 && max > 0;
         if (count < 0 || static_cast<std::uint64_t>(count) > left_ || ends_early) {
+            fail_if_system_error(zip_error_code_zip(zip_file_get_error(file_.get())));
             read_error("the file is damaged; get it again");
         }
         left_ -= static_cast<std::uint64_t>(count);
@@ -465,13 +485,14 @@ Archive::Archive(const Input& input) : input_(input) {
     int error = 0;
     zip_t* const opened = zip_open(input.path().c_str(), ZIP_RDONLY, &error);
     if (opened == nullptr) {
+        fail_if_system_error(error);
         read_error("the file is cut off or damaged; get it again");
     }
     zip_ = std::shared_ptr<zip>(opened, &zip_discard);
     const zip_int64_t count = zip_get_num_entries(opened, 0);
     for (zip_int64_t i = 0; i < count; ++i) {
-        const char* const name = zip_get_name(opened, static_cast<zip_uint64_t>(i), 0);
-        if (name != nullptr && !is_extra(name)) {
+        const std::string name = zip_entry_name(opened, static_cast<zip_uint64_t>(i));
+        if (!is_extra(name)) {
             names_.emplace_back(name);
         }
     }
@@ -482,13 +503,23 @@ bool Archive::has(std::string_view name) const {
 }
 
 ByteStreamPtr Archive::stream(const std::string& name) const {
+    const auto count = static_cast<zip_uint64_t>(zip_get_num_entries(zip_.get(), 0));
+    auto index = static_cast<zip_uint64_t>(zip_name_locate(zip_.get(), name.c_str(), 0));
+    for (zip_uint64_t i = 0; index >= count && i < count; ++i) {
+        index = zip_entry_name(zip_.get(), i) == name ? i : index;
+    }
     zip_stat_t about;
     zip_stat_init(&about);
-    if (zip_stat(zip_.get(), name.c_str(), 0, &about) != 0) {
+    if (zip_stat_index(zip_.get(), index, 0, &about) != 0) {
         read_error("there is no {} in it", name);
     }
     if (about.encryption_method != ZIP_EM_NONE) {
         read_error("{} has a password; save it without one", name);
+    }
+    if (about.comp_method == ZIP_CM_DEFLATE64) {
+        read_error(
+            "it is packed with Deflate64, as Windows does above 2 GB; use gzip, or zip with Deflate"
+        );
     }
     if (about.size > harmless_bytes && about.size / ratio_max > about.comp_size) {
         read_error(
@@ -498,8 +529,9 @@ ByteStreamPtr Archive::stream(const std::string& name) const {
             about.comp_size / 1'000
         );
     }
-    zip_file_t* const file = zip_fopen(zip_.get(), name.c_str(), 0);
+    zip_file_t* const file = zip_fopen_index(zip_.get(), index, 0);
     if (file == nullptr) {
+        fail_if_system_error(zip_error_code_zip(zip_get_error(zip_.get())));
         read_error("{} cannot be unpacked: {}", name, zip_strerror(zip_.get()));
     }
     return std::make_unique<EntryStream>(zip_, file, about.size);
