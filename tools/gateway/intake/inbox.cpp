@@ -270,8 +270,10 @@ void RideInbox::read_ready(std::vector<InboxEntry> ready) {
         }
     }
     // A file that fits no map goes to the first scene, and so waits for a broken one.
-    std::ranges::stable_partition(all, [&](const auto& of) {
-        return stopped_.contains(of->scene.key);
+    std::ranges::sort(all, {}, [&](const RideRulesPtr& of) {
+        return std::pair(
+            !stopped_.contains(of->scene.key), setup_.settings.find_scene(of->scene.name)
+        );
     });
     const auto mark_maps = [&] {
         for (const auto& [mark, map] : std::exchange(changed_maps_, {})) {
