@@ -95,10 +95,11 @@ public:
     RideSettings settings;
 
     // Both throw a Failure if a file is wrong or no node answers. REQUIRES: outside a transaction,
-    // and a scene has this key.
+    // and a scene has this key. In all_rules(), a scene whose map has broken keeps its last
+    // snapshot, so that the others go on.
     RideRulesPtr rules(Gateway& gateway, const std::string& scene = {});
     std::vector<RideRulesPtr> all_rules(Gateway& gateway);
-    // Like all_rules(), but a scene that fails to load keeps its last snapshot. REQUIRES: each has
+    // Like all_rules(), but also keeps the last snapshots if no node answers. REQUIRES: each has
     // loaded once, as it has after the start.
     std::vector<RideRulesPtr> last_valid_rules(Gateway& gateway);
     // The next calls load them again.
