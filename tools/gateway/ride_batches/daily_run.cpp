@@ -442,6 +442,14 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
         const auto unqualified =
             std::ranges::count(records, false, &tools::ImportedRecord::required);
         if (dry_run.code() == "activity_conflict") {
+            const auto was_revoked = [&](const auto& ride) {
+                return gateway_.db()
+                    .one("SELECT tag FROM rides WHERE tag = $1 AND refused IS NOT NULL", {ride.tag})
+                    .has_value();
+            };
+            if (std::ranges::any_of(rides, was_revoked)) {
+                alarm_refused_correction(gateway_);
+            }
             settle(std::exchange(rides, {}), RideState::conflict);
         } else if (text_of(dry_run.json, "reason") == "account_unknown") {
             unlink(records.at(refused_index()).record.account);

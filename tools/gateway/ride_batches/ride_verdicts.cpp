@@ -94,6 +94,15 @@ RecordIndexes records_in_conflict(NodeClient& node, const client::Batch& batch) 
 
 }  // namespace
 
+void alarm_refused_correction(Gateway& gateway) {
+    gateway.alarm(
+        "correction_refused",
+        "rides",
+        tr("corrected rides earn nothing, because their revocation forbade a new report, or "
+           "another report came first")
+    );
+}
+
 void apply_ride_verdict(Gateway& gateway, const std::string& id) {
     NodeClient& node = gateway.node();
     const client::Batch batch = node.read_batch(id);
@@ -120,13 +129,7 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
                                       "AND refused IS NOT NULL LIMIT 1",
                                       {id}
                                   )) {
-            gateway.alarm(
-                "correction_refused",
-                id,
-                tr("corrected rides of batch {} earn nothing, because their revocation forbade a "
-                   "new report, or another report came first",
-                   id)
-            );
+            alarm_refused_correction(gateway);
         }
         std::int64_t wrong = mark_sent_rides_wrong(db, id, refused);
         if (is_issued) {

@@ -33,4 +33,7 @@ RecordIndexes record_indexes(const std::optional<std::vector<std::int64_t>>& lis
 // Erases the rides of these records, and their facts. REQUIRES: inside a transaction.
 void erase_rides(Gateway& gateway, const std::string& batch, const RecordIndexes& records);
 
+// Reports that the ledger took corrected values of a revoked ride for a conflict.
+void alarm_refused_correction(Gateway& gateway);
+
 }  // namespace tanji::gateway
