@@ -2,6 +2,7 @@
 
 #include "tools/gateway/intake/delivery_routes.h"
 #include "tools/gateway/intake/derivation.h"
+#include "tools/gateway/intake/file_delivery.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/table/encoding.h"
 
@@ -76,7 +77,10 @@ Json list_rejects(Gateway& gateway) {
         } else if (const tools::DistanceTable* const table = valuer.stations_of(scene);
                    table != nullptr && tools::is_station_name(name) &&
                    !table->has(valuer.resolve(*table, name))) {
-            stations[{scene, redacted_station(table::ordinary(name))}] += row.integer("n");
+            const bool is_card = is_like_lettered_card(name) &&
+                                 std::ranges::none_of(table->stations(), is_like_lettered_card);
+            stations[{scene, is_card ? "…" : redacted_station(table::ordinary(name))}] +=
+                row.integer("n");
         }
     }
     std::vector<std::pair<Key, std::int64_t>> frequent(stations.begin(), stations.end());
