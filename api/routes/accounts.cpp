@@ -528,7 +528,7 @@ public:
           account_(account) {}
 
     void write(JsonWriter& out) {
-        auto batches = find_waiting_batches(view_, waiting_batches_max + 1);
+        auto batches = rides_.waiting().of(view_);
         bool more = batches.size() > waiting_batches_max;
         batches.resize(std::min(batches.size(), waiting_batches_max));
         out.name("waiting").open_array();

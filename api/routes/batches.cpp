@@ -191,7 +191,31 @@ private:
     Result<MemberReader> reader_;
 };
 
-Response list_batches(BatchRemainderCache& left, const Request& request, const ledger::View& view) {
+// Like find_batches(), but it reads only the candidates.
+std::vector<std::pair<CommandId, ledger::BatchRow>> find_batches_among(
+    const ledger::View& view,
+    std::vector<CommandId> candidates,
+    const std::optional<CommandId>& after,
+    std::size_t limit,
+    const auto& wanted
+) {
+    std::erase_if(candidates, [&](const CommandId& id) { return after && id <= *after; });
+    std::ranges::sort(candidates);
+    std::vector<std::pair<CommandId, ledger::BatchRow>> found;
+    for (auto id = candidates.begin(); id != candidates.end() && found.size() < limit; ++id) {
+        if (ledger::BatchRow row = *find_batch(view, *id); wanted(*id, row)) {
+            found.emplace_back(*id, std::move(row));
+        }
+    }
+    return found;
+}
+
+Response list_batches(
+    BatchRemainderCache& left,
+    WaitingBatchCache& waiting,
+    const Request& request,
+    const ledger::View& view
+) {
     Page page(request, view);
     const auto from = number_parameter(request, "from", 0, 1ULL << 53);
     const auto to = number_parameter(request, "to", 0, 1ULL << 53);
@@ -212,7 +236,16 @@ Response list_batches(BatchRemainderCache& left, const Request& request, const l
     };
     const Reading reading(left, request, view);
     const auto after = CommandId::from(page.after());
-    for (const auto& [id, row] : find_batches(view, after, page.limit(), wanted)) {
+    std::optional<std::vector<CommandId>> candidates;
+    if (state != nullptr && *state == "submitted") {
+        candidates = waiting.of(view);
+    } else if (from.value_or(0) > 0) {
+        candidates = find_batches_since(view, static_cast<TimeMs>(*from));
+    }
+    const auto found =
+        candidates ? find_batches_among(view, std::move(*candidates), after, page.limit(), wanted)
+                   : find_batches(view, after, page.limit(), wanted);
+    for (const auto& [id, row] : found) {
         JsonWriter out;
         out.open_object();
         reading.write(out, id, row);
@@ -512,8 +545,8 @@ void add_batch_routes(Router& router, Context& context) {
         "listActivities",
         "/v1/activities",
         {"provider", "methodology", "state", "from", "to"},
-        [left](const Request& request, const ledger::View& view) {
-            return list_batches(*left, request, view);
+        [left, &context](const Request& request, const ledger::View& view) {
+            return list_batches(*left, context.rides->waiting(), request, view);
         }
     );
     routes.show(
@@ -640,7 +673,7 @@ BatchRides::Found BatchRides::read(
 }
 
 void BatchRides::keep_only_waiting(const ledger::View& view) {
-    const std::vector<CommandId> listed = find_waiting_batches(view, SIZE_MAX);
+    const std::vector<CommandId> listed = waiting_.of(view);
     const std::set<CommandId> waiting(listed.begin(), listed.end());
     const std::scoped_lock lock(mutex_);
     purged_at_ = view.head().block;

@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "api/recent_batches.h"
 #include "api/record_list.h"
 #include "api/titles.h"
 #include "ledger/base/json.h"
@@ -97,12 +98,14 @@ public:
     void keep_only_waiting(const ledger::View& view);
 
     std::size_t accounts_max() const { return accounts_max_; }
+    WaitingBatchCache& waiting() { return waiting_; }
 
 private:
     using Entry = std::pair<CommandId, Found>;
     void cache(const CommandId& batch, const Found& rides, BlockIndex read_at);
 
     const std::size_t accounts_max_;
+    WaitingBatchCache waiting_;
     std::mutex mutex_;
     std::list<Entry> entries_;  // the last used first
     std::map<CommandId, std::list<Entry>::iterator> index_;

@@ -1,5 +1,6 @@
 // The caches of the read side change no answer, stay bounded, and keep nothing that was erased.
 #include "api/batch_summary.h"
+#include "api/recent_batches.h"
 #include "api/record_list.h"
 #include "tests/api/busy_city.h"
 
@@ -173,6 +174,56 @@ TEST_F(ReadCaches, EarningsComeOnceForEachAccountInPagesOfAnySize) {
     EXPECT_EQ(earned(start, 500), wanted);
     EXPECT_EQ(earned(start, 100), wanted);
     EXPECT_EQ(earned(start, 23), wanted);
+}
+
+TEST_F(ReadCaches, WaitingBatchesAreThoseOfEachViewInAnyOrder) {
+    std::vector views = {node_.local()};
+    for (int n = 101; n <= 104; ++n) {
+        const Batch submitted = submit_another(n);
+        views.push_back(node_.local());
+        if (n == 102) {
+            ASSERT_EQ(attest(submitted, 201).status, 200);
+        }
+        node_.pass(1'000);
+    }
+    node_.pass(100 * ms_per_day);
+    tick(2);
+    views.push_back(node_.local());
+    WaitingBatchCache cache;
+    for (const std::size_t n : {1U, 4U, 2U, 5U, 3U, 0U, 4U}) {
+        EXPECT_EQ(cache.of(*views[n]), find_waiting_batches(*views[n], SIZE_MAX)) << n;
+    }
+    EXPECT_EQ(cache.of(*views[4]).size(), 3U);
+    EXPECT_TRUE(cache.of(*views[5]).empty());
+}
+
+TEST_F(ReadCaches, ListsOfRecentAndWaitingBatchesArePagedById) {
+    TimeMs from = 0;
+    for (int n = 1'000; n < 1'040; ++n) {
+        node_.pass(1'000);
+        ASSERT_EQ(
+            upload_container(batch(2'500 - n, {{.account = bob, .serial = ++serial_}})).status, 201
+        );
+        from = n == 1'020 ? node_.local()->head().time : from;
+    }
+    EXPECT_LT(find_batches_since(*node_.local(), from)->size(), 40U);
+    std::vector<std::string> wanted;
+    for (int n = 1'461; n <= 1'480; ++n) {
+        wanted.push_back(id_of(n));
+    }
+    for (const std::string_view state : {"", "&state=submitted"}) {
+        const std::string first = fmt::format("/v1/activities?limit=7&from={}{}", from, state);
+        std::vector<std::string> listed;
+        for (std::string path = first; !path.empty();) {
+            const JsonValue page = json(get(path));
+            for (const JsonValue& each : *page.find("data")->array()) {
+                listed.push_back(each.text_in("id"));
+            }
+            const std::string next = page.text_in("next");
+            path = next.empty() ? "" : fmt::format("{}&cursor={}", first, next);
+        }
+        EXPECT_EQ(listed, wanted) << state;
+    }
 }
 
 TEST_F(ReadCaches, BatchSummaryIsAddedUpAgainOnlyAfterABatchChanges) {
