@@ -396,7 +396,11 @@ bool NoticeReader::read_lines(NoticeCursor& position, const ledger::Leaf& leaf) 
             return false;
         }
         ++lines_;
-        const auto line = ledger::read_line(lines.at(position.line));
+        const ByteView text = lines.at(position.line);
+        if (!is_spending(leaf.type) && !text.contains(R"("available")")) {
+            continue;  // saves parsing the lines of credits
+        }
+        const auto line = ledger::read_line(text);
         if (line && is_spending(leaf.type)) {
             if (is_full()) {
                 return false;
@@ -421,7 +425,7 @@ bool NoticeReader::read_lines(NoticeCursor& position, const ledger::Leaf& leaf) 
                 .kind = leaf.type == "redemption.refund" ? "refund" : "points",
                 .programme = line->unit,
                 .points = line->amount,
-                .settled = settled_by(position, *line),
+                .settled = settled_by(position, leaf, *line),
                 .grantor = batch && batch->is_grant ? batch->provider : "",
             }
         );
@@ -430,12 +434,23 @@ bool NoticeReader::read_lines(NoticeCursor& position, const ledger::Leaf& leaf) 
 }
 
 // How many of the line's points made up for a shortfall. REQUIRES: they became available.
-Amount NoticeReader::settled_by(const NoticeCursor& position, const ledger::Line& line) const {
+Amount NoticeReader::settled_by(
+    const NoticeCursor& position, const ledger::Leaf& leaf, const ledger::Line& line
+) const {
     if (!settle_shortfalls(view_.head().rules)) {
         return 0;
     }
-    const auto own =
-        view_.history(line.to_account->text(), std::pair(position.leaf, position.line + 1), 1);
+    const std::string account = line.to_account->text();
+    // The stored balance is that after the whole leaf. A first issue raises it only once for each
+    // account, so it was at least as high after this line.
+    if (leaf.type == "activity.attest" && !leaf.effects.replaced) {
+        const auto balance =
+            view_.get(ledger::schema::history(account, position.leaf, position.line));
+        if (balance && static_cast<Amount>(read_u64(*balance)) >= line.amount) {
+            return 0;
+        }
+    }
+    const auto own = view_.history(account, std::pair(position.leaf, position.line + 1), 1);
     const bool is_found = !own.empty() && own.front().leaf == position.leaf;
     return is_found ? std::clamp<Amount>(line.amount - own.front().balance, 0, line.amount) : 0;
 }

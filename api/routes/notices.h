@@ -101,7 +101,9 @@ private:
         LeafIndex index, const ledger::Leaf& leaf, const AccountEarnings& earned
     );
     bool read_lines(NoticeCursor& position, const ledger::Leaf& leaf);
-    Amount settled_by(const NoticeCursor& position, const ledger::Line& line) const;
+    Amount settled_by(
+        const NoticeCursor& position, const ledger::Leaf& leaf, const ledger::Line& line
+    ) const;
     Words words_of(const Points& points);
     void notify_of_custodian(
         const NoticeCursor& position, const ledger::Leaf& leaf, const ledger::Line& line
