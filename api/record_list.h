@@ -65,8 +65,9 @@ private:
 // list redacts what its view shows as erased, whenever the batch was cached. Thread-safe.
 class RecordCache {
 public:
-    // By default some 600,000 records.
-    explicit RecordCache(std::size_t bytes_max = 64U << 20U) : bytes_max_(bytes_max) {}
+    static constexpr std::size_t default_bytes = 64U << 20U;  // some 600,000 records
+
+    explicit RecordCache(std::size_t bytes_max = default_bytes) : bytes_max_(bytes_max) {}
 
     // Nothing if the records were pruned.
     std::optional<RecordList> find(

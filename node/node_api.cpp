@@ -4,6 +4,7 @@
 #include "node/build_info.h"
 #include "node/identity.h"
 #include "node/setup/setup.h"
+#include "node/startup.h"
 #include "tools/lib/version/version.h"
 
 #include <algorithm>
@@ -25,6 +26,10 @@ api::Limits limits_of(const Config& config) {
     limits.body_ms = static_cast<std::uint32_t>(1'000 * config.limits.body_timeout_s);
     limits.idle_ms = static_cast<std::uint32_t>(1'000 * config.limits.idle_timeout_s);
     return limits;
+}
+
+std::size_t record_cache_bytes(const Config& config) {
+    return std::max<std::size_t>(cache_bytes(config) / 4, api::RecordCache::default_bytes);
 }
 
 api::ApiSettings api_settings(const NodeApi::Dependencies& parts) {
@@ -82,6 +87,7 @@ NodeApi::NodeApi(const Dependencies& parts, const api::ApiSettings& settings)
           .rate_limits = rate_limits_,
           .settings = settings,
           .waiting = waiting_,
+          .records = std::make_shared<api::RecordCache>(record_cache_bytes(parts.context.config)),
       },
       router_(api::make_routes(context_)),
       admin_router_(api::make_admin_routes(context_, parts.operating, parts.admin)) {

@@ -268,7 +268,8 @@ std::vector<ConfigKey> make_keys() {
          whole(1, 86'400, AT(certify.refresh_s))},
 
         {"storage.cache_mb",
-         "Cache of the state: half for rows, half for known accounts.",
+         "Cache of the state: half for rows, half for known accounts. The newest rides "
+         "get another quarter of this, at least 64 MiB. It should hold a day's, at 110 bytes each.",
          whole(16, 1'048'576, AT(storage.cache_mb))},
         {"storage.flush_mb",
          "Memory for unflushed changes of the state. A flush starts when half of it is used.",
