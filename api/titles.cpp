@@ -39,18 +39,29 @@ void read_reasons(Titles::Method& method, const JsonValue& document) {
     }
 }
 
+// Only a vote publishes a document, so there are few.
+const Titles::Method& parse_once(const ledger::DocumentRow& row) {
+    thread_local std::map<Hash, Titles::Method> parsed;
+    const auto [it, is_new] = parsed.try_emplace(row.digest);
+    Titles::Method& method = it->second;
+    if (!is_new) {
+        return method;
+    }
+    if (const auto document = parse_tolerant_json(row.document)) {
+        method.zh = text_in(document->find("title"), "zh");
+        method.en = text_in(document->find("title"), "en");
+        method.utc_offset_minutes = minutes_in(*document);
+        read_reasons(method, *document);
+    }
+    return method;
+}
+
 }  // namespace
 
 const Titles::Method& Titles::methodology(const std::string& ref) {
     const auto [it, is_new] = methods_.try_emplace(ref);
-    const auto row = is_new ? find_methodology(view_, ref) : std::nullopt;
-    const auto document = row ? parse_tolerant_json(row->document) : Result<JsonValue>();
-    if (row && document) {
-        Method& made = it->second;
-        made.zh = text_in(document->find("title"), "zh");
-        made.en = text_in(document->find("title"), "en");
-        made.utc_offset_minutes = minutes_in(*document);
-        read_reasons(made, *document);
+    if (const auto row = is_new ? find_methodology(view_, ref) : std::nullopt) {
+        it->second = parse_once(*row);
     }
     return it->second;
 }

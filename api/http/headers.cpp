@@ -60,7 +60,8 @@ unsigned wait_ms(const Request& request) {
     return 5'000 + random % 10'000;
 }
 
-constexpr std::size_t packet_bytes = 1'400;
+// A smaller body fits TCP's initial congestion window, so compression would save no round trip.
+constexpr std::size_t uncompressed_bytes_max = 8'192;
 constexpr int gzip_level = 6;
 constexpr int window_bits = 15;
 constexpr int memory_level = 8;
@@ -181,7 +182,7 @@ void ask_to_reconnect(Response& response, const Request& request) {
 
 Response compressed(const Request& request, Response response) {
     response.with("Vary", "Accept-Encoding");
-    if (response.body.size() <= packet_bytes || !accepts_gzip(request)) {
+    if (response.body.size() <= uncompressed_bytes_max || !accepts_gzip(request)) {
         return response;
     }
     std::string small = gzip(response.body);

@@ -42,8 +42,8 @@ std::string http_date(TimeMs time);
 // that contains the error and the time to wait.
 void ask_to_reconnect(Response& response, const Request& request);
 
-// Compresses the body with gzip (RFC 1952) if the caller accepts that and it fills more than a
-// packet. The entity tag becomes weak then, because the uncompressed body has it, too.
+// Compresses the body with gzip (RFC 1952) if the caller accepts that and it exceeds 8 KiB. The
+// entity tag becomes weak then, because the uncompressed body has it, too.
 Response compressed(const Request& request, Response response);
 
 }  // namespace tanji::api

@@ -3,6 +3,7 @@
 // which does not learn the account unless it is also the custodian. A voucher is shown to any
 // caller that knows its commitment.
 
+#include "api/http/headers.h"
 #include "api/points_json.h"
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
@@ -29,7 +30,7 @@ Response list_offers(const Request& request, const ledger::View& view) {
     for (const auto& [id, offer] : find_offers(view, page.after(), page.limit(), wanted)) {
         page.add(offer_json(view, id, offer), id);
     }
-    return page.reply(open ? Walk::changing : Walk::stable);
+    return compressed(request, page.reply(open ? Walk::changing : Walk::stable));
 }
 
 Response show_offer(const Request& request, const ledger::View& view) {

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <cassert>
+#include <mutex>
 
 namespace tanji::api {
 namespace {
@@ -65,15 +66,21 @@ Result<std::pair<Grant, TimeMs>> read_grant_payload(
     return std::pair(std::move(grant), not_after);
 }
 
-// A client sends one grant with many requests, so each thread remembers recent valid signatures.
+// A client sends one grant with many requests, so the node remembers recent valid signatures.
 bool verify_grant_once(const PublicKey& key, ByteView payload, const Signature& signature) {
-    thread_local std::array<std::optional<Hash>, 256> valid;
+    static std::mutex mutex;
+    static std::array<std::optional<Hash>, 256> valid;
     const Hash digest = sha256(Bytes(key.view()).append(signature.view()).append(payload));
     std::optional<Hash>& slot = valid.at(read_u32(digest.view()) % valid.size());
-    if (slot != digest && verify(key, dsse_message(grant_payload_type, payload), signature)) {
-        slot = digest;
+    if (const std::scoped_lock lock(mutex); slot == digest) {
+        return true;
     }
-    return slot == digest;
+    if (!verify(key, dsse_message(grant_payload_type, payload), signature)) {
+        return false;
+    }
+    const std::scoped_lock lock(mutex);
+    slot = digest;
+    return true;
 }
 
 }  // namespace

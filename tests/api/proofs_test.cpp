@@ -238,18 +238,19 @@ TEST_F(Proofs, ALeafThatIsTooLongForABundleDoesNotStopTheNode) {
 }
 
 // A phone reads all entries to add them up.
-TEST_F(Proofs, EntriesAndReceiptsHonorAcceptEncoding) {
+TEST_F(Proofs, LargeAnswersHonorAcceptEncoding) {
     const std::string width = std::to_string(node_.local()->head().size);
-    for (const std::string& path :
-         {"/log/tile/entries/000.p/" + width, std::string("/v1/leaves/0/receipt")}) {
-        const Response plain = get(path);
-        const Response small = get(path, {}, {{"accept-encoding", "gzip"}});
-        EXPECT_EQ(plain.field("Content-Encoding"), nullptr);
-        ASSERT_NE(small.field("Content-Encoding"), nullptr) << path;
-        EXPECT_LT(small.body.size() * 2, plain.body.size());
-        EXPECT_EQ(unzipped(small.body), plain.body);
-        EXPECT_EQ(*small.field("Vary"), "Accept-Encoding");
-    }
+    const std::string entries = "/log/tile/entries/000.p/" + width;
+    const Response plain = get(entries);
+    const Response small = get(entries, {}, {{"accept-encoding", "gzip"}});
+    EXPECT_EQ(plain.field("Content-Encoding"), nullptr);
+    ASSERT_NE(small.field("Content-Encoding"), nullptr);
+    EXPECT_LT(small.body.size() * 2, plain.body.size());
+    EXPECT_EQ(unzipped(small.body), plain.body);
+    EXPECT_EQ(*small.field("Vary"), "Accept-Encoding");
+    const Response receipt = get("/v1/leaves/1/receipt", {}, {{"accept-encoding", "gzip"}});
+    EXPECT_EQ(receipt.status, 200);
+    EXPECT_EQ(receipt.field("Content-Encoding"), nullptr) << "below 8 KiB";
     const std::string hashes = "/log/tile/0/000.p/" + width;
     EXPECT_EQ(get(hashes, {}, {{"accept-encoding", "gzip"}}).field("Content-Encoding"), nullptr);
 }
