@@ -29,6 +29,10 @@ expect 77 77 node20
 expect 77 1 ./package
 expect 77 1 bin/tanjid node20
 expect 2 2 misspelt
+for case in 20.9.0:77 20.19.0:0 22.12.0:0 18.20.4:77; do
+    printf '#!/bin/sh\necho v%s\n' "${case%:*}" >bin/node
+    expect "${case#*:}" "${case#*:}" node20.19
+done
 (unset TANJI_SHARED_DATA && expect 77 77 shared_data)
 (export TANJI_SHARED_DATA=folder && expect 0 0 shared_data)
 

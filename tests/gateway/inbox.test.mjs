@@ -7,7 +7,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { chat, city, fresh, metro, sha256 } from './city.mjs';
+import { chat, city, fresh, metro, run, sha256 } from './city.mjs';
 import { ride } from './people.mjs';
 import { columns, csvOf, daysAgo, deliver, hears, inbox, localTime, newCard, riders, withKm } from './providing.mjs';
 
@@ -216,22 +216,28 @@ describe('inbox', () => {
     for (const cause of [/"large.zip" .* Deflate64/, /"a.tar.gz" .* without tar/]) await hears(cause);
   });
 
-  test('a file and an upload wait while the machine cannot unpack them', async () => {
+  test('a file and an upload wait while the machine cannot unpack them, and a later correction stands', async () => {
     const [usual, folder] = [city.env.TMPDIR, `${city.folder}/${fresh()}`];
     city.env.TMPDIR = folder;
-    const { csv, taken } = await begin({ files }).finally(() => (city.env.TMPDIR = usual));
+    const { me, csv, taken } = await begin({ files }).finally(() => (city.env.TMPDIR = usual));
     const [upload, zip] = [`/v1/uploads/${fresh()}`, zipOf({ 'b.csv': csv(), 'readme.txt': 'daily\n' })];
     const finish = () => metro.post(upload, { name: 'b.zip', sha256: sha256(zip) });
     await metro.call('PUT', `${upload}?offset=0`, zip, { headers: { 'content-type': 'application/octet-stream' } });
-    put({ 'a.csv.gz': gzipSync(csv()) });
+    const trip = me.trip(10);
+    put({ 'a.csv.gz': gzipSync(csvOf([trip])) });
     await read();
-    await hears(/"a.csv.gz" .* wait: cannot make a temporary file/);
-    assert.deepEqual([(await finish()).body.code, await taken()], ['upload_failed', []]);
+    put({ 'c.csv': csvOf([withKm(trip, 20)]) });
+    await city.advance(11);
+    await read();
+    await hears(/"a.csv.gz" waits.*: cannot make a temporary file/);
+    assert.deepEqual([(await finish()).body.code, await taken()], ['upload_failed', ['c.csv live']]);
     fs.mkdirSync(folder);
     await city.advance(11);
     await read();
+    const [{ wanted }] = await metro.sql(`SELECT wanted FROM rides WHERE link = '${me.links.metro}'`);
+    assert.match(wanted, / 20000\b/);
     assert.equal((await finish()).body.detail, null, 'the note is skipped');
-    assert.deepEqual([await taken(), fs.readdirSync(folder)], [['a.csv.gz live', 'b.zip/b.csv live'], []]);
+    assert.deepEqual([await taken(), fs.readdirSync(folder)], [['a.csv.gz live', 'b.zip/b.csv live', 'c.csv live'], []]);
   });
 
   test('a file goes to every scene whose columns it has, and a kept one is read again with a new map', async () => {
@@ -255,10 +261,16 @@ describe('inbox', () => {
     await read();
     await hears(/"ea.csv" and later files of its scene wait: tram.toml/);
     assert.deepEqual([left()[0], (await taken()).slice(4)], ['ea.csv', ['f.csv live']]);
+    await metro.kill();
+    put({ 'g.csv': csv() });
+    await metro.start();
+    await read();
+    assert.deepEqual([left()[0], (await taken()).at(-1)], ['ea.csv', 'g.csv live'], 'also after a restart');
+    assert.match(await run(city.gatewayProgram, ['check'], { cwd: metro.folder, status: 2 }), /tram.toml/);
     useColumn('order');
     await city.advance(11);
     await read();
-    assert.deepEqual([(await taken()).slice(4), listed()], [['ea.csv tram live', 'f.csv live', 'x/c.csv tram live'], kept]);
+    assert.deepEqual([(await taken()).slice(4), listed()], [['ea.csv tram live', 'f.csv live', 'g.csv live', 'x/c.csv tram live'], kept]);
   });
 
   test('a kept file that is read again undoes neither a correction nor a withdrawal', async () => {

@@ -167,6 +167,20 @@ describe('rides', () => {
     await havePoints(all, 30);
   });
 
+  test('a correction that a revocation forbade is an alarm', async () => {
+    const [me] = await riders(1);
+    const trip = me.trip(30);
+    await results(trip);
+    for (const { id } of await issue()) {
+      await city.apply('activity.revoke', { batch: id, records: null, reason: 'false_data', free: false, evidence: null }, city.key('verifier'));
+    }
+    await send();
+    await results(withKm(trip, 20));
+    await issue();
+    await hears(/corrected rides earn nothing/);
+    await havePoints([me], 0);
+  });
+
   test('a ride that `tanji import` reported first has the same tag, and is a conflict for good', async () => {
     const all = await riders(1);
     const [a, b, c] = [10, 20, 40].map((km) => all[0].trip(km));
@@ -381,13 +395,14 @@ describe('rides', () => {
       return ['rides_invalid', 'ride_files_unreadable'].map((name) => metrics[`tanji_gateway_today{counter="${name}"}`] ?? 0);
     };
     const before = await faults();
-    for (const [who, station, more] of [[newCard(), 'Z', 0], [card, 'A', 0], [card, 'Z', 1]]) {
+    for (const [who, station, more] of [[newCard(), 'Z', 0], [card, 'A', 0], [card, 'CBDEIHAAA', 1]]) {
       deliver(`card_no,deal_date,deal_type,station\n${who},${day} 12:00:00,地铁入站,A\n${who},${day} 12:30:00,地铁出站,${station}\n`);
       await issue();
       assert.deepEqual(await faults(), before.map((count) => count + more));
     }
     fs.rmSync(`${inbox}/unreadable`, { recursive: true });
-    assert.notDeepEqual((await metro.ok('/v1/rejects')).stations, []);
+    const names = (await metro.ok('/v1/rejects')).stations.map(({ name }) => name);
+    assert.deepEqual([names.includes('…'), names.includes('CBDEIHAAA')], [true, false], 'a card with letters is masked');
     await metro.ok('/v1/links/end', { card });
     assert.deepEqual((await metro.ok('/v1/rejects')).stations, []);
   });

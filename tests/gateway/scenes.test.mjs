@@ -6,7 +6,7 @@ import { afterEach, before, describe, test } from 'node:test';
 import { chat, city, consentText, fresh, lacks, metro, until, wallet } from './city.mjs';
 import { advanceTo, dateOf, decide, pack, publish, today } from './governors.mjs';
 import { freshCard, person } from './people.mjs';
-import { assertNoTrace, deliver, inbox, inboxFiles, issue, send } from './providing.mjs';
+import { assertNoTrace, deliver, hears, inbox, inboxFiles, issue, send } from './providing.mjs';
 
 const busText = '我同意上传此卡的公交乘车记录。\nI agree that bus rides of this card go to the ledger.\n';
 const meterText = '我同意上传此电表每天的用电量。\nI agree that daily readings of this meter go to the ledger.\n';
@@ -307,6 +307,17 @@ describe('scenes', () => {
       assert.deepEqual(chat.of('metro').slice(heard).filter((line) => line.includes('"power-')), []);
     });
 
+    test('pays nothing for a catch-up after missing days, or for the day on which it fell silent', async () => {
+      const [gap, stopped, first] = [await household(11), await household(11), today() - 11];
+      await power(readings(gap.number, usual(first + 3, 8).set(first, 14).set(first + 3, 42)), readings(stopped.number, usual(first, 7).set(first + 7, 5)));
+      const unsent = () => metro.sql(`SELECT link FROM rides WHERE link IN ('${gap.links.metro}', '${stopped.links.metro}') AND wanted <> ''`);
+      await power(readings(stopped.number, [[first + 8, 0]]));
+      assert.deepEqual(await unsent(), []);
+      await power(readings(stopped.number, [[first + 8, 14]]));
+      assert.equal((await unsent()).length, 2, 'the true reading restores the saving');
+      await settle();
+    });
+
     test('is linked in the wallet page, which speaks of electricity', { skip: city.isPostgres || lacks('chromium') }, async (context) => {
       const { openBrowser, openPages } = await import('../../api/pages/test/browser.mjs');
       const { lookAt, phone, shows, submitKey, visit } = await import('../../api/pages/test/in_wallet.mjs');
@@ -428,6 +439,17 @@ inputs.baseline_energy_wh.${baseline}`;
       assert.deepEqual(await energyOf(me), [500, 300]);
       await decideOn(correction, 'withdraw');
       assert.deepEqual(await energyOf(me), [400, 400]);
+    });
+
+    test('a day that still lacks readings after two days is an alarm', async () => {
+      await useMap('consumption', 'mean_before = "1d"');
+      const rows = rowsOf(await home(), [50, 50, 50]);
+      const [completed, open] = [await file(rows.slice(0, 1)), await file(rows.slice(1))];
+      assert.deepEqual([completed.balance, open.balance], [{ readings_missing: 1 }, { readings_missing: 1, usual_unknown: 1 }]);
+      await metro.sql(`UPDATE deliveries SET arrived = arrived - 2 * 86400 WHERE id >= ${completed.delivery}`);
+      await metro.sql("DELETE FROM marks WHERE name = 'rides.readings_checked'");
+      assert.deepEqual(await metro.runJobs('rides_check'), []);
+      await hears(RegExp(`of 1 deliveries still lack readings.* Delivery ${open.delivery} `));
     });
 
     test('another cut of the same counts revokes nothing after the link has ended', async () => {

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { afterEach, before, describe, test } from 'node:test';
 import { city, fresh, launch, metro, run, sha256 } from './city.mjs';
 import { ride } from './people.mjs';
-import { assertNoTrace, csvOf, dayMs, deliver, havePoints, hears, inbox, issue, newCard, riders, withKm } from './providing.mjs';
+import { assertNoTrace, columns, csvOf, dayMs, deliver, havePoints, hears, inbox, issue, newCard, riders, withKm } from './providing.mjs';
 
 const cwd = `${city.folder}/uploads`;
 const parts = `${inbox}/.uploads`;
@@ -136,6 +136,19 @@ describe('uploads', () => {
     await issue();
     await havePoints(all, 10, 20);
     assert.match(await via(file, ['--yes']), /is live.*rides: 0 added/s);
+  });
+
+  test('counters and alarms wait until the file is accepted', async () => {
+    const [ann] = await riders(1);
+    const file = saved(csvOf([{ ...ann.trip(10), status: 'A' }, { ...ride(newCard(), 10_000), status: 'B' }], [...columns, 'status']));
+    const unlinked = async () => Number((await metro.sql("SELECT SUM(n) AS n FROM counters WHERE name = 'rides_not_linked'"))[0].n);
+    const before = await unlinked();
+    await via(file, ['--dry-run']);
+    assert.deepEqual([await unlinked(), metro.log().includes(file)], [before, false]);
+    await via(file, ['--yes']);
+    await hears(/"f.*status column has several values/);
+    await metro.ok(`/v1/deliveries/${(await newest()).delivery}/accept`, { newest: true });
+    assert.equal(await unlinked(), before + 1);
   });
 
   test('a dry run of a known file pays no card that was linked since, and accepting it does', async () => {

@@ -135,8 +135,7 @@ describe("a city's year", () => {
     assert.match(await runPoolingUnit(), /in 1 assignment/);
     await city.advance(dayS);
     assert.deepEqual([await heldBy(citizen.account), await alarms()], [0, 1]);
-    assert.equal((await wallet.post('/v1/pooling/outcomes', { outcomes: [{ id: fresh() }] }, { as: 'pool' })).body.code, 'fields_invalid');
-    const outcomes = Array.from({ length: 5 }, () => ({ id: fresh(), applied: false }));
+    const outcomes = [{ id: fresh() }, ...Array.from({ length: 4 }, () => ({ id: fresh(), applied: false }))];
     await wallet.post('/v1/pooling/outcomes', { outcomes }, { as: 'pool' });
     await until(() => chat.of('wallet').some((line) => line.includes('journalctl -u tanji-pool')));
 

@@ -4,6 +4,7 @@
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/intake/derivation.h"
+#include "tools/gateway/intake/file_delivery.h"
 #include "tools/gateway/intake/pairing.h"
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/office/approvals.h"
@@ -333,6 +334,9 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
             for (DeliveryRow& each : changed) {
                 each.rows = delivery_with_id(db, each.id).rows;  // requests may have added some
                 update_delivery(db, each, true);
+            }
+            if (accepts) {
+                apply_deferred_reports(gateway, changed.front().id);
             }
             if (is_newest) {
                 begin_restatement(db, changed.front().id);

@@ -43,7 +43,8 @@ void count_rides(Gateway& gateway, const PageResult& result, Day first_day) {
         const std::string& outcome = key.second;
         const Attention attention = attention_of(outcome);
         if (attention == Attention::lone_tap || outcome == "same_station" ||
-            outcome == "usual_unknown" || outcome == "meter_silent") {
+            outcome == "usual_unknown" || outcome == "readings_missing" ||
+            outcome == "meter_silent") {
             gateway.count("ride_rows_skipped", rows.count);
         } else if (outcome == "too_late" || outcome == "not_linked") {
             rides[outcome] += rows.count;
@@ -63,7 +64,7 @@ void count_rides(Gateway& gateway, const PageResult& result, Day first_day) {
 void inherit_gate_entries(Gateway& gateway) {
     Database& db = gateway.db();
     while (!gateway.is_stopping() && db.one("SELECT link FROM gate_entries LIMIT 1")) {
-        const RideRulesPtr rules = gateway.state<RideSetup>().rules(gateway);
+        const RideRulesPtr rules = gateway.state<RideSetup>().all_rules(gateway).front();
         db.transaction([&] {
             lock_facts(db);
             FactPage page(gateway);

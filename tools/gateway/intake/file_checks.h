@@ -17,9 +17,8 @@ struct Suspicion {
 };
 
 // The first reason to hold a file: `count_differs`, `exported_later`, `same_name`, `rides_shifted`,
-// `meter_renamed`
-// or `takes_back`. `namesake` is the last live file with its name. REQUIRES: the facts are stored,
-// and do not count yet.
+// `meter_renamed` or `takes_back`. `namesake` is the last live file with its name. REQUIRES: the
+// facts are stored, and do not count yet.
 std::optional<Suspicion> find_reason_to_hold(
     Gateway& gateway,
     const IncomingFile& file,

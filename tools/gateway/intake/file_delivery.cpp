@@ -99,7 +99,9 @@ public:
             };
         }
         activate_or_hold();
-        check_card_shapes(gateway_);
+        if (!file_.is_held) {
+            check_card_shapes(gateway_);
+        }
         return report(derive_due(gateway_));
     }
 
@@ -153,6 +155,7 @@ private:
                     db_, "WHERE name_key = $1 AND state = 'live' ORDER BY id DESC", {fresh.name_key}
                 );
             }
+            delivery_.as_of = delivery_.as_of != 0 ? delivery_.as_of : file_.stamp;
             delivery_.as_of = delivery_.as_of != 0 ? delivery_.as_of : take_stamps(gateway_);
             insert_delivery(gateway_, delivery_);
         });
@@ -254,15 +257,17 @@ private:
                                      : find_shortage(gateway_, delivery_);
         const auto stale = new_rows.find({delivery_.id, "stale"});
         db_.transaction([&] {
-            count_result(gateway_, "invalid", unread);
-            count_result(gateway_, "not_linked", totals.unlinked);
-            count_result(gateway_, "too_late", totals.refused.count("too_late"));
-            count_result(
-                gateway_,
-                "known",
-                totals.refused.count("repeated") + (is_repeated_ ? totals.tagged : 0)
+            deferred_.clear();
+            count("rides_invalid", unread);
+            count("rides_not_linked", totals.unlinked);
+            count("rides_too_late", totals.refused.count("too_late"));
+            count(
+                "rides_known", totals.refused.count("repeated") + (is_repeated_ ? totals.tagged : 0)
             );
-            gateway_.count("ride_rows_skipped", totals.skipped);
+            count("ride_rows_skipped", totals.skipped);
+            if (!totals.damage.empty()) {
+                alarm("card_damaged", totals.damage);
+            }
             if (faulty > 0 && !is_unreadable && !file_.is_held) {
                 alarm("rows_invalid", faults + tr(". Delivery {} lists them", delivery_.id));
             }
@@ -306,6 +311,11 @@ private:
                     "file_repeated", tr("it was read before the upgrade. It undoes no correction")
                 );
             }
+            if (file_.is_held && !is_repeated_) {
+                exchange_deferred_reports(
+                    db_, delivery_.id, json_object({{"reports", deferred_}}).text()
+                );
+            }
         });
         using Outcome = FileResult::Outcome;
         return {
@@ -320,9 +330,23 @@ private:
         };
     }
 
-    void alarm(std::string_view kind, const Message& text) {
-        const std::string subject = delivery_.state == "held" ? subject_ : past_event(subject_);
-        gateway_.alarm(kind, subject, with_subject(redacted_file_name(file_.name), text));
+    void count(std::string_view counter, std::int64_t rows) {
+        if (rows > 0 && file_.is_held) {
+            deferred_.push_back(json_object({{"counter", counter}, {"rows", rows}}));
+        } else if (rows > 0) {
+            gateway_.count(counter, rows);
+        }
+    }
+
+    void alarm(std::string_view kind, const Message& detail) {
+        const Message text = with_subject(redacted_file_name(file_.name), detail);
+        if (file_.is_held) {
+            deferred_.push_back(
+                json_object({{"alarm", kind}, {"en", text.english}, {"zh", text.in("zh")}})
+            );
+        } else {
+            gateway_.alarm(kind, delivery_.state == "held" ? subject_ : past_event(subject_), text);
+        }
     }
 
     Gateway& gateway_;
@@ -331,6 +355,7 @@ private:
     const IncomingFile& file_;
     FileIntake intake_;
     std::string subject_ = random_id();
+    std::vector<Json> deferred_;  // see apply_deferred_reports()
     DeliveryRow delivery_;
     std::optional<DeliveryRow> namesake_;
     std::string earlier_hold_reason_;  // why an earlier reading of the same rows was held
@@ -391,6 +416,19 @@ FileResult deliver_file(Gateway& gateway, const RideRulesPtr& rules, const Incom
         }
     });
     return result;
+}
+
+void apply_deferred_reports(Gateway& gateway, facts::DeliveryId id) {
+    const JsonValue deferred = json_of(exchange_deferred_reports(gateway.db(), id, ""));
+    for (const JsonValue& each : list_of(deferred, "reports")) {
+        if (const std::string kind = each.text_in("alarm"); kind.empty()) {
+            gateway.count(each.text_in("counter"), required_number(each, "rows"));
+        } else {
+            const Message text(each.text_in("en"), each.text_in("zh"));
+            gateway.alarm(kind, past_event(std::to_string(id)), text);
+        }
+    }
+    check_card_shapes(gateway);
 }
 
 void remind_of_held_files(Gateway& gateway) {

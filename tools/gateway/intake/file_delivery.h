@@ -24,6 +24,7 @@ struct IncomingFile {
     // Asked before its facts count. False discards them, as if its writer had only paused.
     std::function<bool()> is_complete = [] { return true; };
     std::optional<TimeS> kept_at = {};  // it arrived then, and nobody has sent it again
+    facts::Stamp stamp = 0;             // from when the machine first failed to read it
     // Another scene wants its rows, or still may. So it is no fault if this one leaves all out.
     bool is_shared = false;
     bool is_of_staff = false;  // so it is held if accepting it would need approval
@@ -55,6 +56,10 @@ bool is_like_lettered_card(const std::string& word);
 std::string redacted_file_name(std::string name);
 // Whether the name has a date such as 20270601 or 2027-06-01.
 bool has_date_in_name(const std::string& name);
+
+// A preview leaves no trace, so its alarms and counters wait for this call, which applies them
+// once. REQUIRES: inside the transaction that accepts the delivery.
+void apply_deferred_reports(Gateway& gateway, facts::DeliveryId id);
 
 // Raises the alarm of each held file again.
 void remind_of_held_files(Gateway& gateway);

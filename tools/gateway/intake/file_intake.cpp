@@ -285,7 +285,8 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
         }
         page.save();
     });
-    finish_rows(gateway_, rows, totals_.refused, alarm_subject_);
+    const Message damage = finish_rows(rows, totals_.refused);
+    totals_.damage = damage.empty() ? totals_.damage : damage;
     for (const OfferedRow& row : rows) {
         if (row.is_late && row.outcome.empty()) {
             totals_.late.add(row.statement.line, "too_late");

@@ -22,6 +22,7 @@ public:
     // What the checks of a file need to know.
     struct Totals {
         ShapeCounts shapes;  // of all cards, linked or not
+        Message damage;      // the text for `card_damaged`
         RefusedRows refused;
         RefusedRows late;           // stored all the same, see RideIntake::keep_late_rows()
         std::int64_t parsed = 0;    // rows other than entries that passed the filter
@@ -78,7 +79,6 @@ private:
     bool is_repeated_ = false;
     bool is_inherited_ = false;
     bool keeps_late_rows_ = false;
-    std::string alarm_subject_ = random_id();
 
     std::vector<bool> filter_;  // of links' cards, and the known tags of `days_`; empty: all pass
     std::map<Day, bool> days_;  // whether the day has known rides

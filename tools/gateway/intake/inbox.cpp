@@ -3,6 +3,8 @@
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/intake/file_members.h"
 #include "tools/gateway/intake/inbox_evidence.h"
+#include "tools/gateway/ride_data/deliveries.h"
+#include "tools/gateway/ride_data/fact_page.h"
 #include "tools/lib/rides/stated_rows.h"
 #include "tools/lib/table/system_failure.h"
 
@@ -136,6 +138,23 @@ bool is_empty_part(const InboxEntry& entry, const std::vector<InboxEntry>& ready
     return entry.version.second == 0 && is_part(entry) && std::ranges::any_of(ready, is_full);
 }
 
+void need_read_access(const InboxEntry& entry, const std::filesystem::path& file) {
+    if (!entry.kept_at && file_version(file).second > 0 && ::access(file.c_str(), R_OK) != 0) {
+        table::system_failure(
+            "the file cannot be read: {}", std::generic_category().message(errno)
+        );
+    }
+}
+
+std::string text_of_version(const InboxEntry& entry) {
+    const auto [time, size] = entry.version;
+    return fmt::format("{} {}", time.time_since_epoch().count(), size);
+}
+
+std::string postponed_mark(Gateway& gateway, const InboxEntry& entry) {
+    return "rides.postponed " + gateway.mac({"postponed", entry.name, text_of_version(entry)});
+}
+
 std::string map_mark(const RideRules& rules) {
     return "rides.inbox_map " + rules.scene.key;
 }
@@ -219,10 +238,18 @@ void RideInbox::report_if_late(const InboxEntry& entry) {
     }
 }
 
-void RideInbox::report_waiting(const std::string& name, const Message& cause) {
+// Later files go on. The stamp keeps this one from undoing their corrections when it is read.
+void RideInbox::postpone(const InboxEntry& entry, const Message& cause) {
     failed_at_ = now();
+    changed_maps_.clear();  // so that kept files are offered again
+    gateway_.db().transaction([&] {
+        lock_facts(gateway_.db());
+        gateway_.mark_if_absent(
+            postponed_mark(gateway_, entry), std::to_string(take_stamps(gateway_))
+        );
+    });
     const Message text =
-        tr("{} and later files of its scene wait: {}", redacted_file_name(name), cause);
+        tr("{} waits, and will be read again: {}", redacted_file_name(entry.name), cause);
     gateway_.alarm("inbox_unread", cause.english, text);
 }
 
@@ -235,7 +262,10 @@ bool RideInbox::waits_for_scene(const InboxEntry& entry) {
     if (entry.kept_at || stopped == stopped_.end()) {
         return false;
     }
-    report_waiting(entry.name, stopped->second);
+    const Message text = tr(
+        "{} and later files of its scene wait: {}", redacted_file_name(entry.name), stopped->second
+    );
+    gateway_.alarm("inbox_unread", stopped->second.english, text);
     for (const std::string& scene : scenes) {
         stopped_.try_emplace(scene, stopped->second);
     }
@@ -303,8 +333,8 @@ void RideInbox::read_ready(std::vector<InboxEntry> ready) {
             if (failure.code != table::system_failed) {
                 throw;
             }
-            report_waiting(entry.name, failure.translatable());
-            return;
+            postpone(entry, failure.translatable());
+            reading.is_unfinished = true;
         } catch (const Problem& problem) {
             if (problem.code != "event_key_missing") {
                 throw;
@@ -330,11 +360,10 @@ void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
     if (reading.is_unfinished) {
         return;
     }
-    if (!entry.kept_at && ::access(entry.path.c_str(), R_OK) != 0) {
-        table::system_failure(
-            "the file cannot be read: {}", std::generic_category().message(errno)
-        );
+    for (const std::filesystem::path& file : entry.evidence) {
+        need_read_access(entry, file);
     }
+    need_read_access(entry, entry.path);
     const Mismatch mismatch = compare_with_evidence(entry, [&] {
         return count_rows(table::PackedFile(entry.path), reading.scenes);
     });
@@ -352,6 +381,7 @@ void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
     if (reading.is_unfinished) {
         return;
     }
+    const std::string stamp = gateway_.marked(postponed_mark(gateway_, entry)).value_or("");
     const auto file_for = [&](const RideRules& rules) -> std::optional<IncomingFile> {
         if (entry.kept_at && !changed_maps_.contains(map_mark(rules))) {
             reading.is_kept = true;
@@ -364,6 +394,7 @@ void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
             .mismatch = mismatch.detail,
             .is_complete = [&entry] { return is_unchanged(entry); },
             .kept_at = entry.kept_at,
+            .stamp = parse_int<facts::Stamp>(stamp).value_or(0),
         };
     };
     for (const FileResult& result : deliver_members(gateway_, packed, members, file_for)) {
@@ -474,8 +505,7 @@ void RideInbox::sweep() {
         const bool is_upload = entry.kind == Kind::upload || entry.kind == Kind::hidden;
         const bool expires = (is_upload || entry.kind == Kind::evidence) &&
                              (has_patterns || !entry.name.contains('/'));
-        const auto [time, size] = entry.version;
-        const std::string version = fmt::format("{} {}", time.time_since_epoch().count(), size);
+        const std::string version = text_of_version(entry);
         const TimeS age = entry.kept_at ? now() - *entry.kept_at
                           : expires     ? age_of(entry, version)
                                         : 0;

@@ -3,8 +3,8 @@
 // reading. A file that cannot be read, or gives unusually little, moves to the subfolder
 // `unreadable` for a week, and is read again when a map changes. An unfinished upload is deleted
 // after a week without change. Whatever stays unread for a day is an alarm. Alarms name causes and
-// line numbers, and never quote a cell. After a failure of the machine, all files wait. A broken
-// map stops only the files of its scene.
+// line numbers, and never quote a cell. After a failure of the machine, the file waits, and
+// keeps its rank among later ones. A broken map stops only the files of its scene.
 
 #pragma once
 
@@ -45,7 +45,7 @@ private:
     bool waits_for_scene(const InboxEntry& entry);
     void finish(const InboxEntry& entry, const Reading& reading);
     void report_if_late(const InboxEntry& entry);
-    void report_waiting(const std::string& name, const Message& cause);
+    void postpone(const InboxEntry& entry, const Message& cause);
     void report_staying(const InboxEntry& entry, const std::error_code& error);
 
     Gateway& gateway_;

@@ -318,12 +318,7 @@ void RideIntake::store(std::span<OfferedRow> rows) {
     }
 }
 
-void finish_rows(
-    Gateway& gateway,
-    std::span<const OfferedRow> rows,
-    RefusedRows& refused,
-    const std::string& alarm_subject
-) {
+Message finish_rows(std::span<const OfferedRow> rows, RefusedRows& refused) {
     const Message* damaged = nullptr;
     for (const OfferedRow& row : rows) {
         if (!row.outcome.empty() && row.outcome != "not_linked" && !row.fact.shares_row()) {
@@ -331,9 +326,7 @@ void finish_rows(
         }
         damaged = row.why.reason == "card_damaged" ? &row.why.detail : damaged;
     }
-    if (damaged != nullptr) {
-        gateway.alarm("card_damaged", alarm_subject, *damaged);
-    }
+    return damaged != nullptr ? *damaged : Message();
 }
 
 void raise_if_key_missing(Gateway& gateway, const Problem& problem) {

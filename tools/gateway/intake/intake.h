@@ -84,13 +84,8 @@ private:
     TimeS latest_end_;
 };
 
-// Adds the rows that became no fact to `refused`, and raises `card_damaged`.
-void finish_rows(
-    Gateway& gateway,
-    std::span<const OfferedRow> rows,
-    RefusedRows& refused,
-    const std::string& alarm_subject
-);
+// Adds the rows that became no fact to `refused`. Returns the text for `card_damaged`, if any.
+Message finish_rows(std::span<const OfferedRow> rows, RefusedRows& refused);
 
 // Raises the alarm for the 503 of RideIntake::store(), whose transaction was rolled back.
 void raise_if_key_missing(Gateway& gateway, const Problem& problem);

@@ -300,7 +300,9 @@ Json take_rides(Gateway& gateway, Call& call) try {
         // A caller has the results, so requests raise each kind of alarm only once a day.
         raise_ride_alarms(gateway, requested.save(), "");
         RefusedRows refused;
-        finish_rows(gateway, rows, refused, "");
+        if (const Message damage = finish_rows(rows, refused); !damage.empty()) {
+            gateway.alarm("card_damaged", "", damage);
+        }
         refused.save_counts(db, delivery.id);
         update_delivery(db, delivery, false);
         for (const auto& [result, rides_with_it] : counters) {

@@ -43,7 +43,7 @@ void SceneTerms::configure(Gateway& gateway) {
             std::string text = i > 0 && files[i] == files.front()
                                    ? scenes_.front().text
                                    : load_consent_text(gateway, files[i]);
-            const RideRulesPtr rules = setup.rules(gateway, scene.key);
+            const RideRulesPtr rules = setup.all_rules(gateway).at(i);
             const auto& title = rules->methodology.title;
             const char* const kind = rules->is_of_meters() ? "meter" : "card";
             scenes_.push_back({scene.name, scene.key, kind, std::move(text), {title.en, title.zh}});

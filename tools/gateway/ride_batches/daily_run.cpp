@@ -676,20 +676,14 @@ void send_due_rides(Gateway& gateway) {
 }
 
 void delete_old_rides(Gateway& gateway) {
-    RideSetup& setup = gateway.state<RideSetup>();
-    IndependentSteps steps;
     TimeS before = now();
     std::int64_t report_days = 0;
-    for (const SceneSettings& scene : setup.settings.scenes) {
-        steps.run([&] {
-            const RideRulesPtr rules = setup.rules(gateway, scene.key);
-            before = std::min(before, rules->kept_since());
-            report_days =
-                std::max<std::int64_t>(report_days, rules->versions.front().report_within_days + 1);
-            delete_rides_before(gateway, rules->kept_since(), scene.key);
-        });
+    for (const RideRulesPtr& rules : gateway.state<RideSetup>().all_rules(gateway)) {
+        before = std::min(before, rules->kept_since());
+        report_days =
+            std::max<std::int64_t>(report_days, rules->versions.front().report_within_days + 1);
+        delete_rides_before(gateway, rules->kept_since(), rules->scene.key);
     }
-    steps.finish();
     // Also the rides of scenes that the settings no longer have.
     delete_rides_before(gateway, before, std::nullopt);
     delete_ride_refusals_before(gateway.db(), day_of(before));

@@ -105,6 +105,12 @@ void update_delivery(Database& db, const DeliveryRow& delivery, bool marks_due) 
     }
 }
 
+std::string exchange_deferred_reports(Database& db, facts::DeliveryId id, const std::string& text) {
+    const Row before = db.one("SELECT reports FROM deliveries WHERE id = $1", {id}).value();
+    db.run("UPDATE deliveries SET reports = $2 WHERE id = $1", {id, text});
+    return before.text("reports");
+}
+
 void discard_delivery(Database& db, facts::DeliveryId id) {
     mark_days_of_delivery_due(db, id);
     db.run("DELETE FROM delivery_days WHERE delivery = $1", {id});

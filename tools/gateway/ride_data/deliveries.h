@@ -70,6 +70,8 @@ void insert_delivery(Gateway& gateway, DeliveryRow& delivery);
 // Stores its state, time, row count and decision. With `marks_due`, its account days are derived
 // again.
 void update_delivery(Database& db, const DeliveryRow& delivery, bool marks_due);
+// Stores what its acceptance has to report (intake/file_delivery.h), and returns the previous text.
+std::string exchange_deferred_reports(Database& db, facts::DeliveryId id, const std::string& text);
 // Deletes a delivery. Its statements go when their days are next derived.
 void discard_delivery(Database& db, facts::DeliveryId id);
 // Staff have accepted the delivery as the newest, so its rides are valued again with today's tables

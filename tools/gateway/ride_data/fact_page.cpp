@@ -276,7 +276,8 @@ void FactPage::prefetch() {
     read_days(std::move(around));
 }
 
-// Loads the days with which a loaded one can pair or overlap, and those whose baseline it is.
+// Loads the days with which a loaded one can pair or overlap, those whose baseline it is, and the
+// day before a meter's silence.
 void FactPage::load_adjacent() {
     // Each day of a meter touches the next, which would load its whole history.
     const auto can_meet = [](const Fact& fact) { return fact.kind != Fact::Kind::meter_day; };
@@ -302,7 +303,9 @@ void FactPage::load_adjacent() {
                 }
             }
             for (const auto& [key, fact] : days_[day].facts) {
-                for (Day later = 1; !days_[day].is_follower && later <= fact.days_before();
+                const bool may_be_silent = fact.days_before() > 1 && fact.thousandths == 0;
+                for (Day later = may_be_silent ? -1 : 1;
+                     !days_[day].is_follower && later <= fact.days_before();
                      ++later) {
                     StoredDay& follower = days_[shifted(later)];
                     if (!follower.is_loaded && !follower.facts.empty()) {

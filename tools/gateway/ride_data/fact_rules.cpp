@@ -38,7 +38,7 @@ bool decides_its_tag(const Fact& fact) {
 }  // namespace
 
 Attention attention_of(std::string_view outcome) {
-    constexpr std::array<std::string_view, 9> final{
+    constexpr std::array<std::string_view, 10> final{
         "",
         "ride",
         "stale",
@@ -47,6 +47,7 @@ Attention attention_of(std::string_view outcome) {
         "moved",
         "lowered",
         "usual_unknown",
+        "readings_missing",
         "meter_silent"
     };
     return contains(final, outcome)                                  ? Attention::none
@@ -237,7 +238,8 @@ const facts::KnownRide* FactPage::known(const std::string& tag) {
 std::vector<Fact*> FactPage::earlier_meter_days(std::span<Fact* const> facts) {
     std::set<facts::AccountDay> days;
     for (const Fact* const fact : facts) {
-        for (Day back = 1; back <= fact->days_before(); ++back) {
+        // A saving also depends on whether the next day is silent.
+        for (Day back = fact->days_before() > 1 ? -1 : 1; back <= fact->days_before(); ++back) {
             days.insert({fact->account, day_of(fact->end) - back});
         }
     }
@@ -278,6 +280,7 @@ void FactPage::apply(const std::string& tag, const facts::Ride& ride, PageResult
     // Without consent, a ride stays as the ledger has it, or is revoked.
     if (fact != nullptr && !has_consent(*fact)) {
         const bool stays = !stored || fact->outcome == "usual_unknown" ||
+                           fact->outcome == "readings_missing" ||
                            (!valuation.values.empty() && fact->account == stored->account &&
                             valuation.micrograms >= stored->known.valuation.micrograms);
         if (stays) {

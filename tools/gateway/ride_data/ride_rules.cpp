@@ -14,21 +14,28 @@
 #include <algorithm>
 #include <map>
 #include <tuple>
+#include <utility>
 
 namespace tanji::gateway {
 namespace {
 
 constexpr TimeS ride_rules_life_s = 10;
 
+const tools::BuiltinMap* builtin_map_of(const SceneSettings& scene) {
+    std::error_code error;
+    return exists(scene.map, error) ? nullptr
+                                    : tools::find_builtin_map(scene.map.filename().string());
+}
+
+// This mark has the text with which the scene's map last loaded.
+std::string valid_map_mark(const SceneSettings& scene) {
+    return fmt::format("rides.valid_map {} {}", scene.key, scene.map.filename().string());
+}
+
 void load_ride_map(
     Gateway& gateway, const SceneSettings& settings, tools::Remote& remote, RideRules& rules
 ) {
     const std::string name = settings.map.filename().string();
-    const tools::BuiltinMap* const builtin = tools::find_builtin_map(name);
-    std::error_code error;
-    const bool is_builtin = builtin != nullptr && !std::filesystem::exists(settings.map, error);
-    rules.map_text =
-        is_builtin ? std::string(builtin->text) : tools::read_text_file(settings.map, 64UZ * 1024);
     const tools::MapTitle about = tools::unwrap(name, tools::read_map_title(rules.map_text));
     std::string ref = settings.methodology.empty() ? about.methodology : settings.methodology;
     if (is_slug(settings.methodology)) {
@@ -75,7 +82,7 @@ void load_ride_map(
         }
     }
     // The version in the provider's own map holds while it is in force. Then the newest follows.
-    const bool is_own = settings.methodology.empty() && !is_builtin;
+    const bool is_own = settings.methodology.empty() && builtin_map_of(settings) == nullptr;
     std::ranges::sort(rules.versions, {}, [&](const ledger::Methodology& each) {
         const bool is_held = is_own && each.ref == ref;
         return std::tuple(rules.withdrawn.contains(each.ref), !is_held, -version_of(each.ref));
@@ -102,11 +109,12 @@ void load_ride_keys(
 }
 
 RideRulesPtr load_ride_rules(
-    Gateway& gateway, const SceneSettings& settings, const std::filesystem::path& event_keys
+    Gateway& gateway, const SceneSettings& settings, const std::string& map_text
 ) {
     tools::Remote remote = gateway.node().anonymous();
     const auto rules = std::make_shared<RideRules>();
     rules->scene = settings;
+    rules->map_text = map_text;
     rules->loaded_at = now();
     load_ride_map(gateway, settings, remote, *rules);
     const std::string& ref = rules->methodology.ref;
@@ -119,7 +127,9 @@ RideRulesPtr load_ride_rules(
     rules->import.account_salt = "unused";  // the link names the account
     const ledger::Genesis genesis = load_genesis(remote);
     rules->k_anonymity = genesis.k_anonymity;
-    load_ride_keys(event_keys, event_keys_of(remote, genesis), *rules);
+    load_ride_keys(
+        gateway.state<RideSetup>().settings.event_keys, event_keys_of(remote, genesis), *rules
+    );
 
     ledger::BatchHeader& header = rules->header;
     header.provider = gateway.member();
@@ -194,8 +204,15 @@ RideRulesPtr RideSetup::rules(Gateway& gateway, const std::string& scene) {
     RideRulesPtr& held = rules_[scene];
     if (!held || std::abs(now() - held->loaded_at) > ride_rules_life_s) {
         const SceneSettings& of_scene = *settings.find_scene(settings.name_of(scene));
-        held = load_ride_rules(gateway, of_scene, settings.event_keys);
-        last_valid_[scene] = held;
+        const tools::BuiltinMap* const builtin = builtin_map_of(of_scene);
+        const std::string text = builtin != nullptr
+                                     ? std::string(builtin->text)
+                                     : tools::read_text_file(of_scene.map, 64UZ * 1024);
+        held = load_ride_rules(gateway, of_scene, text);
+        const RideRulesPtr before = std::exchange(last_valid_[scene], held);
+        if (!before || before->map_text != text) {
+            gateway.mark(valid_map_mark(of_scene), text);
+        }
     }
     return held;
 }
@@ -207,6 +224,11 @@ std::vector<RideRulesPtr> RideSetup::all_rules(Gateway& gateway) {
         const auto loaded = tools::try_call([&] { return rules(gateway, scene.key); });
         const std::scoped_lock lock(mutex_);
         const bool is_broken = !loaded && loaded.error().cause != tools::Cause::unavailable;
+        if (is_broken && !last_valid_.contains(scene.key)) {
+            if (const auto text = gateway.marked(valid_map_mark(scene))) {
+                last_valid_[scene.key] = load_ride_rules(gateway, scene, *text);
+            }
+        }
         all.push_back(
             is_broken && last_valid_.contains(scene.key) ? last_valid_.at(scene.key)
                                                          : tools::unwrap(loaded)

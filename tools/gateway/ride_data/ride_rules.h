@@ -96,7 +96,7 @@ public:
 
     // Both throw a Failure if a file is wrong or no node answers. REQUIRES: outside a transaction,
     // and a scene has this key. In all_rules(), a scene whose map has broken keeps its last
-    // snapshot, so that the others go on.
+    // valid map, also across a restart, so that the others go on.
     RideRulesPtr rules(Gateway& gateway, const std::string& scene = {});
     std::vector<RideRulesPtr> all_rules(Gateway& gateway);
     // Like all_rules(), but also keeps the last snapshots if no node answers. REQUIRES: each has

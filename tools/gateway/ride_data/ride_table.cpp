@@ -330,7 +330,8 @@ CREATE INDEX ride_holds_by_move ON ride_holds (moved_to) WHERE moved_to IS NOT N
 CREATE TABLE stations (scene TEXT, name TEXT, neighbours TEXT NOT NULL, PRIMARY KEY (scene, name)))",
         R"(
 CREATE TABLE ride_refusals (scene TEXT, day BIGINT, reason TEXT, n BIGINT NOT NULL,
-    PRIMARY KEY (scene, day, reason)))"
+    PRIMARY KEY (scene, day, reason)))",
+        "ALTER TABLE deliveries ADD COLUMN reports TEXT",
     };
 }
 

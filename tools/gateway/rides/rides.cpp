@@ -7,7 +7,7 @@
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/intake/delivery_routes.h"
 #include "tools/gateway/intake/derivation.h"
-#include "tools/gateway/intake/file_delivery.h"
+#include "tools/gateway/intake/file_members.h"
 #include "tools/gateway/intake/inbox.h"
 #include "tools/gateway/intake/pairing.h"
 #include "tools/gateway/intake/ride_requests.h"
@@ -167,7 +167,7 @@ void check_ride_supply(Gateway& gateway) {
             );
         }
     }
-    const RideRulesPtr rules = gateway.state<RideSetup>().rules(gateway);
+    const RideRulesPtr& rules = scenes.front();
     const Date date = civil_from_day(local_day(now(), rules->methodology.utc_offset_minutes));
     constexpr int october = 10;
     for (int year = date.year; year <= date.year + (date.month >= october ? 1 : 0); ++year) {
@@ -175,6 +175,28 @@ void check_ride_supply(Gateway& gateway) {
             gateway.alarm("event_key_missing", std::to_string(year), missing_key_message(year));
         }
     }
+}
+
+// Reports each delivery once, after later files have had two days to complete its meter days.
+void report_missing_readings(Gateway& gateway) {
+    constexpr std::string_view mark = "rides.readings_checked";
+    const TimeS until = now() - 2 * tools::day_s;
+    const std::vector<DeliveryRow> found = find_deliveries(
+        gateway.db(),
+        "WHERE state = 'live' AND (arrived > $1 OR decided > $1) AND arrived <= $2 AND EXISTS"
+        " (SELECT 1 FROM delivery_counts WHERE delivery = id AND outcome = 'readings_missing'"
+        " AND n > 0) ORDER BY id",
+        {parse_amount(gateway.marked(mark).value_or("")).value_or(0), until}
+    );
+    if (!found.empty()) {
+        const Message text =
+            tr("meter days of {} deliveries still lack readings, and earn nothing. Delivery {} "
+               "lists the first",
+               found.size(),
+               found.front().id);
+        gateway.alarm("readings_missing", std::to_string(found.back().id), text);
+    }
+    gateway.mark(mark, std::to_string(until));
 }
 
 // REQUIRES: the verdicts were just followed.
@@ -294,7 +316,7 @@ void check_scene(Gateway& gateway, const RideRules& rules) {
     if (gateway.node().get("/v1/programmes/" + tools::query_value(programme)).status == 404) {
         tools::fail("rides.programme: the ledger has no programme {}", programme);
     }
-    if (const auto fault = rules.table_fault();
+    if (const auto fault = scene_fault(gateway, rules.scene.key);
         fault && !gateway.state<RideSetup>().settings.inbox.empty()) {
         gateway.warn(*fault);
     }
@@ -310,7 +332,7 @@ void add_rides(Gateway& gateway, FieldReader& in) {
             methodologies->emplace(slug_of(rules->methodology.ref));
             check_scene(gateway, *rules);
         }
-        const RideRulesPtr rules = setup.rules(gateway);
+        const RideRulesPtr rules = setup.all_rules(gateway).front();
         // Only a warning, because links and the other parts work without the key.
         if (rules->event_key(now(), now()) == nullptr) {
             log(tr("warning: {}", missing_key_message(civil_from_day(today()).year))
@@ -325,6 +347,12 @@ void add_rides(Gateway& gateway, FieldReader& in) {
         if (!setup.settings.inbox.empty()) {
             tools::make_folder(setup.settings.inbox);
         }
+    });
+    gateway.on_check([&gateway, &setup] {
+        for (const SceneSettings& scene : setup.settings.scenes) {
+            setup.rules(gateway, scene.key);  // unlike the start, `check` fails on a broken map
+        }
+        return Message();
     });
     gateway.route("POST /v1/rides", "rides", [&gateway](Call& call) {
         return take_rides(gateway, call);
@@ -383,6 +411,7 @@ void add_rides(Gateway& gateway, FieldReader& in) {
     });
     gateway.daily("rides_check", [&gateway] {
         remind_of_held_files(gateway);
+        report_missing_readings(gateway);
         recheck_alarms(gateway, {"event_key_missing", "no_rides", "version_ending"}, [&] {
             check_ride_supply(gateway);
             alarm_of_ending_versions(gateway);

@@ -20,12 +20,11 @@ constexpr TimeS person_history_s = TimeS{31} * 86'400;
 
 // The outcomes of rides that api/js/src/app/outcomes.ts explains.
 constexpr std::string_view explained_outcomes =
-    " blocked cancelled capped conflict crosses_year distance_unknown entry_missing "
-    "event_key_missing"
-    " exit_missing factor_missing in_future input_malformed input_out_of_range issued"
-    " key_unknown key_value lowered malformed methodology_not_valid moved refused"
-    " region_not_covered ride same_station same_times scene_unknown stale superseded"
-    " time_invalid too_fast too_late unsent unverified usual_unknown ";
+    " blocked cancelled capped conflict crosses_year day_incomplete distance_unknown entry_missing"
+    " event_key_missing exit_missing factor_missing in_future input_malformed input_out_of_range"
+    " issued key_unknown key_value lowered malformed meter_silent methodology_not_valid moved"
+    " readings_missing refused region_not_covered ride same_station same_times scene_unknown stale"
+    " superseded time_invalid too_fast too_late unsent unverified usual_unknown ";
 constexpr std::string_view known_link_endings =
     " account_unknown closed lost provider renewed replaced user ";
 

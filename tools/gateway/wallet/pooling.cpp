@@ -230,9 +230,6 @@ Json record_assignments(Gateway& gateway, const Call& call) {
     FieldReader in = call.fields();
     std::map<std::string, bool> outcomes;
     for (FieldReader& each : in.objects("outcomes")) {
-        if (!each.has("applied")) {
-            each.error("applied", tr("is required"));
-        }
         outcomes[each.hex("id", 32)] = each.boolean("applied", false);
     }
     in.finish();

@@ -60,8 +60,12 @@ const MeterHistory::Joined* MeterHistory::find(const Fact& meter, Day days_befor
 }
 
 std::string_view MeterHistory::fault_of(const Joined& day) const {
+    if (day.energy.state == EnergyState::open) {
+        const bool is_completed = find(*day.fact, 0)->energy.state == EnergyState::whole;
+        return is_completed ? "usual_unknown" : "readings_missing";
+    }
     if (day.energy.state != EnergyState::whole) {
-        return day.energy.state == EnergyState::open ? "usual_unknown" : "day_incomplete";
+        return "day_incomplete";
     }
     if (day.is_silent()) {
         return "meter_silent";  // a missing reading is often sent as 0
@@ -103,6 +107,18 @@ bool MeterHistory::is_exchanged(const Fact& fact) const {
     });
 }
 
+// A meter that is silent on the next day may have stopped during this one. And if nothing is known
+// of the day before the baseline, a first day of over 1.5 times the others' mean may be a catch-up.
+bool MeterHistory::may_shift_energy(const Joined& day, Day days, Int128 sum) const {
+    const Joined* const next = find(*day.fact, -1);
+    const Joined* const before = find(*day.fact, days + 1);
+    const Int128 first = find(*day.fact, days)->energy.thousandths;
+    const bool follows_gap = before == nullptr || before->energy.state != EnergyState::whole;
+    const bool catches_up = follows_gap && 2 * first * (days - 1) > 3 * (sum - first);
+    const bool saves = Int128{day.energy.thousandths} * days < sum;
+    return saves && (catches_up || (next != nullptr && next->is_silent()));
+}
+
 std::string_view MeterHistory::complete(Trip& trip) const {
     const Fact& fact = *trip.fact;
     const Joined& day = joined_.at(&fact);
@@ -125,6 +141,9 @@ std::string_view MeterHistory::complete(Trip& trip) const {
                 return "usual_unknown";
             }
             sum += earlier->energy.thousandths;
+        }
+        if (may_shift_energy(day, days, sum)) {
+            return "usual_unknown";
         }
         trip.inputs.at(input) = static_cast<Amount>(sum / (1'000 * Int128{days}));
     }

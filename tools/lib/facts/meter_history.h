@@ -18,7 +18,8 @@ public:
     // REQUIRES: the versions of a day come oldest first, and outlive this object.
     void add(const Fact& fact);
     // Sets the trip's energy and baselines, or returns why the day does not count:
-    // `day_incomplete`, `meter_silent` or `usual_unknown`. REQUIRES: its fact was added.
+    // `readings_missing`, `day_incomplete`, `meter_silent` or `usual_unknown`. REQUIRES: its fact
+    // was added.
     std::string_view complete(Trip& trip) const;
     // Whether a day was computed with all readings of this older version.
     bool builds_on(const Fact& newer, const Fact& older) const;
@@ -42,6 +43,7 @@ private:
     std::string_view fault_of(const Joined& day) const;
     bool is_baseline(const Joined& day) const;
     bool is_exchanged(const Fact& fact) const;
+    bool may_shift_energy(const Joined& day, Day days, Int128 sum) const;
 
     Context& context_;
     std::map<const Fact*, Joined> joined_;

@@ -123,6 +123,9 @@ const ofRides: Record<string, Sentence> = {
   region_not_covered: final('不在本项目覆盖的地区内', 'It lies outside the area of the scheme'),
   methodology_not_valid: noMethodology,
   crosses_year: final('这条记录跨越了年度', 'The record spans two years'),
+  readings_missing: repairable('当天的电表读数不全', 'Meter readings of this day are missing'),
+  meter_silent: repairable('当天电量为零', 'The meter counted nothing'),
+  day_incomplete: faulty,
   usual_unknown: final(
     '此前的用量数据不足，算不出节省了多少',
     'Too few earlier days are known to compute a saving',

@@ -189,6 +189,11 @@ const fileAlarms = (): Record<string, Advice> => {
       '请撤回文件；如确为另一块电表，请采纳。',
       'Withdraw the file, or accept it if that is a second meter.',
     ),
+    readings_missing: advice(
+      say('电表读数不全', 'Meter readings are missing'),
+      '请在报送期限前补报缺少的读数。',
+      'Deliver the missing readings before the reporting deadline.',
+    ),
     ratio_ignored: [
       say('电量未乘以倍率', 'A transformer ratio was not applied'),
       forTechnician(

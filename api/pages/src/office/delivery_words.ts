@@ -57,6 +57,7 @@ const outcomes = (): Record<string, [Group, string, string] | undefined> => ({
     '缺少当天或此前几天的读数',
     'Readings of this or earlier days are missing',
   ],
+  readings_missing: ['lost', '当天的读数不全', 'Readings of this day are missing'],
   meter_silent: ['lost', '当天电量为零', 'The meter counted nothing'],
   day_incomplete: ['lost', '读数中断、矛盾或回退', 'Readings have a gap, disagree or fall'],
   distance_unknown: ['lost', '里程表中没有该站或该区间', 'No distance for these stations'],

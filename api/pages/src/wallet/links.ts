@@ -48,6 +48,7 @@ function whyNoPoints(outcome: string): string {
       '当天或此前几天的用电量不全',
       'readings of this or earlier days are missing',
     ),
+    readings_missing: say('当天的读数不全', 'readings of this day are missing'),
     meter_silent: say('当天电量为零', 'the meter counted nothing'),
     entry_missing: say('缺少进站记录', 'the entry is missing'),
     exit_missing: say('缺少出站记录', 'the exit is missing'),

@@ -241,9 +241,8 @@ private:
     void count_rows(const JsonValue& delivery) {
         constexpr std::string_view skipped = ",not_linked,left_out,repeated,erased,link_ended,";
         constexpr std::string_view taken =
-            ",ride,held,pending,withdrawn,superseded,cancelled,moved,lowered,usual_unknown,meter_"
-            "silent,"
-            "entry_missing,exit_missing,";
+            ",ride,held,pending,withdrawn,superseded,cancelled,moved,lowered,usual_unknown,"
+            "meter_silent,readings_missing,entry_missing,exit_missing,";
         for (const auto& [outcome, rows] : balance_in(delivery)) {
             if (const std::string word = ',' + outcome + ','; !skipped.contains(word)) {
                 (taken.contains(word) ? taken_ : rejected_) +=
