@@ -339,11 +339,13 @@ const rideAlarms = (): Record<string, Advice> => {
       forTechnician('联系节点的运维人员。', 'ask the operator of the node.'),
     ],
     rides_wrong: [say('核查方认定部分行程有误', 'The verifier found wrong rides'), ask],
-    correction_refused: advice(
+    correction_refused: [
       say('更正后的行程不予计入', 'Corrected rides earn nothing'),
-      '请向核查方了解撤销原因，无需再次报送。',
-      'Ask the verifier why it revoked them. Do not deliver them again.',
-    ),
+      say(
+        '请向核查方了解撤销原因，无需再次报送。',
+        'Ask the verifier why it revoked them. Do not deliver them again.',
+      ),
+    ],
     batch_rejected: [say('批次被核查方驳回', 'The verifier rejected a batch'), ask],
     batch_lapsed: [
       say('批次逾期未核查', 'A batch was not verified in time'),
