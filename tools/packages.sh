@@ -29,8 +29,11 @@ story_packages=(
     lintian man-db zsh 'default-jdk-headless | openjdk-17-jdk-headless' postgresql pgbouncer
     dbconfig-sqlite3 glewlwyd softhsm2 opensc openssh-client
 )
-# What tools/benchmark measures beside Tanji, and what its Go programs are compiled with.
-peer_packages=(postgresql etcd-server golang-go golang-golang-x-net-dev golang-github-jackc-pgx-v4-dev wrk)
+# What tools/benchmark measures beside Tanji, what its Go programs are compiled with, and its browser.
+peer_packages=(
+    postgresql etcd-server golang-go golang-golang-x-net-dev golang-github-jackc-pgx-v4-dev wrk
+    'chromium | chromium-browser' 'chromium-headless-shell | chromium-browser'
+)
 # Packages that are wanted for their programs, and the service of each. Installing them starts no server,
 # neither now nor at the next boot.
 declare -A services=(

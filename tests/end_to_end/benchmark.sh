@@ -29,15 +29,18 @@ grep -q "50 connections need 264 open files" said || fail "it does not name the 
 line() {
     printf '{"system": "%s", "nodes": 3, "work": "%s/s", "delay_ms": 0, "setup": "%s", "rounds": %s}' "$@"
 }
-opening() {
-    printf '{"system": "%s", "nodes": 1, "work": "node CPU per opening, ms", "delay_ms": 0, "setup": "",
+single() {
+    printf '{"system": "%s", "nodes": 1, "work": "%s", "delay_ms": 0, "setup": "",
         "rounds": {"1": %s}}' "$@"
 }
+opening="node CPU per opening, ms" visit="CPU per visit, ms"
 cat > known.json <<END
 {"machine": {"cores": "2"}, "notes": ["Left out: etcd, because it is a test."], "lines": [
     $(line "Tanji" records "four clients" '{"1": 200, "2": 100, "3": 300}'),
     $(line "PostgreSQL 15" records "" '{"1": 200, "2": 50, "3": 100, "4": 1}'),
-    $(opening baseline 800), $(opening Tanji 20), $(opening "Tanji, a year" 26),
+    $(single baseline "$opening" 800), $(single Tanji "$opening" 20), $(single "Tanji, a year" "$opening" 26),
+    $(single baseline "$visit" 200), $(single Tanji "$visit" 30), $(single "Tanji, no news" requests 8),
+    $(line etcd commands "" '{"1": 10000}'),
     $(line "Tanji, at a follower" commands "" '{"1": 4000}'),
     $(line "Tanji, in groups" commands "" '{"1": 24000}'),
     $(line "application on PostgreSQL 15" commands "" '{"1": 6000}'),
@@ -48,14 +51,18 @@ printf 'before\n<!-- figures -->\nold\n<!-- end of figures -->\nafter\n' > page.
 cmp <(jq -S . known.json) <(jq -S . again.json) || fail "the values changed"
 for row in '| 3     | PostgreSQL 15 | 75.0 (1.00–200) | 2.00 (1.00–3.00) |  |' \
     '| 3     | Tanji         | 200 (100–300)   |                  | four clients |' \
-    '| 3     | PostgreSQL 15                | 8,000 (8,000–8,000)    | 3.00 (3.00–3.00) |  |' \
-    'Left out: etcd, because it is a test.' \
-    '| A sale, reserved and confirmed | 3     | 2,000/s | 3,000/s |' \
+    'Left out: etcd, because it is a test.'; do
+    grep -qxF -- "$row" said || fail "no row $row"
+    grep -qxF -- "$row" page.md || fail "no row in the page: $row"
+done
+for row in '| A sale, reserved and confirmed        | 3     | 2,000/s        | 3,000/s       | 5,000/s |' \
+    '| CPU per page visit with news ÷ baseline             | 1     | 0.15 (0.15–0.15) |' \
+    '| requests of a page visit without news               | 1     | 8.00 (8.00–8.00) |' \
     '| commands in groups per second ÷ application         | 3     | 4.00 (4.00–4.00) |' \
     '| CPU per wallet opening, a month of rides ÷ baseline | 1     | 0.025 (0.025–0.025) |' \
     '| the same with a year ÷ with a month                 | 1     | 1.30 (1.30–1.30) |'; do
     grep -qxF -- "$row" said || fail "no row $row"
-    grep -qxF -- "$row" page.md || fail "no row in the page: $row"
+    ! grep -qxF -- "$row" page.md || fail "the page repeats a figure: $row"
 done
 [ "$(sed -n '1p;$p' page.md)" = $'before\nafter' ] || fail "the page lost its text"
 ! grep -q old page.md || fail "the page has its old figures"
@@ -84,6 +91,16 @@ jq -e '[.lines[] | select(.rounds["1"] > 0) | .work] as $works
     fail "another shape: $(cat wallets.json)"
 [ -z "$(ls data)" ] || fail "it left $(ls data)"
 echo "benchmark: wallets"
+
+# The run itself fails unless the page shows a verified wallet, and every repeated request gets the page's status.
+if [ -n "${TANJI_LONG:-}" ] && "$root/tests/needs" node20 chromium "$root/api/pages"; then
+    "$benchmark" --programs "$programs" --folder data --rows page "${small[@]}" --rounds 2 --seconds 0.1 \
+        --json page.json > said 2> page.log || fail "the page failed"
+    jq -e '[.lines[] | select(.rounds["2"] > 0)] | length == 10' page.json >/dev/null ||
+        fail "another shape: $(cat page.json)"
+    [ -z "$(ls data)" ] || fail "it left $(ls data)"
+    echo "benchmark: the page"
+fi
 
 # The run itself fails unless the gateways turn every linked ride into the right points.
 gates=(--gate-rows 2000 --days 2)

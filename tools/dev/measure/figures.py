@@ -9,10 +9,10 @@ from typing import Any
 BATCH = 1_000         # records
 COMMAND_BYTES = 460   # of one that `tanji bench mix` makes, with its signature
 
-# Names of the systems in the tables. The last four are suffixes.
+# Names of the systems in the tables. The last five are suffixes.
 OURS, BASELINE = "Tanji", "baseline"
 AT_FOLLOWER, IN_GROUPS, SAME_RULES = ", at a follower", ", in groups", ", baseline's rules"
-A_YEAR = ", a year"
+A_YEAR, NO_NEWS = ", a year", ", no news"
 
 # How many clients send batches or commands, each the next one after the answer. Each system has as many as
 # make it fastest on two cores. PostgreSQL becomes slower with more, unless answers wait for a long line.
@@ -53,6 +53,11 @@ class Work(enum.Enum):
     RECEIPT_CPU = "per receipt, ms"
     FIRST_RECEIPT_CPU = "per first receipt of a batch, ms"
     WALLET_MEMORY = "peak MiB, wallets"
+    VISIT_CPU = "CPU per visit, ms"
+    VISIT_NODE_CPU = "node, ms"
+    VISIT_GATEWAY_CPU = "gateways, ms"
+    VISIT_REQUESTS = "requests"
+    VISIT_KB = "answers, kB"
     IDLE_SHARE = "node CPU, % of a core"
     CONFIRMATION_CPU = "CPU per confirmation, ms"
     CONFIRMATION_NODE_CPU = "of it on the node, ms"

@@ -58,10 +58,10 @@ class Key:
         SODIUM.crypto_sign_detached(signature, None, message, ctypes.c_ulonglong(len(message)), self.secret)
         return signature.raw
 
-    def envelope(self, command: Json) -> Json:
+    def envelope(self, command: Json, kind: str = COMMAND) -> Json:
         payload = json.dumps(command).encode()
-        signature = {"keyid": self.id, "sig": base64.b64encode(self.sign(COMMAND, payload)).decode()}
-        return {"payloadType": COMMAND, "payload": base64.b64encode(payload).decode(), "signatures": [signature]}
+        signature = {"keyid": self.id, "sig": base64.b64encode(self.sign(kind, payload)).decode()}
+        return {"payloadType": kind, "payload": base64.b64encode(payload).decode(), "signatures": [signature]}
 
     def grant(self, ledger: str, account: str, not_after_ms: int) -> str:
         payload = json.dumps({"ledger": ledger, "account": account, "scope": ["account", "history", "records"],

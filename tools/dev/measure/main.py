@@ -22,13 +22,14 @@ from facts import facts, said
 from figures import AT_FOLLOWER, BASELINE, IN_GROUPS, OURS, SAME_RULES, Figures, Measured
 from gates import STAGES, Gates
 from machine import Machine
+from page_visits import PageVisits
 from place import Failed, Missing, Place
 from postgresql import PostgreSQL
 from rides import Rides
 from rules import Rules
 from sdk import Sdk
 from simulated_city import CUSTOMERS
-from tables import DELAY_MS, report
+from tables import DELAY_MS, report, summary
 from tanji import Commands, Version
 from wallet_ledger import NEW_BATCHES, Sizes
 from wallets import Wallets
@@ -39,8 +40,8 @@ BEGIN, END = "<!-- figures -->\n", "<!-- end of figures -->\n"
 
 SYSTEMS = ("machine", "postgresql", "etcd", "tanji", "groups")
 ROWS = ("rides", "gates", "reads", "commands", "follower", "groups", "lone", "tills", "wallet", "year", "idle",
-        "confirmations")
-FULL_BATCH, WALLETS = 10_000, 900
+        "page", "confirmations")
+FULL_BATCH, WALLETS, PHONES = 10_000, 900, 10
 
 
 class Visit(NamedTuple):
@@ -67,20 +68,21 @@ SUMMARY = [
     *visits("rides", 1, 0, OURS + SAME_RULES, BASELINE, OURS, "postgresql"), *visits("reads", 1, 0, BASELINE, OURS),
     *visits("gates", 1, 0, BASELINE, OURS, "postgresql"),
     *visits("commands", 3, 0, BASELINE, OURS), Visit("follower", OURS, 3),
-    Visit("commands", "application", 3), *visits("groups", 3, 0, OURS, BASELINE),
-    *visits("lone", 3, DELAY_MS, OURS, "etcd"),
+    *visits("commands", 3, 0, "application", "etcd"), *visits("groups", 3, 0, OURS, BASELINE),
+    *visits("lone", 3, DELAY_MS, OURS, "etcd", "application"),
     *visits("wallet", 1, 0, BASELINE, OURS), Visit("year", OURS, 1), Visit("wallet", "application", 1),
+    *visits("page", 1, 0, BASELINE, OURS),
     *visits("idle", 1, 0, BASELINE, OURS), *visits("confirmations", 1, 0, BASELINE, OURS),
     Visit("tills", OURS, 4, DELAY_MS),
 ]
 DETAILS = [
-    *visits("commands", 3, 0, "machine", "postgresql", "etcd"),
+    *visits("commands", 3, 0, "machine", "postgresql"),
     *visits("commands", 1, 0, "machine", "postgresql", "application", OURS),
     *visits("commands", 4, 0, "machine", OURS),
     *visits("commands", 3, DELAY_MS, "postgresql", "application", OURS, "etcd"), Visit("commands", OURS, 4, DELAY_MS),
     *visits("lone", 1, 0, "machine", "postgresql", "application", OURS),
     *visits("lone", 3, 0, "postgresql", "application", OURS, "etcd"), Visit("lone", OURS, 4),
-    *visits("lone", 3, DELAY_MS, "postgresql", "application"), Visit("lone", OURS, 4, DELAY_MS),
+    Visit("lone", "postgresql", 3, DELAY_MS), Visit("lone", OURS, 4, DELAY_MS),
     Visit("tills", OURS, 3), Visit("tills", OURS, 4), Visit("tills", OURS, 3, DELAY_MS),
 ]
 
@@ -129,7 +131,7 @@ def read_options() -> argparse.Namespace:
                         help="in each file of the row gates (default: 1000000, or 20000 with --quick)")
     parser.add_argument("--days", type=int, default=1, metavar="N", help="how many such files, up to 30 (default: 1)")
     parser.add_argument("--keep", type=pathlib.Path, metavar="DIR",
-                        help="keep these files and their prepared ledger here, and use them again")
+                        help="keep these files and the ledgers of gates and page here, and use them again")
     parser.add_argument("--stage", choices=STAGES, help="with --keep, repeat only this stage of the last file")
     parser.add_argument("--perf", action="store_true", help="with --keep, record each stage in DIR/STAGE.perf")
     parser.add_argument("--sdk", type=pathlib.Path, default=ROOT / "api/js", metavar="DIR",
@@ -145,11 +147,11 @@ def read_options() -> argparse.Namespace:
                              "as 2,3")
     parser.add_argument("--json", type=pathlib.Path, metavar="FILE", help="write the value of every round")
     parser.add_argument("--markdown", type=pathlib.Path, metavar="PAGE",
-                        help="put the tables into this page, between its two marks")
+                        help="put all tables but the first two into this page, between its two marks")
     parser.add_argument("--read", type=pathlib.Path, metavar="FILE",
                         help="measure nothing, show what --json wrote")
     parser.add_argument("--install", action="store_true",
-                        help="also install the compared systems and the SDK's packages (apt and npm, no questions)")
+                        help="also install the compared systems, Chromium and the SDK's packages (no questions)")
     parser.add_argument("--programs", type=pathlib.Path, metavar="DIR",
                         help="folder of tanjid and tanji (default: builds them into build/release)")
     parser.add_argument("--folder", type=pathlib.Path, default=pathlib.Path("/var/tmp"), metavar="DIR",
@@ -190,7 +192,8 @@ def make_programs(options: argparse.Namespace) -> pathlib.Path:
     """The folder of tanjid and tanji."""
     steps = []
     if options.install:
-        steps += ['step peers install "${peer_packages[@]}"', 'step sdk "$root/tests/needs" "$root/api/js"']
+        steps += ['step peers install "${peer_packages[@]}"',
+                  'step sdk "$root/tests/needs" "$root/api/js" "$root/api/pages"']
     if not options.programs:
         steps.append("prepare programs")
     script = ["set -euo pipefail", f"root='{ROOT}'", '. "$root/tools/packages.sh"', *steps]
@@ -254,6 +257,12 @@ class Run:
     def gates(self) -> Gates:
         return Gates(self.place, self.options, self.baseline.programs)
 
+    @functools.cached_property
+    def page(self) -> PageVisits:
+        options = self.options
+        return PageVisits(options.keep or self.place.folder, self.baseline.programs, options.seconds,
+                          Sizes(options.batch, options.batches, min(options.wallets, PHONES)))
+
     def on_peer(self, visit: Visit) -> Measured:
         row, system, nodes, delay_ms = visit
         lone, seconds = row == "lone", self.options.seconds
@@ -276,11 +285,11 @@ class Run:
 
     def on_wallets(self, row: str, version: Version) -> Measured:
         # Only the newer version opens a year, which an older SDK would first have to verify in full.
-        first_sdk, months = (self.sdk, 12) if row == "year" else (self.baseline_sdk, 1)
+        sdks, months = ({self.sdk}, 12) if row == "year" else ({self.sdk, self.baseline_sdk}, 1)
         sdk = self.baseline_sdk if version.name == BASELINE else self.sdk
-        for each in (sdk, first_sdk):  # what is missing is found before the ledger is built
+        for each in sdks:  # what is missing is found before the ledger is built
             each.build()
-        ledger = self.wallets.ledger(self.baseline.programs, first_sdk, months)
+        ledger = self.wallets.ledger(self.baseline.programs, sdks, months)
         yield from (self.wallets.idle if row == "idle" else self.wallets.openings)(ledger, version, sdk)
 
     def on_tanji(self, visit: Visit) -> Measured:
@@ -301,6 +310,8 @@ class Run:
                 return self.rides.reads(version)
             case "wallet" | "year" | "idle":
                 return self.on_wallets(row, version)
+            case "page":
+                return self.page.measure(version)
             case "confirmations":
                 return confirmations(self.place, version, self.options.seconds)
             case "lone":
@@ -405,7 +416,7 @@ def main() -> int:
         figures, failed = (read_figures(options.read), False) if options.read else measure(options)
         write_figures(figures, options.json)
         text = report(figures)
-        print(text, end="")
+        print(summary(figures) + text, end="")
         if options.markdown:
             options.markdown.write_text(f"{around[0]}\n{text}\n{around[1]}")
     except (Failed, OSError) as failure:

@@ -45,7 +45,7 @@ def metric(port: int, name: str) -> str:
 
 class Cluster:
     def __init__(self, place: Place, programs: pathlib.Path, configs: Sequence[pathlib.Path], first_port: int,
-                 delay_ms: int = 0, environment: Sequence[Word] = ()) -> None:
+                 delay_ms: int = 0, environment: Sequence[Word] = (), settings: Sequence[str] = ()) -> None:
         """Starts a process for each node, ten ports apart, and waits until all are idle. `environment` is an
         `env` command that runs them."""
         ports = [first_port + 10 * node for node in range(len(configs))]
@@ -56,7 +56,7 @@ class Cluster:
         self.nodes = {port: place.start(self.log.name, [
             *environment, programs / "tanjid", "start", "-c", config,
             f"--set=peers.listen=127.0.0.1:{port + 1 + behind}",
-            *(f"--set={setting}" for setting in SETTINGS)]) for port, config in zip(ports, configs)}
+            *(f"--set={setting}" for setting in (*SETTINGS, *settings))]) for port, config in zip(ports, configs)}
         until(self.is_ready, "the nodes are not ready")
         until(self.is_idle, "the nodes do not become idle")
         self.leader = self.find_leader()

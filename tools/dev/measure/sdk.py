@@ -19,11 +19,9 @@ class Recording:
     account: str
     opening: list[Json]  # each with `path` and `headers`
     refresh: list[Json]
+    receipts: int  # that the opening got
     poll: str
     store: str  # the phone's, afterwards
-
-    def receipts(self) -> list[Json]:
-        return [each for each in self.opening if "/receipt" in each["path"]]
 
     def repeat(self, requests: Sequence[Json], account: str, grant: str) -> list[bytes]:
         """These requests as the browser of another account's holder sends them."""

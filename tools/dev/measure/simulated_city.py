@@ -106,12 +106,15 @@ class City:
         self.tanji(MEMBERS, "publish", "factors", ROOT / "packs/factors-2.json")
         self.tanji(MEMBERS, "publish", "methodology", ROOT / "packs/metro-shenzhen.json", "--scheme", "sz-ph")
         self.tanji(MEMBERS, "publish", "programme", ROOT / "packs/green-points.json")
+        send(self.port, [[self.offer("shop.sweet", 1)]], clients=1)
+
+    def offer(self, name: str, price: int) -> bytes:
         now_ms = int(self.today.timestamp()) * 1_000
-        send(self.port, [[self.command("shop", "offer.publish", {
-            "offer": "shop.sweet", "programme": "green-points", "title": {"zh": "糖果", "en": "Sweet"}, "price": "1",
+        return self.command("shop", "offer.publish", {
+            "offer": name, "programme": "green-points", "title": {"zh": "糖果", "en": "Sweet"}, "price": str(price),
             "opens_at": now_ms, "closes_at": now_ms + 3_650 * 86_400_000, "limit": None, "cooldown_s": 0,
             "quantity_max": 1, "hold_s_max": 3_600, "refund_days": 14, "terms": "11" * 32, "stock": None,
-            "pickup": True})]], clients=1)
+            "pickup": True})
 
     def add_caps(self) -> None:
         """Later rides have the founding template's methodology, with caps by day and month."""

@@ -3,17 +3,15 @@
 import dataclasses
 from collections.abc import Iterator
 
-from figures import A_YEAR, AT_FOLLOWER, BASELINE, IN_GROUPS, OURS, SAME_RULES, Figures, Line, Spread, Work
+from figures import A_YEAR, AT_FOLLOWER, BASELINE, IN_GROUPS, NO_NEWS, OURS, SAME_RULES, Figures, Line, Spread, Work
 
 DELAY_MS = 5
-COMMAND_WORKS = (Work.COMMANDS, Work.COMMAND_CPU, Work.LEADER_CPU, Work.COMMAND_MEMORY, Work.LOADED)
 
 
 @dataclasses.dataclass(frozen=True)
 class Table:
     title: str
     works: tuple[Work, ...]  # the ratios are those of the first one
-    ours: str = OURS         # what the others are compared with
 
 
 TABLES = (
@@ -23,15 +21,16 @@ TABLES = (
           (Work.GATE_CPU, Work.GATE_RIDE_CPU, Work.GATE_MEMORY, Work.GATE_GROWTH)),
     Table("Records in batches of 1,000, submitted but not issued", (Work.RECORDS,)),
     Table("What a record costs the node", (Work.CPU,)),
-    Table("Single commands", COMMAND_WORKS),
-    Table("Commands signed in groups", COMMAND_WORKS, OURS + IN_GROUPS),
+    Table("Commands", (Work.COMMANDS, Work.COMMAND_CPU, Work.LEADER_CPU, Work.COMMAND_MEMORY, Work.LOADED)),
     Table("One command at a time", (Work.MEDIAN, Work.SLOWEST)),
     Table("Reading an account", (Work.READS, Work.READ_CPU, Work.READ_MEMORY)),
     Table("Opening a wallet", (Work.OPENINGS, Work.OPENING_CPU, Work.REFRESH_CPU, Work.RECEIPT_CPU,
                                Work.FIRST_RECEIPT_CPU, Work.WALLET_MEMORY)),
+    Table("A returning visit to the wallet page", (Work.VISIT_CPU, Work.VISIT_NODE_CPU, Work.VISIT_GATEWAY_CPU,
+                                                   Work.VISIT_REQUESTS, Work.VISIT_KB)),
     Table("Idle wallets during five sales a second", (Work.IDLE_SHARE,)),
     Table("Confirmations through the gateway", (Work.CONFIRMATION_CPU, Work.CONFIRMATION_NODE_CPU, Work.CONFIRMATIONS)),
-    Table("POS wait from scan to certified sale", (Work.WAIT, Work.LONG_WAIT, Work.LONGEST_WAIT)),
+    Table("The wait at the till, from scan to certified sale", (Work.WAIT, Work.LONG_WAIT, Work.LONGEST_WAIT)),
 )
 
 
@@ -61,13 +60,7 @@ def aligned(rows: list[list[str]]) -> Iterator[str]:
 def lines_of(figures: Figures, table: Table, delay_ms: int) -> list[Line]:
     """By the number of nodes, with Tanji last."""
     lines = [line for line in figures.rounds if line.work is table.works[0] and line.delay_ms == delay_ms]
-    if IN_GROUPS in table.ours:
-        measured = {line.nodes for line in lines if IN_GROUPS in line.system}
-        lines = [line for line in lines
-                 if line.nodes in measured and ("PostgreSQL" in line.system or IN_GROUPS in line.system)]
-    else:
-        lines = [line for line in lines if IN_GROUPS not in line.system]
-    return sorted(lines, key=lambda line: (line.nodes, line.system == table.ours))
+    return sorted(lines, key=lambda line: (line.nodes, line.system == OURS))
 
 
 def value(figures: Figures, line: Line) -> str:
@@ -78,11 +71,11 @@ def table_rows(figures: Figures, table: Table, delay_ms: int) -> list[list[str]]
     """Without names and ratios if there is nothing to compare with."""
     lines = lines_of(figures, table, delay_ms)
     works = [work for work in table.works if any(line.work is work for line in figures.rounds)]
-    is_compared = any(line.system != table.ours for line in lines)
+    is_compared = any(line.system != OURS for line in lines)
     rows = [["nodes", *([""] if is_compared else []), *(work.value for work in works),
              *([f"{OURS} ÷ this"] if is_compared else []), "set-up"]]
     for line in lines:
-        ours = dataclasses.replace(line, system=table.ours)
+        ours = dataclasses.replace(line, system=OURS)
         ratio = "" if line == ours else cell(figures.ratio(ours, line))
         rows.append([
             str(line.nodes), *([line.system] if is_compared else []),
@@ -100,18 +93,20 @@ def peer_of(figures: Figures) -> str:
 def headline(figures: Figures) -> list[list[str]]:
     """The README's table: a city's workloads. A sale is two commands, a reservation and its confirmation."""
     def row(name: str, ours: Line, other: str, unit: str, divisor: int = 1) -> list[str]:
-        lines = (ours, dataclasses.replace(ours, system=other))
+        lines = [dataclasses.replace(ours, system=system) for system in (ours.system, other, "etcd")]
         return [name, str(ours.nodes), *(
             number(figures.of(line).median / divisor) + unit if line in figures.rounds else "" for line in lines)]
 
     peer = peer_of(figures)
     application = f"application on {peer}"
     rows = [
+        row("A visit to the wallet page, with news", Line(OURS, 1, Work.VISIT_CPU), peer, " ms of CPU"),
         row("Opening a wallet with a month of rides", Line(OURS, 1, Work.OPENINGS), application, "/s"),
         row("A daily file of gate rows, up to points", Line(OURS, 1, Work.GATE_CPU), peer, " s of CPU"),
         row("A sale, reserved and confirmed", Line(OURS + AT_FOLLOWER, 3, Work.COMMANDS), application, "/s", 2),
-        row("The wait at the till", Line(OURS, 4, Work.WAIT, DELAY_MS), peer, " ms")]
-    return [["Workload", "Nodes", OURS, peer], *(each for each in rows if each[2])]
+        row(f"One command, nodes {DELAY_MS} ms apart", Line(OURS, 3, Work.MEDIAN, DELAY_MS), application, " ms"),
+        row(f"The wait at the till, nodes {DELAY_MS} ms apart", Line(OURS, 4, Work.WAIT, DELAY_MS), peer, " ms")]
+    return [["Workload", "Nodes", OURS, peer, "etcd"], *(each for each in rows if each[2])]
 
 
 def ratios(figures: Figures) -> list[list[str]]:
@@ -125,7 +120,7 @@ def ratios(figures: Figures) -> list[list[str]]:
         ("CPU per file of gate rows ÷ baseline", OURS, BASELINE, 1, Work.GATE_CPU),
         ("CPU per file of gate rows ÷ PostgreSQL", OURS, peer, 1, Work.GATE_CPU),
         ("CPU per single command ÷ baseline", OURS, BASELINE, 3, Work.COMMAND_CPU),
-        ("commands at a follower per second ÷ application", OURS + AT_FOLLOWER, f"application on {peer}", 3,
+        ("sales at a follower per second ÷ application", OURS + AT_FOLLOWER, f"application on {peer}", 3,
          Work.COMMANDS),
         ("CPU per command in a group ÷ baseline", *grouped, 3, Work.COMMAND_CPU),
         ("commands in groups per second ÷ application", OURS + IN_GROUPS, f"application on {peer}", 3, Work.COMMANDS),
@@ -134,6 +129,8 @@ def ratios(figures: Figures) -> list[list[str]]:
         ("CPU per wallet opening, a month of rides ÷ baseline", OURS, BASELINE, 1, Work.OPENING_CPU),
         ("the same with a year ÷ with a month", OURS + A_YEAR, OURS, 1, Work.OPENING_CPU),
         ("openings per second ÷ application", OURS, f"application on {peer}", 1, Work.OPENINGS),
+        ("CPU per page visit with news ÷ baseline", OURS, BASELINE, 1, Work.VISIT_CPU),
+        ("CPU per page visit without news ÷ baseline", OURS + NO_NEWS, BASELINE + NO_NEWS, 1, Work.VISIT_CPU),
         ("CPU per receipt ÷ baseline", OURS, BASELINE, 1, Work.RECEIPT_CPU),
         ("CPU per confirmation through the gateway ÷ baseline", OURS, BASELINE, 1, Work.CONFIRMATION_CPU),
         (f"lone command, {DELAY_MS} ms between the nodes ÷ etcd", OURS, "etcd", 3, Work.MEDIAN),
@@ -150,14 +147,21 @@ def ratios(figures: Figures) -> list[list[str]]:
         delay_ms = DELAY_MS if work is Work.MEDIAN else 0
         if ratio := figures.ratio(Line(ours, nodes, work, delay_ms), Line(theirs, nodes, work, delay_ms)):
             rows.append([name, str(nodes), cell(ratio)])
-    if idle := value(figures, Line(OURS, 1, Work.IDLE_SHARE)):
-        rows.append(["idle wallets during sales, % of a core", "1", idle])
+    for name, system, work in (("requests of a page visit without news", OURS + NO_NEWS, Work.VISIT_REQUESTS),
+                               ("the same of the baseline", BASELINE + NO_NEWS, Work.VISIT_REQUESTS),
+                               ("idle wallets during sales, % of a core", OURS, Work.IDLE_SHARE)):
+        if measured := value(figures, Line(system, 1, work)):
+            rows.append([name, "1", measured])
     return rows
 
 
+def summary(figures: Figures) -> str:
+    return "".join("\n".join(aligned(rows)) + "\n\n" for rows in (headline(figures), ratios(figures)) if len(rows) > 1)
+
+
 def report(figures: Figures) -> str:
-    parts = ["\n".join(aligned(rows)) for rows in (headline(figures), ratios(figures)) if len(rows) > 1]
-    parts.append("\n".join(aligned([["machine", ""], *([name, fact] for name, fact in figures.machine.items())])))
+    """Has each figure once."""
+    parts = ["\n".join(aligned([["machine", ""], *([name, fact] for name, fact in figures.machine.items())]))]
     for delay_ms in sorted({line.delay_ms for line in figures.rounds}):
         between = f", {delay_ms} ms between the nodes" if delay_ms else ""
         for table in TABLES:

@@ -39,44 +39,50 @@ class Sizes:
         return [Key(seed_of(holder)) for holder in range(self.holders)]
 
 
-class WalletLedger:
-    """`store` is that of the first holder's phone, which `sdk` opened before the last two batches."""
+def soon_ms(city: City) -> int:
+    return int(time.time() + city.offset_s + 600) * 1_000
 
-    def __init__(self, parent: Place, programs: pathlib.Path, sdk: Sdk, sizes: Sizes, months: int) -> None:
+
+def opening(city: City, account: str, key: Key) -> bytes:
+    command = {"type": "account.open", "v": 1, "ledger": city.ledger, "id": secrets.token_hex(16),
+               "not_after": soon_ms(city), "salt": secrets.token_hex(16),
+               "body": {"account": account, "kind": "user", "keys": [base64.b64encode(key.public).decode()],
+                        "owner": None}}
+    envelope = key.envelope(command)
+    envelope["signatures"] += city.keys["wallet"].envelope(command)["signatures"]
+    return request("/v1/commands", envelope)
+
+
+def full_batch(city: City, sizes: Sizes, batch: int) -> list[str]:
+    day = city.today.date().replace(day=1 + batch * city.today.day // sizes.batches)
+    hour = 7 + batch % 12
+    return [f"Metro,C{rider},{day}-{batch}-{rider},{day} {hour:02}:{minute:02},{day} {hour:02}:{minute + 20},"
+            f"{city.random.uniform(4, 13):.2f}"
+            for rider in range(sizes.riders) for minute in [city.random.randrange(40)]]
+
+
+class WalletLedger:
+    """`stores` has the first holder's phone for each SDK, which opened it before the last two batches."""
+
+    def __init__(self, parent: Place, programs: pathlib.Path, sdks: set[Sdk], sizes: Sizes, months: int) -> None:
         self.place, self.sizes, self.months = Place(parent.folder), sizes, months
         with self.place.servers():
             self.city = city = City(self.place, programs, settings=SETTINGS)
             accounts = [imported_account(city.salt, f"C{rider}") for rider in range(sizes.riders)]
             self.holders = dict(zip(accounts[-sizes.holders:], sizes.keys))
-            send(city.port, [[self.opening(*holder)] for holder in self.holders.items()], clients=16)
-            self.store = json.dumps({"seed": seed_of(0).hex(), "account": accounts[-sizes.holders], "ledger": "",
-                                     "outbox": []})
+            send(city.port, [[opening(city, *holder)] for holder in self.holders.items()], clients=16)
+            new = json.dumps({"seed": seed_of(0).hex(), "account": next(iter(self.holders)), "ledger": "",
+                              "outbox": []})
             for month in range(1, months + 1):
                 city.advance((city.today.replace(month=month, day=LAST_DAY) - city.today).days)
                 for batch in range(sizes.batches):
                     if (month, batch) == (months, sizes.batches - NEW_BATCHES):
-                        self.store = sdk.record(city.port, city.offset_s, self.store).store
-                    city.issue(self.rides(batch), open_accounts=(month, batch) == (1, 0))
+                        self.stores = {sdk: sdk.record(city.port, city.offset_s, new).store for sdk in sdks}
+                    city.issue(full_batch(city, sizes, batch), open_accounts=(month, batch) == (1, 0))
             self.attestations = asyncio.run(self.leaves_of(accounts[-1]))
             city.stop()
         city.today += datetime.timedelta(hours=1)  # later than the last block
         self.kept = Kept(self.place, self.place.folder / "city")
-
-    def opening(self, account: str, key: Key) -> bytes:
-        command = {"type": "account.open", "v": 1, "ledger": self.city.ledger, "id": secrets.token_hex(16),
-                   "not_after": self.soon_ms(), "salt": secrets.token_hex(16),
-                   "body": {"account": account, "kind": "user", "keys": [base64.b64encode(key.public).decode()],
-                            "owner": None}}
-        envelope = key.envelope(command)
-        envelope["signatures"] += self.city.keys["wallet"].envelope(command)["signatures"]
-        return request("/v1/commands", envelope)
-
-    def rides(self, batch: int) -> list[str]:
-        day = self.city.today.date().replace(day=1 + batch * LAST_DAY // self.sizes.batches)
-        hour = 7 + batch % 12
-        return [f"Metro,C{rider},{day}-{batch}-{rider},{day} {hour:02}:{minute:02},{day} {hour:02}:{minute + 20},"
-                f"{self.city.random.uniform(4, 13):.2f}"
-                for rider in range(self.sizes.riders) for minute in [self.city.random.randrange(40)]]
 
     async def leaves_of(self, account: str) -> list[int]:
         """Of the attestations of a holder's rides, oldest first."""
@@ -87,12 +93,10 @@ class WalletLedger:
             raise Failed(f"a holder has rides in {len(batches)} batches, not in {self.months * self.sizes.batches}")
         return sorted(batch["leaf_index"] for batch in batches)
 
-    def soon_ms(self) -> int:
-        return int(time.time() + self.city.offset_s + 600) * 1_000
-
     def grants(self) -> dict[str, str]:
         """By account."""
-        return {account: key.grant(self.city.ledger, account, self.soon_ms()) for account, key in self.holders.items()}
+        return {account: key.grant(self.city.ledger, account, soon_ms(self.city))
+                for account, key in self.holders.items()}
 
     @contextlib.contextmanager
     def running(self, programs: pathlib.Path) -> Iterator[Cluster]:

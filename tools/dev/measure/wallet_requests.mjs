@@ -3,7 +3,8 @@
 //
 //     node wallet_requests.mjs SDK_BUNDLE NODE_URL CLOCK_OFFSET_MS STORE_FILE
 //
-// It prints `opening` and `refresh`, which are lists of requests, the path of the `poll`, and the phone's new `store`.
+// It prints `opening` and `refresh`, which are lists of requests, the number of `receipts`, the path of the `poll`,
+// and the phone's new `store`.
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
@@ -14,6 +15,7 @@ Date.now = () => realNow() + Number(offsetMs);
 const { open, openApp, overFetch } = await import(pathToFileURL(bundle));
 
 const sent = [];
+let receipts = 0;
 let onPoll;
 const polled = new Promise((resolve) => (onPoll = resolve));
 
@@ -24,6 +26,8 @@ async function request(method, url, headers, body) {
   const answer = await overFetch(fetch)(method, node + path, headers, body);
   if (answer.status >= 400) return answer;
   sent.push({ path, headers });
+  const { expanded } = path.includes('/home?') ? JSON.parse(answer.body) : {};
+  receipts += path.includes('/receipt') ? 1 : (expanded?.receipts?.length ?? 0);
   if (path === asked) return answer;
   onPoll(asked);
   return new Promise(() => {});
@@ -37,7 +41,7 @@ const app = openApp(wallet);
 
 /** What the page does at first, after each event and once a minute. Up to 0.3.0 it verifies all months. */
 async function refresh() {
-  await app.overview();
+  await (app.opening?.(undefined, ['receipts', 'last_batch', 'featured']) ?? app.overview());
   await app.unsent();
   const { verification, months: [newest = verification] = [] } = await (app.verifyMonth ?? app.verify)();
   if (newest.state !== 'verified' || !newest.provenGrams) throw new Error(`not verified: ${JSON.stringify(verification)}`);
@@ -45,7 +49,7 @@ async function refresh() {
 
 await refresh();
 if (!(await (app.lastRides ?? app.rides)()).data.length) throw new Error('the wallet shows no ride');
-await app.featured();
+await app.featured({ storedDetails: true });
 wallet.follow(() => {}, { checkpoints: false });
 setTimeout(() => {
   throw new Error('the node accepts no long poll');
@@ -53,4 +57,4 @@ setTimeout(() => {
 const poll = await polled;
 const opening = sent.splice(0);
 await refresh();
-process.stdout.write(JSON.stringify({ opening, refresh: sent, poll, store: stored }), () => process.exit(0));
+process.stdout.write(JSON.stringify({ opening, refresh: sent, receipts, poll, store: stored }), () => process.exit(0));

@@ -74,10 +74,10 @@ class Wallets:
         self.place, self.seconds, self.sizes = place, seconds, sizes
         self.ledgers: dict[int, WalletLedger] = {}  # by months
 
-    def ledger(self, programs: pathlib.Path, sdk: Sdk, months: int) -> WalletLedger:
-        """Built once, by these programs and this SDK."""
+    def ledger(self, programs: pathlib.Path, sdks: set[Sdk], months: int) -> WalletLedger:
+        """Built once, by these programs and these SDKs."""
         if months not in self.ledgers:
-            self.ledgers[months] = WalletLedger(self.place, programs, sdk, self.sizes, months)
+            self.ledgers[months] = WalletLedger(self.place, programs, sdks, self.sizes, months)
         return self.ledgers[months]
 
     def history(self, months: int) -> str:
@@ -107,8 +107,7 @@ class Wallets:
                                  self.seconds / 4)
 
             # The oldest batches, of which this node has not made a receipt since its start.
-            newest = recorded.receipts()[0]
-            older = [{**newest, "path": re.sub(r"/\d+/", f"/{leaf}/", newest["path"])}
+            older = [{"path": f"/v1/leaves/{leaf}/receipt", "headers": {"Authorization": ""}}
                      for leaf in ledger.attestations[:-NEW_BATCHES][:RECEIPT_BATCHES]]
             before = cluster.settled_cpu()
             send(cluster.leader, [recorded.repeat(older, recorded.account, grants[recorded.account])], clients=1)
@@ -133,9 +132,9 @@ class Wallets:
         yield Line(version.name, 1, Work.IDLE_SHARE, 0, setup), 100 * share
 
     def record(self, ledger: WalletLedger, sdk: Sdk) -> Recording:
-        recorded = sdk.record(ledger.city.port, ledger.city.offset_s, ledger.store)
-        if (count := len(recorded.receipts())) != NEW_BATCHES:
-            raise Failed(f"the SDK asked for {count} receipts, but {NEW_BATCHES} batches are new")
+        recorded = sdk.record(ledger.city.port, ledger.city.offset_s, ledger.stores[sdk])
+        if recorded.receipts != NEW_BATCHES:
+            raise Failed(f"the SDK got {recorded.receipts} receipts, but {NEW_BATCHES} batches are new")
         return recorded
 
     def on_application(self, application: Application) -> Measured:
