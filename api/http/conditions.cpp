@@ -102,7 +102,8 @@ constexpr std::size_t text_bytes_max = 256;
 Bytes mark_of(const Request& request) {
     std::vector<std::string> parts;
     for (const Parameter& parameter : request.query) {
-        if (parameter.name != "cursor" && parameter.name != "limit") {
+        if (parameter.name != "cursor" && parameter.name != "limit" &&
+            parameter.name != "batches") {
             parts.push_back(parameter.name + "=" + parameter.value);
         }
     }

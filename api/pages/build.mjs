@@ -43,8 +43,10 @@ const put = (text, mark, content) => text.replace(mark, () => content);
 
 const named = ({ outputFiles }) => outputFiles.map(({ path, text }) => [path.split('/').at(-1), text]);
 
-// What the first page asks of its node. The browser asks for it before any script has run.
-const early = ['log/savings/2', 'v1/leaves/0/receipt', 'log/policy', 'v1', 'v1/factors?limit=500'];
+// What the first page asks of its node. The browser asks for it before the page's scripts have run.
+const earlyForAll = ['log/policy', 'v1'];
+const earlyExceptInWallet = ['log/savings/2', 'v1/leaves/0/receipt', 'v1/factors?limit=500'];
+const early = [...earlyForAll, ...earlyExceptInWallet];
 
 /** An HTML file that loads these styles and this script. `more` stands before both. */
 function pageWith(styles, script, more = '') {
@@ -70,15 +72,18 @@ function scriptsOf({ outputs }, entryPoint) {
 }
 
 const linksOfFirstPage = (metafile) => [
-  ...early.map((path) => `<link rel="preload" as="fetch" crossorigin="anonymous" href="${path}">`),
+  ...earlyForAll.map((path) => `<link rel="preload" as="fetch" crossorigin="anonymous" href="${path}">`),
   ...scriptsOf(metafile, 'src/main.ts').slice(1).map((name) => `<link rel="modulepreload" href="pages/${name}">`),
 ].join('');
 
-/** Requests the wallet's scripts while the first page's still load. A file, because the CSP forbids inline scripts. */
-function walletPreloader(metafile) {
+/** Requests the wallet's scripts or the first page's data while other scripts load. A file, because the CSP forbids inline scripts. */
+function preloaderOf(metafile) {
   const names = JSON.stringify(scriptsOf(metafile, 'src/pages/wallet.ts'));
-  const text = `if (location.hash.startsWith('#/wallet')) for (const name of ${names})
-  document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href: 'pages/' + name }));\n`;
+  const text = `{
+  const link = (fields) => document.head.append(Object.assign(document.createElement('link'), fields));
+  if (location.hash.startsWith('#/wallet')) for (const name of ${names}) link({ rel: 'modulepreload', href: 'pages/' + name });
+  else for (const href of ${JSON.stringify(earlyExceptInWallet)}) link({ rel: 'preload', as: 'fetch', crossOrigin: 'anonymous', href });
+}\n`;
   return [`part-${digest(text, 'hex').slice(0, 8).toUpperCase()}.js`, text];
 }
 
@@ -104,7 +109,7 @@ async function buildPages() {
     chunkNames: 'part-[hash]',
     define: { SAVED: 'false', EARLY: JSON.stringify(early) },
   });
-  const preloader = walletPreloader(made.metafile);
+  const preloader = preloaderOf(made.metafile);
   const files = [...named(made), preloader];
   const links = `<script async fetchpriority="high" src="pages/${preloader[0]}"></script>` + linksOfFirstPage(made.metafile);
   const page = pageWith([nameOf(files, 'style', '.css')], nameOf(files, 'main', '.js'), links);

@@ -9,6 +9,7 @@
 #include "api/points_json.h"
 #include "api/record_list.h"
 #include "api/routes/handlers.h"
+#include "api/routes/home_expansion.h"
 #include "api/routes/read_access.h"
 #include "api/titles.h"
 #include "ledger/base/crypto.h"
@@ -785,7 +786,12 @@ void add_account_routes(Router& router, Context& context) {
 
 void add_home_routes(Router& router, Context& context) {
     Routes(router, context, Access::holder)
-        .show("getHome", "/v1/accounts/{account}/home", {}, bound(context, show_home));
+        .show(
+            "getHome",
+            "/v1/accounts/{account}/home",
+            {"expand", "batches_from", "receipts_after", "known"},
+            with_expansion(context, bound(context, show_home))
+        );
 }
 
 void add_order_routes(Router& router, Context& context) {

@@ -258,6 +258,13 @@ void note_shown(const Request& request, const PersonRead& read) {
     }
 }
 
+void log_answer(
+    Context& context, const Request& request, const Response& response, steady_clock::duration took
+) {
+    write_reads(context, request, response, took);
+    write_shown(context, request, response);
+}
+
 Handler with_access_log(Context& context, Handler handler) {
     return [&context, handler = std::move(handler)](RequestPtr request, Respond respond) {
         charge_grant_to_member(context, *request);
@@ -267,8 +274,7 @@ Handler with_access_log(Context& context, Handler handler) {
             Response unanswered;
             unanswered.status = 500;
             const Response& answered = response ? *response : unanswered;
-            write_reads(context, *request, answered, steady_clock::now() - begun);
-            write_shown(context, *request, answered);
+            log_answer(context, *request, answered, steady_clock::now() - begun);
             if (response) {
                 respond(std::move(*response));
             }

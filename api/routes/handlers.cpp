@@ -197,6 +197,7 @@ Response text_reply(std::string body) {
 
 void Routes::show(std::string_view name, std::string_view pattern, Names query, Read read) {
     query.push_back("consistency");
+    context_.reads[name] = read;
     add(name, pattern, std::move(query), reading(context_, std::move(read)));
 }
 

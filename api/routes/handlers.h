@@ -32,6 +32,7 @@
 #include <cstdint>
 #include <exception>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -115,6 +116,9 @@ struct ApiSettings {
 // Writes the member `footer`, unless the settings have none.
 void write_footer(JsonWriter& out, const ApiSettings& settings);
 
+// Answers from one state of the ledger, or throws Refused.
+using Read = std::function<Response(const Request&, const ledger::View&)>;
+
 // What all handlers use. REQUIRES: it outlives every request.
 struct Context {
     Service& service;
@@ -127,7 +131,8 @@ struct Context {
     std::shared_ptr<PieceRoots> pieces = std::make_shared<PieceRoots>();
     std::shared_ptr<RecordCache> records = std::make_shared<RecordCache>();
     std::shared_ptr<BatchSummaryCache> summary = std::make_shared<BatchSummaryCache>();
-    std::pair<BlockIndex, TimeMs> purged = {};  // the newest erasure and day that a purge covered
+    std::pair<BlockIndex, TimeMs> purged = {};    // the newest erasure and day that a purge covered
+    std::map<std::string_view, Read> reads = {};  // of Routes::show() and list(), by name
 };
 
 // Removes personal data from the caches after each erasure, and once a day for what the node no
@@ -135,9 +140,7 @@ struct Context {
 void purge_caches(Context& context, const ledger::View& view);
 
 using ViewPtr = std::shared_ptr<const ledger::View>;
-// Answers from one state of the ledger, or throws Refused.
-using Read = std::function<Response(const Request&, const ledger::View&)>;
-// For a function that needs the context, too.
+// The Read of a function that needs the context, too.
 Read bound(
     Context& context, std::function<Response(Context&, const Request&, const ledger::View&)> read
 );
@@ -262,6 +265,13 @@ void note_shown(const Request& request, const PersonRead& read);
 // Wraps a handler: before its answer is sent, each read that it allowed gets a line in the access
 // log, and the personal data that it shows an entry in the disclosure log.
 Handler with_access_log(Context& context, Handler handler);
+// Writes those lines and entries for one answer.
+void log_answer(
+    Context& context,
+    const Request& request,
+    const Response& response,
+    std::chrono::steady_clock::duration took
+);
 // Allows the members that have a task in the batch (read_access.h). `what` is the data of its
 // people that the answer shows, if it shows any. For records the request must state a purpose.
 Status may_read_batch(

@@ -42,6 +42,7 @@ public:
     bool is_over_read_budget() const;
 
 private:
+    bool may_load(const CommandId& id, const ledger::BatchRow& batch);
     void write_batch(JsonWriter& out, const CommandId& id, const ledger::BatchRow& batch);
     void write_grant(
         JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch, Amount points
@@ -62,6 +63,8 @@ private:
     Context& context_;
     const std::string& account_;
     Titles titles_;
+    const std::optional<std::uint64_t> batches_max_;
+    std::set<CommandId> loaded_;
     std::size_t records_read_ = 0;
     std::size_t read_for_reasons_ = 0;
     std::optional<CommandId> last_batch_;  // neighbouring lines share it
@@ -121,7 +124,20 @@ LineSources::LineSources(const Request& request, const ledger::View& view, Conte
       view_(view),
       context_(context),
       account_(request.path_param("account")),
-      titles_(view) {}
+      titles_(view),
+      batches_max_(number_parameter(request, "batches", 0, 500)) {}
+
+// Applies the parameter `batches`. A small batch of grants costs no more than the row of its line,
+// so only 0 excludes it.
+bool LineSources::may_load(const CommandId& id, const ledger::BatchRow& batch) {
+    if (!batches_max_ || (batch.is_grant && batch.count <= ledger::entries_per_row)) {
+        return batches_max_ != 0U;
+    }
+    if (loaded_.size() < *batches_max_) {
+        loaded_.insert(id);
+    }
+    return loaded_.contains(id);
+}
 
 bool LineSources::is_over_read_budget() const {
     return records_read_ >= records_per_page_max;
@@ -151,6 +167,13 @@ void LineSources::write(JsonWriter& out, const ledger::Leaf& leaf, const ledger:
 }
 
 void LineSources::write_batch(JsonWriter& out, const CommandId& id, const ledger::BatchRow& batch) {
+    if (!may_load(id, batch)) {
+        write_rides(out, titles_, id, batch, nullptr);
+        if (const auto allocation = find_allocation(view_, account_, id)) {
+            out.amount_member("grams", allocation->grams);
+        }
+        return;
+    }
     const auto user = UserId::from_hex(account_);
     if (user && id != last_batch_) {
         last_batch_ = id;
@@ -178,7 +201,7 @@ void LineSources::write_grant(
     out.member("grantor", batch.provider);
     titles_.write_member(out, "grantor_name", batch.provider);
     // An issue has one line for each account. A revocation can have several, and is rare.
-    if (revokes || reads_reasons_in(batch)) {
+    if (revokes || (may_load(leaf.effects.batch->id, batch) && reads_reasons_in(batch))) {
         write_granted(out, leaf, batch);
     } else {
         out.amount_member("points", points).name("reasons").open_array().close_array();
@@ -202,7 +225,8 @@ void LineSources::write_granted(
 ) {
     const CommandId& id = leaf.effects.batch->id;
     const auto user = UserId::from_hex(account_);
-    const auto records = user ? context_.records->find(view_, id, batch) : std::nullopt;
+    const auto records =
+        user && may_load(id, batch) ? context_.records->find(view_, id, batch) : std::nullopt;
     if (!records) {
         out.name("points").null().name("reasons").open_array().close_array();
         return;
@@ -520,7 +544,7 @@ void add_history_routes(Router& router, Context& context) {
         .list(
             "listHistory",
             "/v1/accounts/{account}/history",
-            {"from", "to", "type", "unit", "expand"},
+            {"from", "to", "type", "unit", "expand", "batches"},
             bound(context, list_history)
         );
 }

@@ -95,7 +95,7 @@ Result<ledger::Receipt> make_receipt_at(
         .certified = true,
         .parts = {},
     };
-    std::size_t bytes = to_text(receipt).size();
+    std::size_t bytes = anchors.empty() ? 0 : to_text(receipt).size();
     for (const ledger::Anchor& anchor : anchors) {
         std::string text = to_text(anchor);
         bytes += text.size() + 16;  // and the punctuation
@@ -256,6 +256,21 @@ std::optional<std::size_t> search_allocations(
     return std::nullopt;
 }
 
+void add_allocation_of(
+    ledger::Receipt& receipt,
+    PieceRoots& pieces,
+    const ledger::View& view,
+    const ledger::Leaf& leaf,
+    const std::string& account
+) {
+    const LeafIndex index = receipt.leaf_index;
+    if (const auto& tree = leaf.effects.allocations; tree && has_allocations(view, index, *tree)) {
+        if (auto part = allocation_part(pieces, view, index, *tree, account)) {
+            receipt.parts.push_back(std::move(*part));
+        }
+    }
+}
+
 }  // namespace
 
 std::vector<ledger::AnchorEntry> anchors_of_size(const Service& service, TreeSize size) {
@@ -404,6 +419,18 @@ std::optional<ReceiptPart> allocation_part(
     return stored_part(pieces, ReceiptPart::Kind::allocation, allocations, tree, *n);
 }
 
+Result<ledger::Receipt> allocation_receipt(
+    Service& service,
+    PieceRoots& pieces,
+    const ledger::View& view,
+    LeafIndex leaf,
+    const std::string& account
+) {
+    TRY_ASSIGN(auto receipt, make_receipt_at(service, view, leaf, certified_size(view)));
+    add_allocation_of(receipt, pieces, view, ledger::read_leaf(receipt.leaf).value(), account);
+    return receipt;
+}
+
 void add_own_parts(
     ledger::Receipt& receipt,
     const ledger::View& view,
@@ -439,11 +466,7 @@ void add_allowed_parts(
     if (leaf->effects.lines && !are_lines_partial(view, index)) {
         add_lines_of(receipt, pieces, view, *leaf->effects.lines, account, is_sender);
     }
-    if (const auto& tree = leaf->effects.allocations; tree && has_allocations(view, index, *tree)) {
-        if (auto part = allocation_part(pieces, view, index, *tree, account)) {
-            receipt.parts.push_back(std::move(*part));
-        }
-    }
+    add_allocation_of(receipt, pieces, view, *leaf, account);
     if (is_sender) {
         add_opening(receipt, *command, *leaf);
     }

@@ -70,6 +70,16 @@ std::optional<ledger::ReceiptPart> allocation_part(
     const std::string& account
 );
 
+// The receipt under the newest certified checkpoint, with the account's allocation as its only
+// part. REQUIRES: the view has the leaf, and the caller may read the account's history.
+Result<ledger::Receipt> allocation_receipt(
+    Service& service,
+    PieceRoots& pieces,
+    const ledger::View& view,
+    LeafIndex leaf,
+    const std::string& account
+);
+
 // Adds the parts that only the sender of a sealed command may see: the command, its lines, and the
 // account that it names. REQUIRES: `leaf` is what read_leaf() made of the receipt's leaf.
 void add_own_parts(

@@ -17,6 +17,7 @@ import type { Wallet } from './wallet.js';
 
 export type { Mode, Proof } from './app/context.js';
 export type { Cause, Gift } from './app/giving.js';
+export type { PartName } from './app/opening.js';
 export type { OrderState } from './app/orders.js';
 export { windowGrams } from './app/overview.js';
 export type { House, Overview, Points, Street, Unsent, Waiting } from './app/overview.js';
@@ -44,6 +45,7 @@ export function openApp(wallet: Wallet, gateway?: Gateway | null) {
     ...givingCalls(context),
     ...poolingCalls(context),
     ...unreadCalls(context),
+    history: context.history,
     memberName: context.memberName,
     /** What the operator wants at the bottom of every page, such as filing numbers. */
     footer: async (): Promise<FooterLink[]> => (await context.cached<Root>('/v1')).footer || [],

@@ -2730,6 +2730,45 @@ export interface Home {
    * Usually empty
    */
   warnings: Warning[];
+  expanded?: HomeParts;
+}
+
+/**
+ * What `expand` names. Each part has the right, rate-limit charge and access log of the
+ * requests that it replaces
+ */
+export interface HomeParts {
+  earned?: Earned;
+  /**
+   * Of the certified batches of the newest month in `earned`, oldest first, with the allocation
+   * as their only part
+   */
+  receipts?: Receipt[];
+  /** The account's records in the last batch of that month */
+  last_batch?: {
+    tag: string;
+    value?: {
+      provider: Slug;
+      methodology: Ref;
+      provider_name: Bilingual | null;
+      page: { data: AccountBatch[]; next: string | null };
+    };
+  } | null;
+  /** With its source. That of `last_batch` is as with `batches=0` */
+  newest_line?: { tag: string; value?: { data: HistoryLine[]; next: string | null } };
+  /**
+   * Of the open offers in stock, the one last redeemed, else the cheapest, preferably for
+   * points that the account has earned
+   */
+  featured?: { offer: Offer; merchant_name: Bilingual | null } | null;
+  methodologies?: { tag: string; value?: { data: Document[]; next: string | null } };
+  schemes?: { tag: string; value?: { data: Scheme[]; next: string | null } };
+  programmes?: {
+    tag: string;
+    value?: { data: ProgrammeView[]; next: string | null };
+  };
+  /** The error code of each part that is missing */
+  refused: { [name: string]: string };
 }
 
 /** Where a line came from */
@@ -2772,6 +2811,11 @@ export interface LineSource {
      */
     reasons: string[];
   };
+  /**
+   * Only there if `batches` left `day`, `records` and `ug` null: what the account has from this
+   * batch, after corrections
+   */
+  grams?: Amount;
 }
 
 /** One purchase of an account */
@@ -4927,7 +4971,13 @@ export interface Routes {
   };
   'GET /v1/accounts/{account}/home': {
     path: { account: Account };
-    query: { consistency?: 'linearizable' | 'local' };
+    query: {
+      expand?: string;
+      batches_from?: Month;
+      receipts_after?: Index;
+      known?: string;
+      consistency?: 'linearizable' | 'local';
+    };
     answer: Home;
   };
   'GET /v1/accounts/{account}/earned': {
@@ -4943,6 +4993,7 @@ export interface Routes {
       type?: string;
       unit?: string;
       expand?: 'source';
+      batches?: number;
       limit?: number;
       cursor?: string;
       consistency?: 'linearizable' | 'local';

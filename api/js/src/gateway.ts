@@ -145,6 +145,8 @@ interface Session extends Login {
 export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 }: GatewayOptions) {
   const { call } = connect([url], request, patienceMs);
   let session: Session | undefined;
+  /** Parallel requests share one login. */
+  let loggingIn: Promise<Login> | undefined;
 
   const send = <Reply>(path: string, body?: object, token?: string): Promise<Reply> =>
     call(
@@ -171,6 +173,14 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
     return { account, ...(account_lost && { account_lost }), ...(rebinding && { rebinding }) };
   }
 
+  async function loginOnce(): Promise<void> {
+    try {
+      await (loggingIn ||= login());
+    } finally {
+      loggingIn = undefined;
+    }
+  }
+
   async function bindLogin(proof: LoginProof, how: 'adds' | 'replaces'): Promise<void> {
     const { token } = await send<Session>('/v1/logins', proof);
     const signed = await keyProof({ [how]: sha256Hex(token) });
@@ -179,13 +189,13 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
 
   async function ask<Reply>(rest: string, body?: object): Promise<Reply> {
     const attempt = () => send<Reply>(`/v1/me${rest}`, body, session?.token);
-    if (!session && wallet.account()) await login();
+    if (!session && wallet.account()) await loginOnce();
     return attempt().catch(async (refusal: Refusal) => {
       // A restored gateway may have lost the session's login or account.
       const isLost = refusal.code === 'account_unknown' && session?.account === wallet.account();
       if ((refusal.code !== 'token_invalid' && !isLost) || !wallet.account()) throw refusal;
       session = undefined;
-      await login().catch((failure) => {
+      await loginOnce().catch((failure) => {
         throw isLost ? refusal : failure;
       });
       return attempt();

@@ -81,8 +81,10 @@ function accountCalls(inside: Inside, around: Surroundings) {
   const verify = (file: string): Verdict =>
     verifyFile(file, policy, inside.verify, [key.publicKey]);
 
-  async function home(): Promise<Home> {
-    const home = { ...{ warnings: [] }, ...(await mine<Home>('/home')) };
+  const home = (): Promise<Home> => mine<Home>('/home').then(saveHome);
+
+  async function saveHome(answer: Home): Promise<Home> {
+    const home = { ...{ warnings: [] }, ...answer };
     await update(() => {
       state.home = home;
       const { index: reached, time } = home.as_of;
@@ -96,7 +98,7 @@ function accountCalls(inside: Inside, around: Surroundings) {
   return {
     /** Only for `tanji-kit/app`. It may change in any release. */
     internal: {
-      ...{ call, read, mine, send, eventsAfter, policy, verifySignature: inside.verify },
+      ...{ call, read, mine, send, eventsAfter, saveHome, policy, verifySignature: inside.verify },
       verifyFile: (file: string, signatures: VerifySignature) =>
         verifyFile(file, policy, signatures),
       sign: async (type: string, body: object, lifeMs: number) =>

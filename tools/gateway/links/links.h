@@ -48,6 +48,9 @@ struct User;
 
 // The account's live links, and those that ended in the last 30 days.
 Json links_of(Gateway& gateway, std::string_view account);
+// `rides` of GET /v1/me/links/{id}, by id, for up to eight links that can have some. It waits for
+// their providers. REQUIRES: outside a transaction.
+Json rides_by_link(Gateway& gateway, const User& user);
 // The user's link that the path names, as GET /v1/me/links/{id}?days=true has it. A slow provider
 // counts as silent. REQUIRES: outside a transaction.
 Json link_with_days(Gateway& gateway, const User& user, const Call& call);

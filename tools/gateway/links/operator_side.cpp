@@ -289,10 +289,9 @@ Json rides_in_status(const JsonValue& status) {
     return member_of(status, "days").array() != nullptr ? rides.add("days", days) : rides;
 }
 
-// A link with its rides, for which this asks the provider. If the provider has ended the link, or
-// has lost it with a restored backup, it ends here too.
-Json user_link_status(Gateway& gateway, const User& user, const Call& call, bool wants_days) {
-    Row link = link_in_path(gateway, user, call);
+// Asks the link's provider. If that has ended the link, or has lost it with a restored backup, it
+// ends here too, and `link` is read again.
+Json ask_rides_of_link(Gateway& gateway, const User& user, Row& link, bool wants_days) {
     const std::string id = link.text("id");
     Json rides = nullptr;
     if (link.is_null("ended") || may_keep_cover(link.text("reason"))) {
@@ -306,12 +305,18 @@ Json user_link_status(Gateway& gateway, const User& user, const Call& call, bool
                                        : FieldReader(status.json).text_or("reason", "", 32);
         if (!reason.empty() && (status.ok() || reason == "lost")) {
             gateway.db().transaction([&] { end_link(gateway, LinkSide::wallet, id, reason); });
-            link = link_in_path(gateway, user, call);
+            link = find_user_link(gateway, user, id).value_or(link);
         }
         if (status.ok() && (link.is_null("ended") || number_of(status.json, "covers_until") > 0)) {
             rides = rides_in_status(status.json);
         }
     }
+    return rides;
+}
+
+Json user_link_status(Gateway& gateway, const User& user, const Call& call, bool wants_days) {
+    Row link = link_in_path(gateway, user, call);
+    const Json rides = ask_rides_of_link(gateway, user, link, wants_days);
     const auto terms =
         gateway.db().one("SELECT wording FROM terms WHERE digest = $1", {link.text("terms")});
     return link_json(link).add({{"text", terms ? terms->text("wording") : ""}, {"rides", rides}});
@@ -486,6 +491,19 @@ Json links_of(Gateway& gateway, std::string_view account) {
         {account, now() - endings_repeat_s}
     );
     return json_array(links, link_json);
+}
+
+Json rides_by_link(Gateway& gateway, const User& user) {
+    Json all = json_object({});
+    for (Row& link : gateway.db().all(
+             "SELECT * FROM user_links WHERE account = $1 AND since IS NOT NULL AND (ended IS NULL "
+             "OR (ended > $2 AND reason IN ('provider', 'replaced'))) ORDER BY since DESC LIMIT 8",
+             {user.account, now() - endings_repeat_s}
+         )) {
+        const Json rides = ask_rides_of_link(gateway, user, link, false);
+        all.add(link.text("id"), rides);
+    }
+    return all;
 }
 
 Json link_with_days(Gateway& gateway, const User& user, const Call& call) {

@@ -221,6 +221,23 @@ Json profile_of(Gateway& gateway, const User& user) {
     });
 }
 
+Json show_own_profile(Gateway& gateway, const Call& call) {
+    const User user = user_of_token(gateway, call);
+    const std::string expand = call.parameter("expand");
+    if (expand.empty()) {
+        return profile_of(gateway, user);
+    }
+    need(expand == "news", 400, "query_invalid", tr("the parameter {} is not valid", "expand"));
+    const auto message = gateway.db().one(
+        "SELECT id FROM messages WHERE account=$1 ORDER BY id DESC LIMIT 1", {user.account}
+    );
+    const Json news = json_object({
+        {"rides", rides_by_link(gateway, user)},  // may end a link of the profile
+        {"message", message && gateway.has("office") ? message->integer("id") : 0},
+    });
+    return profile_of(gateway, user).add({{"news", news}});
+}
+
 // By programme. Null if no node gives the account, because the rest of a profile needs no node.
 Json counter_balance_of(Gateway& gateway, const User& user) {
     try {
@@ -285,8 +302,8 @@ void leave_all_groups(Gateway& gateway, const std::string& account) {
 }
 
 void add_profiles(Gateway& gateway) {
-    gateway.route("GET /v1/me", anyone, [&gateway](Call& call) {
-        return profile_of(gateway, user_of_token(gateway, call));
+    gateway.route("GET /v1/me?expand", anyone, [&gateway](Call& call) {
+        return show_own_profile(gateway, call);
     });
     gateway.route("POST /v1/me", anyone, [&gateway](Call& call) {
         const User user = user_of_token(gateway, call);

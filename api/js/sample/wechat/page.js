@@ -53,13 +53,15 @@ async function refresh(page) {
     if (page !== visible) return;
     // Without a network, the page works without its footer.
     session.app.footer().then((footer) => page.setData({ footer }), () => {});
-    session.app.isEarning().then((isEarning) => page.setData({ isEarning }));
     if (!wallet.account() && !page.isPublic) return void welcome();
     // One long poll serves all pages, because WeChat allows ten concurrent requests.
     if (wallet.account() && !unfollow) unfollow = wallet.follow(() => visible && refreshLater(visible, 0), { checkpoints: false });
     refreshLater(page, pollMs);
     if (page.paint) page.paint(session);
-    if (page.load) await page.load(session);
+    const loaded = page.load && page.load(session);
+    // Only now, because the home page's request brings the answer.
+    session.app.isEarning().then((isEarning) => page.setData({ isEarning }));
+    await loaded;
     if (page.paint) page.paint(session);
     page.setData({ fault: '' });
     if (wallet.unanswered()) refreshLater(page);

@@ -2,16 +2,27 @@
 // ledger's calendar, and proofs that are checked against what the screen shows.
 import { toHex } from '../bytes.js';
 import { within } from '../client.js';
-import type { Allocation, Bilingual, Genesis, Member } from '../contract.js';
+import type {
+  Allocation,
+  Bilingual,
+  Genesis,
+  HistoryLine,
+  Member,
+  Methodology,
+} from '../contract.js';
 import type { Gateway, Me } from '../gateway.js';
+import { sha256Hex } from '../hash.js';
 import type { Proven, Verdict, VerifySignature } from '../proof/verify.js';
 import type { Refusal } from '../refusal.js';
 import type { Page } from '../types.js';
 import type { Wallet } from '../wallet.js';
+import { type TaggedParts, openOpening, whileAccepted } from './opening.js';
 import type { StoredConsent } from './pooling.js';
-import type { Shop } from './rewards.js';
+import type { OfferDetails, Shop } from './rewards.js';
 import type { Months, ProvenMonths } from './total.js';
 import type { Inbox } from './unread.js';
+
+type Method = Pick<Methodology, 'title' | 'inputs'>;
 
 /** What the app stores for one account. */
 export interface Stored {
@@ -34,6 +45,11 @@ export interface Stored {
   /** Whether the gateway had a back office when it was last asked. */
   hasOffice?: boolean;
   inbox?: Inbox;
+  parts?: TaggedParts;
+  /** A published methodology never changes in its ledger, which the digest of the policy identifies. */
+  methods?: { policy: string; byRef: { [ref: string]: Method } };
+  /** Of one revision of the featured offer. */
+  featured?: { version: string; details: OfferDetails | null } | null;
   /** Unix seconds of the last loss after which the holder has checked their links. */
   linksChecked?: number;
   /** A closure has begun on this phone, and may be unfinished. */
@@ -92,6 +108,8 @@ export function openContext(wallet: Wallet, gateway: Gateway | null) {
   const { internal } = wallet;
   const documents = new Map<string, Promise<unknown>>();
   const signatures = new Map<string, boolean>();
+  const policy = sha256Hex(internal.policy);
+  const askWithBatches = whileAccepted();
   let isGatewayDown = false;
 
   function stored(): Stored {
@@ -117,7 +135,29 @@ export function openContext(wallet: Wallet, gateway: Gateway | null) {
   };
 
   return {
-    ...{ wallet, gateway, stored, save, cached },
+    ...{ wallet, gateway, stored, save, cached, policy },
+    opening: openOpening(wallet, stored, save),
+
+    async methodOf(ref: string): Promise<Method> {
+      const known = ({ methods }: Stored) => (methods?.policy === policy ? methods.byRef : {});
+      const found = known(stored())[ref];
+      if (found) return found;
+      const { title, inputs } = await cached<Methodology>(`/v1/methodologies/${ref}`);
+      await save((before) => ({
+        methods: { policy, byRef: { ...known(before), [ref]: { title, inputs } } },
+      }));
+      return { title, inputs };
+    },
+
+    /** `wallet.history`, but only the first `batches` have the day and number of their rides. That spares the node. */
+    async history({ before = '', limit = 50, type = '', batches = 2 } = {}): Promise<
+      Page<HistoryLine>
+    > {
+      const filters = `${type && `&type=${type}`}${before && `&cursor=${before}`}`;
+      const path = `/history?expand=source&batches=${batches}&limit=${limit}${filters}`;
+      const page = await askWithBatches(() => internal.mine<Page<HistoryLine>>(path));
+      return page || wallet.history({ before, limit, type });
+    },
 
     /** Null without a gateway, or if it fails or times out. */
     async fromGateway<Reply>(ask: (gateway: Gateway) => Promise<Reply>): Promise<Reply | null> {

@@ -28,7 +28,7 @@ export async function readEarningDays(
     );
 }
 
-const rereadMs = 600_000;
+export const rereadMs = 600_000;
 
 export function earningCalls(context: Context) {
   const { wallet, dayOf } = context;
@@ -43,7 +43,16 @@ export function earningCalls(context: Context) {
   };
 }
 
-export async function earningDaysOf({ list, dayOf, loadTimeZone }: Context): Promise<EarnsOn> {
+export async function earningDaysOf({
+  list,
+  dayOf,
+  loadTimeZone,
+  opening,
+}: Context): Promise<EarnsOn> {
   await loadTimeZone().catch(() => null);
-  return readEarningDays((path) => list(`/${path}`), dayOf);
+  const { methodologies, schemes } = await opening.parts();
+  return readEarningDays(async <Item>(path: string) => {
+    const page = (path === 'v1/schemes' ? schemes : methodologies)?.value;
+    return page && !page.next ? (page.data as Item[]) : list<Item>(`/${path}`);
+  }, dayOf);
 }

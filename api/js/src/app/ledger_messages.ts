@@ -63,7 +63,7 @@ function noteOf(lines: HistoryLine[]): (Bilingual | false | null)[] {
 
 const countedIn = (source?: LineSource | null): number => source?.counted ?? source?.records ?? 0;
 
-/** All trips, or all other records, that were credited on one day. The node may have pruned their number. */
+/** All trips, or all other records, that were credited on one day. The node counts only those of the newest batches. */
 function credited(lines: Lines): Wording {
   const { source } = lines[0];
   const batches = [...new Map(lines.map((line) => [line.leaf_index, line.source])).values()];
@@ -81,7 +81,8 @@ function credited(lines: Lines): Wording {
       .sort()
       .pop()}`,
   );
-  const saved = massText(Math.max(0, sum(batches.map((batch) => gramsOf(batch?.ug || '0')))));
+  const grams = batches.map((batch) => (batch?.ug ? gramsOf(batch.ug) : Number(batch?.grams || 0)));
+  const saved = massText(Math.max(0, sum(grams)));
   const isPending = lines.some(({ to }) => to === 'pending');
   return {
     kind: modeIn(source) === 'bike' ? 'bike' : isTrip(source) ? 'trips' : 'records',
@@ -97,6 +98,11 @@ function credited(lines: Lines): Wording {
         zh: `${count > 1 ? '截至' : ''}${last.zh}，${all.map((way) => `${way.zh} ${way.count} ${unit}`).join('，')}，减排 ${saved.zh}`,
         en: `${count > 1 ? 'Up to' : 'On'} ${last.en}: ${all.map((way) => `${way.en} × ${way.count}`).join(', ')}; ${saved.en} saved`,
       },
+      !count &&
+        grams.every(Boolean) && {
+          zh: `${all.map((way) => way.zh).join('、')}，减排 ${saved.zh}`,
+          en: `${all.map((way) => way.en).join(', ')}; ${saved.en} saved`,
+        },
       isPending && { zh: '积分稍后到账', en: 'The points follow later' },
       ...noteOf(lines),
     ),

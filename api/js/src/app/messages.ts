@@ -106,10 +106,10 @@ function withoutRepeatedGoodwill(messages: Message[]): Message[] {
 }
 
 async function readLists(context: Context, [until, node = '', ...office]: Cursor) {
-  const { wallet, gateway, dayOf, fromGateway } = context;
+  const { gateway, dayOf, fromGateway } = context;
   const history = (before: string) =>
-    wallet
-      .history({ before, limit: linesPerRequest })
+    context
+      .history({ before, limit: linesPerRequest, ...(before !== node && { batches: 0 }) })
       .catch(nullIf('pruned'))
       .then((page) => page || { data: [], next: null });
   const ofStaff = <Item extends { time: number }>(path: string, cursor: string | null) =>

@@ -5,6 +5,8 @@ import type { Link, LinkStatus, Me } from '../gateway.js';
 import { windowGrams } from '../windows.js';
 import { closesAt } from './closure.js';
 import { type Context, type Mode, gramsOf, modeOf, sum, untranslated } from './context.js';
+import { rereadMs } from './earning.js';
+import type { PartName } from './opening.js';
 import { type MonthCheck, type Months, type Verification, openTotal, totalOf } from './total.js';
 
 export { windowGrams };
@@ -93,6 +95,9 @@ export interface Overview {
   closesAt: number | null;
 }
 
+const dailyParts: PartName[] = ['receipts', 'last_batch', 'newest_line', 'featured', 'programmes'];
+const earningParts: PartName[] = ['methodologies', 'schemes'];
+
 const windowsOf = (grams: number): number => Math.floor(grams / windowGrams);
 const dayBefore = (day: string): string => new Date(Date.parse(day) - 1).toISOString().slice(0, 10);
 const monthNumber = (date: string): number =>
@@ -171,6 +176,7 @@ export function overviewCalls(context: Context) {
   const { wallet, stored, save, fromGateway } = context;
   const total = openTotal(context);
   let verifying: Promise<unknown> = Promise.resolve();
+  let earningAskedAt = 0;
 
   function overviewOf(home: Home, months = stored().months || {}): Overview {
     const { keptGrams = 0, undatedGrams = 0, me = null } = stored();
@@ -205,7 +211,36 @@ export function overviewCalls(context: Context) {
   /** With nothing stored, `onEarly` may first get the node's figures alone: the gateway's take three round trips. */
   async function overview(onEarly?: (overview: Overview) => void): Promise<Overview> {
     total.forget();
-    const loaded = Promise.all([wallet.home(), context.loadTimeZone()]);
+    context.opening.end();
+    return overviewFrom(
+      wallet.home(),
+      fromGateway((gateway) => gateway.me()),
+      onEarly,
+    );
+  }
+
+  /**
+   * `overview` for a home screen. Its two requests also bring what `verifyMonth`, `lastRides`, `newestLine`,
+   * `featured`, `comingRate`, `isEarning`, `unsent` and `unread` need. Those answer from it until the next overview.
+   */
+  function opening(
+    onEarly?: (overview: Overview) => void,
+    parts = [...dailyParts, ...earningParts],
+  ): Promise<Overview> {
+    const isDue = Date.now() - earningAskedAt > rereadMs;
+    if (isDue) earningAskedAt = Date.now();
+    const names = parts.filter((name) => isDue || !earningParts.includes(name));
+    const me = fromGateway(context.opening.readMe);
+    const home = total.listIn((query) => context.opening.begin(['earned', ...names], query, me));
+    return overviewFrom(home, me, onEarly);
+  }
+
+  async function overviewFrom(
+    ofNode: Promise<Home>,
+    ofGateway: Promise<Me | null>,
+    onEarly?: (overview: Overview) => void,
+  ): Promise<Overview> {
+    const loaded = Promise.all([ofNode, context.loadTimeZone()]);
     if (onEarly && context.gateway && !stored().months) {
       void Promise.all([loaded, total.peek()]).then(
         ([[home], months]) => {
@@ -218,7 +253,7 @@ export function overviewCalls(context: Context) {
         () => null,
       );
     }
-    const refreshed = fromGateway((gateway) => gateway.me()).then((me) =>
+    const refreshed = ofGateway.then((me) =>
       total.refresh(me?.account === wallet.account() ? me : null),
     );
     const [[home]] = await Promise.all([loaded, refreshed]);
@@ -236,9 +271,11 @@ export function overviewCalls(context: Context) {
   }
 
   async function unsentOf({ id, provider, kind }: Link): Promise<Unsent> {
-    const status = await fromGateway((gateway) => gateway.ask<LinkStatus>(`/links/${id}`));
-    const { unsent: rides = 0, unsent_grams: grams = 0 } = { ...status?.rides };
-    const providerName = await context.memberName(provider);
+    const told = (await context.opening.news())?.rides[id];
+    const ask = () => fromGateway((gateway) => gateway.ask<LinkStatus>(`/links/${id}`));
+    const status = told === undefined ? (await ask())?.rides : told;
+    const { unsent: rides = 0, unsent_grams: grams = 0 } = { ...status };
+    const providerName = rides ? await context.memberName(provider) : untranslated(provider);
     return { provider, providerName, ...(kind === 'meter' && { kind }), rides, grams };
   }
 
@@ -246,6 +283,7 @@ export function overviewCalls(context: Context) {
     /** The stored overview, also offline. */
     last,
     overview,
+    opening,
 
     /** Verifies what is new in the total. Reports progress after each month. */
     verify: (onProgress?: (overview: Overview) => void) => verify(onProgress),
@@ -268,6 +306,7 @@ export function overviewCalls(context: Context) {
     async erase(): Promise<number> {
       const deadline = await wallet.erase();
       total.forget();
+      context.opening.end();
       await save(({ me = null, months, keptGrams: before = 0, undatedGrams = 0 }) => {
         const keptGrams = me ? before + undatedGrams + totalOf(months) : 0;
         const left = me && {
@@ -286,6 +325,8 @@ export function overviewCalls(context: Context) {
           proven: {},
           failure: null,
           shops: {},
+          parts: {},
+          featured: null,
         };
       });
       return deadline;

@@ -132,11 +132,16 @@ export async function dayOfRecord(context: Context, { type, source }: HistoryLin
 
 /** What happened, as the start of a sentence. Null unless one record or bonus is the whole cause. */
 async function causeOf(context: Context, programme: string): Promise<Bilingual | null> {
-  const { data } = await context.wallet.internal.mine<Page<HistoryLine>>(
-    `/history?expand=source&unit=${programme}&limit=${linesPerCause}`,
+  const read = async (query: string) =>
+    (await context.wallet.internal.mine<Page<HistoryLine>>(`/history?unit=${programme}&${query}`))
+      .data;
+  const [cause, ...others] = causesIn(await read(`limit=${linesPerCause}`)) || [];
+  if (!cause || others.some(({ leaf_index }) => leaf_index !== cause.leaf_index)) return null;
+  const lines = await read(
+    `expand=source&type=${cause.type}&from=${cause.time}&to=${cause.time + 1}`,
   );
-  const [line, ...others] = causesIn(data) || [];
-  if (!line || others.some(({ leaf_index }) => leaf_index !== line.leaf_index)) return null;
+  const line = lines.find(({ leaf_index }) => leaf_index === cause.leaf_index);
+  if (!line) return null;
   if (line.source?.grant) return { zh: '一笔赠送积分已扣回', en: 'A bonus was taken back' };
   const day = await dayOfRecord(context, line);
   if (!day) return null;
@@ -219,8 +224,17 @@ export const pointsCalls = (context: Context) => ({
   /** The next change of the programme's rate within a month, such as a day of double points, or null. */
   async comingRate(programme: string): Promise<Bilingual | null> {
     const { wallet, dayOf } = context;
-    const terms = await wallet.internal.call<ProgrammeView>(`/v1/programmes/${programme}`);
+    const listed = (await context.opening.parts()).programmes?.value?.data;
+    const terms =
+      listed?.find(({ slug }) => slug === programme) ||
+      (await wallet.internal.call<ProgrammeView>(`/v1/programmes/${programme}`));
     return comingText(terms, dayOf(wallet.now() + announcedMs));
+  },
+
+  /** The newest line of the history, with its source. */
+  async newestLine(): Promise<HistoryLine | null> {
+    const page = (await context.opening.parts()).newest_line?.value;
+    return (page || (await context.wallet.history({ limit: 1 }))).data[0] || null;
   },
 
   /** How many points these steps of an order settled of a shortfall. */

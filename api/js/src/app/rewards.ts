@@ -63,7 +63,8 @@ function detailsOf(offer: Offer, { icon, address, hours, terms }: ShopDetails): 
   };
 }
 
-export function rewardCalls({ wallet, stored, save, fromGateway, memberName, list }: Context) {
+export function rewardCalls(context: Context) {
+  const { wallet, stored, save, fromGateway, memberName, list, opening } = context;
   const purseFor = (offer: Offer) =>
     wallet.last()?.points.find(({ programme }) => programme === offer.programme);
 
@@ -75,32 +76,63 @@ export function rewardCalls({ wallet, stored, save, fromGateway, memberName, lis
     return offers.sort((a, b) => Number(a.price) - Number(b.price));
   }
 
-  function rewardsOf(offers: Offer[]): Promise<Reward[]> {
-    const chunks = chunksOf(
-      offers.map(({ offer }) => offer),
-      offersPerRequest,
-    );
-    const replies = chunks.map((ids) => fromGateway((gateway) => gateway.offerDetails(ids)));
-    const rewardOf = async (offer: Offer, n: number): Promise<Reward> => {
-      const merchantName = await memberName(offer.merchant);
-      const found = (await replies[Math.floor(n / offersPerRequest)])?.data.find(
-        (each) => each.offer === offer.offer,
-      );
-      const price = Number(offer.price);
-      const { available = 0, shortfall = 0 } = { ...purseFor(offer) };
-      const left = Number(available) - Number(shortfall) - price;
-      const details = found ? detailsOf(offer, found) : null;
-      return {
-        ...{ offer, title: offer.title, merchantName, price },
-        missingPoints: Math.max(0, -left),
-        pointsAfter: Math.max(0, left),
-        stock: offer.stock && Number(offer.stock.remaining),
-        holdSeconds: offer.hold_s_max,
-        details,
-        terms: details?.terms || (offer.terms === sha256Hex('') ? null : termsMissing),
-      };
+  function rewardOf(offer: Offer, merchantName: Bilingual, details: OfferDetails | null): Reward {
+    const price = Number(offer.price);
+    const { available = 0, shortfall = 0 } = { ...purseFor(offer) };
+    const left = Number(available) - Number(shortfall) - price;
+    return {
+      ...{ offer, title: offer.title, merchantName, price },
+      missingPoints: Math.max(0, -left),
+      pointsAfter: Math.max(0, left),
+      stock: offer.stock && Number(offer.stock.remaining),
+      holdSeconds: offer.hold_s_max,
+      details,
+      terms: details?.terms || (offer.terms === sha256Hex('') ? null : termsMissing),
     };
-    return Promise.all(offers.map(rewardOf));
+  }
+
+  const versionOf = ({ offer, revision }: Offer): string =>
+    `${context.policy} ${offer} ${revision}`;
+
+  /** In the order of the offers. Also stores those of the featured one. */
+  async function readDetails(offers: Offer[], version = stored().featured?.version) {
+    const reply = await fromGateway((gateway) =>
+      gateway.offerDetails(offers.map(({ offer }) => offer)),
+    );
+    const all = offers.map((offer) => {
+      const found = reply?.data.find((each) => each.offer === offer.offer);
+      return found ? detailsOf(offer, found) : null;
+    });
+    const details = all[offers.findIndex((offer) => versionOf(offer) === version)];
+    if (reply && version && details !== undefined)
+      await save(() => ({ featured: { version, details } }));
+    return all;
+  }
+
+  function rewardsOf(offers: Offer[]): Promise<Reward[]> {
+    const replies = chunksOf(offers, offersPerRequest).map((chunk) => readDetails(chunk));
+    const read = async (offer: Offer, n: number): Promise<Reward> => {
+      const merchantName = await memberName(offer.merchant);
+      const details = await replies[Math.floor(n / offersPerRequest)];
+      return rewardOf(offer, merchantName, details?.[n % offersPerRequest] || null);
+    };
+    return Promise.all(offers.map(read));
+  }
+
+  /** The node chooses. For one of release 0.4.0, this chooses in the same way from all offers. */
+  async function chooseFeatured() {
+    let { featured } = await opening.parts();
+    if (featured === undefined) featured = (await opening.expand(['featured']))?.parts.featured;
+    if (featured !== undefined) return featured;
+    const [all, orders] = await Promise.all([
+      cheapestFirst(),
+      wallet.orders({ limit: 5 }).catch(nullIf('pruned')),
+    ]);
+    const offers = all.filter(({ stock }) => stock?.remaining !== '0');
+    const last = orders?.data.find(({ confirmed_at }) => confirmed_at);
+    const offer =
+      offers.find((each) => each.offer === last?.offer) || offers.find(purseFor) || offers[0];
+    return offer && { offer, merchant_name: await memberName(offer.merchant) };
   }
 
   const pickupOf = ({
@@ -132,17 +164,19 @@ export function rewardCalls({ wallet, stored, save, fromGateway, memberName, lis
         .map(({ owner }) => owner);
     },
 
-    /** The reward last redeemed, else the cheapest in stock, preferably for points that the account earns. */
-    async featured(): Promise<Reward | null> {
-      const [all, orders] = await Promise.all([
-        cheapestFirst(),
-        wallet.orders({ limit: 5 }).catch(nullIf('pruned')),
-      ]);
-      const offers = all.filter(({ stock }) => stock?.remaining !== '0');
-      const last = orders?.data.find(({ confirmed_at }) => confirmed_at);
-      const chosen =
-        offers.find(({ offer }) => offer === last?.offer) || offers.find(purseFor) || offers[0];
-      return (chosen && (await rewardsOf([chosen]))[0]) || null;
+    /**
+     * The reward last redeemed, else the cheapest in stock, preferably for points that the account earns. With
+     * `storedDetails`, the shop's details are those last read for this revision: enough for a picture, not for `redeem`.
+     */
+    async featured({ storedDetails = false } = {}): Promise<Reward | null> {
+      const { offer, merchant_name: name } = { ...(await chooseFeatured()) };
+      if (!offer) return null;
+      const [{ featured }, version] = [stored(), versionOf(offer)];
+      const [details = null] =
+        storedDetails && featured?.version === version
+          ? [featured.details]
+          : await readDetails([offer], version);
+      return rewardOf(offer, name || untranslated(offer.merchant), details);
     },
 
     /** Reserves for as long as the offer allows. */

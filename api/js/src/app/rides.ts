@@ -7,7 +7,7 @@ import type {
   Bilingual,
   Explanation,
   HistoryLine,
-  Methodology,
+  LineSource,
   Record,
   RecordResult,
   RecordView,
@@ -87,10 +87,13 @@ export interface RideDetail extends Ride {
   proof: Proof | null;
 }
 
-const linesPerRequest = 12;
 const linesPerBatch = 2; // grams and points
-const ridesPerPage = 12;
-const linesPerSkip = 48; // after a page that had only bonuses
+const linesPerRequestMax = 48;
+// The node loads a whole batch to show one ride. Most people look no further than the first page.
+const batchesOnFirstPage = 2;
+const batchesPerPage = 6;
+
+const stillCounts = ({ status }: Ride): boolean => status !== 'revoked' && status !== 'excluded';
 
 function apportion(rows: Row[], issued: number): Map<Row, number> {
   const remainder = ({ ug }: Row) => Number(ug) - gramsOf(ug) * 1e6;
@@ -143,13 +146,14 @@ export async function readBatch(
   batch: string,
   provider: string,
   methodology: string,
+  known: { page?: Page<AccountBatch>; provider_name?: Bilingual | null } = {},
 ) {
-  const { wallet, gateway, cached, memberName } = context;
+  const { wallet, gateway, memberName } = context;
   const { mine } = wallet.internal;
   const [page, { title, inputs }, providerName] = await Promise.all([
-    mine<Page<AccountBatch>>(`/records?batch=${batch}`).catch(nullIf('pruned')),
-    cached<Methodology>(`/v1/methodologies/${methodology}`),
-    memberName(provider),
+    known.page || mine<Page<AccountBatch>>(`/records?batch=${batch}`).catch(nullIf('pruned')),
+    context.methodOf(methodology),
+    known.provider_name || memberName(provider),
     context.loadTimeZone(),
   ]);
   const allocation = page?.data[0];
@@ -272,51 +276,77 @@ async function readRide(context: Context, batch: string, index: number): Promise
   };
 }
 
-export function rideCalls(context: Context) {
-  const { wallet, gateway } = context;
-
-  async function readRides(
-    before: string,
-    limit: number,
-    isEnough: (rides: Ride[]) => boolean,
-  ): Promise<Page<RideDay>> {
-    const rides: Ride[] = [];
-    const seen = new Set<string>();
-    let next: string | null = before;
-    let prunedUntil: number | undefined;
-    while (next !== null && !isEnough(rides)) {
-      const page: Page<HistoryLine> | null = await wallet
-        .history({
-          before: next,
-          limit: next === before || seen.size ? limit : linesPerSkip,
-          type: 'activity.attest',
-        })
-        .catch(nullIf('pruned'));
-      const reads = (page?.data || []).map(async ({ source }) => {
-        const { batch, provider = '', methodology = '' } = { ...source };
-        if (!batch || seen.has(batch)) return;
-        seen.add(batch);
-        const found = await readBatch(context, batch, provider, methodology);
-        rides.push(...found.rides.filter(({ status }) => status !== 'replaced'));
-      });
-      await Promise.all(reads);
-      next = page && page.next;
-      prunedUntil = page?.pruned_until;
-      if (seen.size >= ridesPerPage) break; // their records may be pruned
+/**
+ * The next `count` batches of rides in the history. Bonuses lie between them, so requests grow. A position is the
+ * node's cursor and, within its page, `~` and the leaf of the last batch taken.
+ */
+async function findBatches({ history }: Context, position: string, count: number) {
+  const [start = '', taken = Infinity] = position.split('~');
+  const sources: LineSource[] = [];
+  for (let [before, last, lines] = [start, Number(taken), 0]; ;) {
+    const limit = Math.min(linesPerRequestMax, Math.max(lines, count * linesPerBatch));
+    const page: Page<HistoryLine> | null = await history({
+      before,
+      limit,
+      type: 'activity.attest',
+      batches: 0,
+    }).catch(nullIf('pruned'));
+    const { data = [], next = null, pruned_until } = { ...page };
+    const found = { sources, ...(pruned_until && { pruned_until }) };
+    for (const { source, leaf_index: leaf } of data) {
+      if (!source?.batch || leaf >= last) continue;
+      if (sources.length === count) return { ...found, next: `${before}~${last}` };
+      sources.push(source);
+      last = leaf;
     }
-    return { data: byDay(rides), next, ...(prunedUntil && { pruned_until: prunedUntil }) };
+    if (!next || sources.length === count) return { ...found, next: next && `${next}~${last}` };
+    [before, lines] = [next, lines + data.length];
+  }
+}
+
+export function rideCalls(context: Context) {
+  const { gateway } = context;
+
+  async function ridesIn(
+    source: Partial<LineSource> & { page?: Page<AccountBatch> },
+  ): Promise<Ride[]> {
+    const { batch = '', provider = '', methodology = '' } = source;
+    const { rides } = await readBatch(context, batch, provider, methodology, source);
+    return rides.filter(({ status }) => status !== 'replaced');
+  }
+
+  async function readRides(before: string, batches: number): Promise<Page<RideDay>> {
+    const { sources, ...rest } = await findBatches(context, before, batches);
+    const found = await Promise.all(sources.map(ridesIn));
+    return { data: byDay(([] as Ride[]).concat(...found)), ...rest };
+  }
+
+  /** Null unless the opening tells. Its `next` begins the list again. */
+  async function lastRidesOfOpening(): Promise<Page<RideDay> | null> {
+    const { earned, last_batch: part } = await context.opening.parts();
+    if (earned && !earned.months.length && !earned.pruned) return { data: [], next: null };
+    const batch = part?.value?.page.data[0]?.batch;
+    if (!batch) return null;
+    const rides = await ridesIn({ ...part.value, batch });
+    return rides.some(stillCounts) ? { data: byDay(rides), next: `~${Infinity}` } : null;
   }
 
   return {
     /** Attested rides, newest first. A corrected ride appears once, with its new values. */
     rides: ({ before = '' } = {}) =>
-      readRides(before, linesPerRequest, ({ length }) => length >= ridesPerPage),
+      readRides(before, before ? batchesPerPage : batchesOnFirstPage),
 
     /** The first rides of `rides`: as few batches as contain one that still counts, usually one. */
-    lastRides: () =>
-      readRides('', linesPerBatch, (rides) =>
-        rides.some(({ status }) => status !== 'revoked' && status !== 'excluded'),
-      ),
+    async lastRides(): Promise<Page<RideDay>> {
+      let page = (await lastRidesOfOpening()) || (await readRides('', 1));
+      const hasOne = () => page.data.some(({ rides }) => rides.some(stillCounts));
+      // The records of all further batches may be pruned.
+      for (let read = 1; read < 2 * batchesPerPage && page.next && !hasOne(); read++) {
+        const more = await readRides(page.next, 1);
+        page = { ...more, data: joinDays(page.data, more.data) };
+      }
+      return page;
+    },
 
     ride: (batch: string, index: number): Promise<RideDetail> => readRide(context, batch, index),
 

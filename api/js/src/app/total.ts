@@ -5,7 +5,6 @@
 import { sleep } from '../client.js';
 import type { Earned } from '../contract.js';
 import type { Me } from '../gateway.js';
-import { sha256Hex } from '../hash.js';
 import { Fault, must } from '../proof/check.js';
 import { type Context, type Stored, chunksOf, entryOf, nullIf, sum } from './context.js';
 
@@ -59,9 +58,8 @@ const keptBy = (me: Me): number =>
   me.lifetime_grams - totalOf(monthsOf(me)) - (me.undated_grams || 0);
 
 /** Reads the months from node and gateway, and stores them beside their proofs. */
-function openMonths({ wallet, stored, save, dayOf }: Context) {
+function openMonths({ wallet, stored, save, dayOf, policy, opening }: Context) {
   const { mine } = wallet.internal;
-  const policy = sha256Hex(wallet.internal.policy);
   const proven = (): ProvenMonths => (stored().policy === policy && stored().proven) || {};
 
   /** The answer for the current overview. Its steps and the next `verify` of the newest month share it. */
@@ -73,11 +71,13 @@ function openMonths({ wallet, stored, save, dayOf }: Context) {
   });
 
   /** Without a known month it begins a month ago, so that the newest is nearly always among them. */
-  function listNewest(): Promise<Listing> {
+  function newestMonth(): string {
     const { me, months = me ? monthsOf(me) : {} } = stored();
-    shared ||= listFrom(
-      Object.keys(months).sort().pop() || dayOf(wallet.now() - monthMs).slice(0, 7),
-    );
+    return Object.keys(months).sort().pop() || dayOf(wallet.now() - monthMs).slice(0, 7);
+  }
+
+  function listNewest(): Promise<Listing> {
+    shared ||= listFrom(newestMonth());
     shared.catch(() => (shared = null));
     return shared;
   }
@@ -134,6 +134,18 @@ function openMonths({ wallet, stored, save, dayOf }: Context) {
     /** Call it when the account may have changed, so that the node is asked again. */
     forget: (): void => void (shared = null),
 
+    /** Has `begin` start an opening with the query for what is not verified yet, and takes the months from it. */
+    listIn<Reply>(begin: (query: string) => Promise<Reply>): Promise<Reply> {
+      const from = newestMonth();
+      const after = Math.max(0, ...Object.keys(proven()[from]?.issued || {}).map(Number));
+      const begun = begin(`&batches_from=${from}&receipts_after=${after}`);
+      shared = Promise.all([opening.parts(), begun]).then(([{ earned }]) =>
+        earned ? { ...earned, from } : listFrom(from),
+      );
+      shared.catch(() => (shared = null));
+      return begun;
+    },
+
     /** The node's months, or null if only the gateway knows all: after an erasure or pruning. Stores nothing. */
     async peek(): Promise<Months | null> {
       const [earned, erasure] = await Promise.all([listNewest(), wallet.erasure()]);
@@ -155,17 +167,20 @@ function openMonths({ wallet, stored, save, dayOf }: Context) {
 
 /** The grams that a leaf allocated to this account. Null if the node no longer has the proof. */
 async function issuedBy(
-  { wallet, prove }: Context,
+  { wallet, prove, opening }: Context,
   leaf: number,
   size: number,
 ): Promise<number | null> {
   const { read } = wallet.internal;
   const receiptAt = (query: string) => read<object>(`/v1/leaves/${leaf}/receipt${query}`);
+  const included = (await opening.parts()).receipts?.find(({ leaf_index }) => leaf_index === leaf);
   // After a failover, the node may lack the checkpoint of this size.
-  const receipt = await receiptAt(`?size=${size}`)
-    .catch(nullIf('not_found'))
-    .then((found) => found || receiptAt(''))
-    .catch(nullIf('pruned'));
+  const receipt =
+    included ||
+    (await receiptAt(`?size=${size}`)
+      .catch(nullIf('not_found'))
+      .then((found) => found || receiptAt(''))
+      .catch(nullIf('pruned')));
   if (!receipt) return null;
   const { reason, verdict } = prove(receipt, ({ index }) =>
     index === leaf ? null : 'the proof is for another leaf',

@@ -61,17 +61,20 @@ export function unreadCalls(context: Context) {
     );
   }
 
-  /** Asks the node if a balance has changed, and otherwise the gateway. */
+  /** Without an opening, asks the node if a balance has changed, and otherwise the gateway. */
   async function lookForNews({ points, totalGrams }: Overview): Promise<void> {
     const balances = points.length || totalGrams ? JSON.stringify([totalGrams, points]) : '';
+    const [parts, news] = await Promise.all([context.opening.parts(), context.opening.news()]);
+    if (news) await learn({ message: news.message });
     if (balances !== inboxOf(context).balances) {
-      const { data } = await wallet.internal.mine<Page<HistoryLine>>(
-        `/history?limit=${linesForNews}`,
-      );
+      const newest = parts.newest_line?.value;
+      const { data } = newest?.data.some(isNews)
+        ? newest
+        : await wallet.internal.mine<Page<HistoryLine>>(`/history?limit=${linesForNews}`);
       await learn({ leaf: data.find(isNews)?.leaf_index || 0 }, { balances });
-    } else if (stored().hasOffice === undefined) {
+    } else if (!news && stored().hasOffice === undefined) {
       await fromGateway(context.askHasOffice);
-    } else if (stored().hasOffice) {
+    } else if (!news && stored().hasOffice) {
       const page = await fromGateway((gateway) => gateway.ask<Page<{ id: number }>>('/messages'));
       if (page) await learn({ message: page.data[0]?.id || 0 });
     }

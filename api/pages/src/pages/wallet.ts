@@ -1,6 +1,7 @@
 // The citizen's wallet: opens the session, keeps the account's overview current, and routes `#/wallet/SCREEN`.
 // Home and the welcome screen load first; the other screens follow after the first paint. Every figure comes from
 // the SDK.
+import { useMemo } from 'preact/hooks';
 import type { Overview } from '../../../js/src/app.js';
 import { toHex } from '../../../js/src/bytes.js';
 import { remember } from '../memory.js';
@@ -66,11 +67,13 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
   const [version, setVersion] = useState(0);
   const refresh = (): void => setVersion((now) => now + 1);
   const [early, setEarly] = useState<Overview>();
-  const answer = useAnswer(
-    'overview',
-    () => told(app.overview(screen ? undefined : setEarly)),
-    version,
-  );
+  // It begins before the effects of the home screen's parts, so that they share its requests.
+  const loading = useMemo(() => {
+    const asked = told(screen ? app.overview() : app.opening(setEarly));
+    asked.catch(() => null); // `answer` reports it
+    return asked;
+  }, [version]);
+  const answer = useAnswer('overview', () => loading, version);
   const [verified, setVerified] = useState<{ of: Overview; overview: Overview } | null>(null);
   const { value, problem } = answer;
   const isLocked = /^(grant_invalid|account_unknown)$/.test(problem?.code ?? '');

@@ -34,6 +34,8 @@ export interface Memory {
   root: string;
   time: string;
   seen: number;
+  /** What the log's entries have proven under this policy. */
+  proven?: Pick<Trust, 'ledger' | 'genesis' | 'isFounding'>;
 }
 
 export interface Trust {
@@ -206,6 +208,12 @@ async function establish(before = recallLedger()): Promise<Trust> {
     before &&
     readGrowth(before, asked).catch(async (fault: unknown) => explain(fault, await asked, before));
   growth?.catch(() => undefined); // thrown below, unless another ledger is the cause
+  // A wallet opens daily. A log that continues the remembered one still has the entries that were proven in it.
+  if (before?.proven && location.hash.startsWith('#/wallet') && (await asked) === before.policy) {
+    const checkpoint = await growth?.catch(() => null);
+    const { proven, ledger: first, policy } = before;
+    if (checkpoint) return accept({ ...proven, first, policy, checkpoint, before });
+  }
   const [policy, receipt] = await Promise.all([asked, askText('v1/leaves/0/receipt')]);
   const proven = await proveEntry(0, receipt, policy);
   const founding = proven.leaf as Leaf;
@@ -219,15 +227,26 @@ async function establish(before = recallLedger()): Promise<Trust> {
   const isFounding = stating === founding;
   const { ledger } = (begin as unknown as Begun).public;
   const found = { ledger, first, genesis: JSON.parse(genesis) as Genesis, policy, isFounding };
-  setZone(found.genesis.utc_offset_minutes);
-  const made = { ...found, checkpoint, before };
+  return accept({ ...found, checkpoint, before });
+}
+
+function accept(made: Trust): Trust {
+  setZone(made.genesis.utc_offset_minutes);
   keep(made);
   return made;
 }
 
-function memoryOf({ first, policy, checkpoint }: Trust): Memory {
+function memoryOf({ first, policy, checkpoint, ledger, genesis, isFounding }: Trust): Memory {
   const { size, root, time } = checkpoint;
-  return { ledger: first, policy, size, root, time, seen: Date.now() };
+  return {
+    ledger: first,
+    policy,
+    size,
+    root,
+    time,
+    seen: Date.now(),
+    proven: { ledger, genesis, isFounding },
+  };
 }
 
 const keep = (made: Trust): void => remember(memoryName(), JSON.stringify(memoryOf(made)));

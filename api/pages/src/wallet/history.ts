@@ -188,7 +188,13 @@ function RetirementTitle({ index, otherwise }: { index: number; otherwise: strin
   return inventory ? html`<${CauseTitle} inventory=${inventory} />` : otherwise;
 }
 
-function Entries({ wallet, overview: { home }, version, type }: Shown & { type: string }): View {
+function Entries({
+  app,
+  wallet,
+  overview: { home },
+  version,
+  type,
+}: Shown & { type: string }): View {
   const row = (lines: [HistoryLine, ...HistoryLine[]]): View => {
     const { title, detail, link } = originOf(lines[0], wallet);
     const retirement = lines[0].source?.retirement;
@@ -207,7 +213,7 @@ function Entries({ wallet, overview: { home }, version, type }: Shown & { type: 
       )}
     />`;
   };
-  const read: Read<HistoryLine> = (page) => wallet.history({ ...page, type });
+  const read: Read<HistoryLine> = (page) => app.history({ ...page, type });
   const rows = (lines: HistoryLine[], hasMore: boolean): View[] => byEntry(lines, hasMore).map(row);
   return html`<${Lines}
     name="wallet history"

@@ -8,7 +8,7 @@ import { icon, iconFor, picture, pictureFor } from '../parts/icons.js';
 import { useOffline } from '../parts/marks.js';
 import { to } from '../route.js';
 import { count, mass, massText, say, time, titleOf } from '../text.js';
-import { type View, html, useAnswer, useEffect, useState } from '../view.js';
+import { type View, html, useAnswer, useEffect, useLast, useState } from '../view.js';
 import { DemoRide, isDemoCity } from './demo.js';
 import { notEarning, useEarning } from './earning.js';
 import { Row, Screen, Sheet, brand, disc, figure, head, meter, more, ticked } from './layout.js';
@@ -267,8 +267,9 @@ export function WaitingRides({ app, overview, version, limit }: Shown & { limit?
   `;
 }
 
-function LastRide({ app, overview }: Shown): View {
-  const { value, problem } = useAnswer('last ride', () => app.lastRides(), overview.totalGrams);
+function LastRide({ app, version }: Shown): View {
+  const { value: answered, problem } = useAnswer('last ride', () => app.lastRides(), version);
+  const value = useLast('last ride', answered);
   const isOffline = useOffline();
   if (!value)
     return problem || isOffline
@@ -354,8 +355,12 @@ export function Pickups({ app }: Shown): View {
   `;
 }
 
-function Featured({ app, overview, isNew }: Shown & { isNew: boolean }): View {
-  const { value: reward } = useAnswer(JSON.stringify(overview.points), () => app.featured());
+function Featured({ app, overview, version, isNew }: Shown & { isNew: boolean }): View {
+  const { value: reward } = useAnswer(
+    JSON.stringify(overview.points),
+    () => app.featured({ storedDetails: true }),
+    version,
+  );
   if (!reward) return null;
   const [title, missing] = [titleOf(reward.title), pointsText(reward.missingPoints)];
   const [href, image] = [

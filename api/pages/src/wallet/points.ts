@@ -29,9 +29,8 @@ export function ComingRate({ app, overview, programme }: Shown & { programme: st
 }
 
 /** Shows only while a bonus or its revocation is the last thing that happened to the account. */
-export function NewestBonus({ wallet, overview: { home, points } }: Shown): View {
-  const { value } = useAnswer(JSON.stringify(points), () => wallet.history({ limit: 1 }));
-  const [line] = value?.data ?? [];
+export function NewestBonus({ app, overview: { home, points } }: Shown): View {
+  const { value: line } = useAnswer(JSON.stringify(points), () => app.newestLine());
   if (!line?.source?.grant) return null;
   // A revocation can have several lines, so only the history shows its amount.
   const isGiven = line.type === 'activity.attest';

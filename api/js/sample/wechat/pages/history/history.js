@@ -22,8 +22,8 @@ Page({
   data: { ...commonData },
 
   /** @param {import('../../page').Session} session */
-  async load({ wallet }) {
-    const [{ data }, { points }] = await Promise.all([wallet.history(), wallet.home()]);
+  async load({ app, wallet }) {
+    const [{ data }, { points }] = await Promise.all([app.history(), wallet.home()]);
     const byLeaf = new Map();
     for (const line of data) {
       const { leaf_index: leaf, time, source } = line;

@@ -52,7 +52,7 @@ Page({
     const { app, wallet } = session;
     // The gateway limits failed logins, so a new phone first asks the node whether its key is valid.
     if (!app.last()) await wallet.home();
-    const overview = await app.overview();
+    const overview = await app.opening(undefined, ['receipts', 'newest_line', 'featured', 'programmes', 'methodologies', 'schemes']);
     this.paint(session);
     this.explain(session, overview.points);
     app.signPooling().catch(() => {}); // the next refresh tries again
