@@ -95,7 +95,7 @@ await build({ ...vouchers, format: 'esm', outdir: 'dist' });
 mkdirSync('dist/cjs');
 for (const file of ['index.js', 'app.js', 'service.js', 'proof.js', 'compact.js', 'picture.js', 'sender.js', 'vouchers.js']) {
   const bundled = readFileSync(`dist/${file}`, 'utf8');
-  const how = { module: true, ecma: 2018, compress: { passes: 2, keep_fargs: false, unsafe_arrows: true }, format: { max_line_len: 6000 } };
+  const how = { module: true, ecma: 2018, compress: { passes: 3, sequences: false, keep_fargs: false, unsafe_arrows: true }, format: { max_line_len: 6000 } };
   const { code: rest } = await minify(bundled, how);
   const code = /\bRefusal\b/.test(rest) ? readable + rest : rest;
   writeFileSync(`dist/${file}`, code);

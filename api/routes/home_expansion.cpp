@@ -1,6 +1,6 @@
 #include "api/routes/home_expansion.h"
 
-#include "api/http/conditions.h"
+#include "api/http/headers.h"
 #include "api/json.h"
 #include "api/log_json.h"
 #include "api/points_json.h"
@@ -265,7 +265,9 @@ private:
 
 Read with_expansion(Context& context, Read home) {
     const auto offers = std::make_shared<CheapestOffers>();
-    return [&context, offers, home = std::move(home)](const Request& request, const auto& view) {
+    return [&context,
+            offers,
+            home = std::move(home)](const Request& request, const ledger::View& view) {
         Response response = home(request, view);
         if (request.parameter("expand") == nullptr) {
             return response;

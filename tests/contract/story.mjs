@@ -37,6 +37,8 @@ async function readNotices(stage) {
   const { next } = (await stage.get('/v1/notices?days=90', { bearer })).json;
   await stage.get(`/v1/notices?limit=5&after=${next}`, { bearer });
   await stage.get(`/v1/accounts/${stage.holder.account}/earned`, { bearer: stage.grant(['history']) });
+  const expand = 'earned,receipts,last_batch,newest_line,featured,methodologies,schemes,programmes';
+  await stage.get(`/v1/accounts/${stage.holder.account}/home?expand=${expand}&batches_from=2020-01`, { bearer: stage.grant(['account', 'history', 'records']) });
   const direct = { caller: stage.node, bearer };
   await stage.get('/v1/notices', { caller: stage.node, status: 401 });
   await stage.get('/v1/notices?include=earned', { ...direct, status: 403, code: 'forbidden' });

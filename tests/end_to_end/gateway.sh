@@ -16,7 +16,7 @@ if [ $# = 0 ]; then
     unset TANJI_SEEDS # tools/test sets it for the simulator
     apart='grants retention'
     if [ -z "${TANJI_POSTGRESQL:-}" ]; then
-        apart="$apart daily_run documents filing generated_clients horizon points scenes wallet_app wallet_tasks"
+        apart="$apart daily_run documents filing generated_clients horizon points scenes wallet_app wallet_opening wallet_tasks"
     fi
     for name in $apart; do "$0" "$TANJI_PROGRAMS" "$name"; done
 fi

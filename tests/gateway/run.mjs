@@ -20,7 +20,7 @@ const { after, describe, test } = await import('node:test');
 // These move the clock past the deadlines of samples and tokens, change what rides earn or what the node admits, or need older rules.
 // gateway.sh and gateway_upgrade.sh give them cities of their own. Generating clients is slow, and is done only with SQLite.
 const apart = ['daily_run', 'documents', 'filing', 'generated_clients', 'grants', 'horizon', 'points', 'retention',
-  'scenes', 'upgrade', 'wallet_app', 'wallet_tasks']
+  'scenes', 'upgrade', 'wallet_app', 'wallet_opening', 'wallet_tasks']
   .map((name) => `${name}.test.mjs`);
 const testsIn = (folder) => fs.readdirSync(new URL(folder, here)).filter((file) => file.endsWith('.test.mjs')).sort().map((file) => folder + file);
 const filesOf = (name) => (name.endsWith('/') ? testsIn(name) : `${name}.test.mjs`);

@@ -18,8 +18,7 @@ function phoneWith({ lines = [], messages = [], reads = [], points = [], size = 
   }
   const wallet = {
     ...{ account: () => 'a', now: () => now, last: () => null, home: async () => ({ points, as_of: { time: now } }) },
-    history: async ({ before }) => page('history', lines, before),
-    internal: { policy: '', stored: () => stored, save: async (next) => (stored = next()), mine: async () => page('history', lines) },
+    internal: { policy: '', stored: () => stored, save: async (next) => (stored = next()), mine: async (path) => page('history', lines, path.split('cursor=')[1]) },
   };
   const gateway = {
     about: async () => (asked.push('about'), { parts }),

@@ -99,6 +99,7 @@ describe('the wallet with a back office', { skip }, () => {
     const list = await city.get('/v1/methodologies');
     const data = list.data.map((each) => ({ ...each, withdrawn_from: Date.parse(`${dayOf(0)}T00:00+08:00`) }));
     await page.route('**/v1/methodologies?*', (route) => route.fulfill({ json: { ...list, data } }));
+    await page.route('**/home?*', (route) => route.continue({ url: route.request().url().replace(',methodologies', '') }));
     await page.reload();
     await shows('body', /New trips earn no points/);
     await visit('link');
@@ -281,7 +282,7 @@ describe('the wallet with a back office', { skip }, () => {
     await picture(page, 'voucher');
 
     const waiting = [{ batch: '1'.repeat(32), provider: 'grid', methodology: 'household-electricity@1', title: { zh: '节电', en: 'Household electricity' }, day: dayOf(1), records: 3, ug: '0' }];
-    await page.route('**/home', async (route) => {
+    await page.route(/\/home(\?|$)/, async (route) => {
       const response = await route.fetch();
       await route.fulfill({ response, json: { ...(await response.json()), waiting } });
     });

@@ -1,0 +1,252 @@
+// What a wallet's screens ask of node and gateway, and that what the phone stores never hides a change.
+// The last test also runs against a node of release 0.4.0, with TANJI_ONLY='release 0.4.0' and TANJI_GATEWAY.
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import fs from 'node:fs';
+import { before, describe, test } from 'node:test';
+import { city, fresh, lacks, request, sdk, sha256, shop, until, verifier, wallet } from './city.mjs';
+import { allowGrants } from './granting.mjs';
+import { attest, overHttp, person, report, ride, submit } from './people.mjs';
+import { openService } from './service.mjs';
+
+const termsOf = (offer, price) => ({
+  ...{ offer, title: { zh: '茶', en: 'Tea' }, price: `${price}`, opens_at: Date.now() - 60_000, closes_at: Date.now() + 86_400_000 },
+  ...{ limit: null, cooldown_s: 0, quantity_max: 1, hold_s_max: 3600, refund_days: 14, terms: sha256(''), pickup: true },
+});
+const publish = (offer, price, stock = null) => city.apply('offer.publish', { ...termsOf(offer, price), programme: 'green-points', stock }, city.key('shop'), 2);
+const close = (offer) => city.apply('offer.close', { offer }, city.key('shop'));
+const stateOf = ({ seed, account }) => ({ seed, account, ledger: city.ledger, outbox: [] });
+
+function grantOf({ key, account }, scope) {
+  const text = JSON.stringify({ ledger: city.ledger, account, scope, not_after: Date.now() + 600_000 });
+  const encoded = (bytes) => Buffer.from(bytes).toString('base64url');
+  return `tg1.${encoded(text)}.${key.id}.${encoded(key.sign('application/vnd.tanji.read-grant+json', text))}`;
+}
+
+async function certified({ wallet: own }) {
+  const { size } = (await own.home()).as_of;
+  await until(async () => (await own.home()).as_of.certified_size >= size);
+}
+
+async function earn(me, metres) {
+  const batch = await submit([me.account], metres);
+  await attest(batch);
+  await certified(me);
+  return batch;
+}
+
+async function checkIn(me) {
+  const [points, time] = [await me.points(), new Date().toISOString().replace(/\.\d+/, '')];
+  await wallet.ok('/v1/grants', { grants: [{ id: fresh(), account: me.account, points: 5, reason: 'check-in', time }] }, { as: 'grants' });
+  await until(async () => (await wallet.runJobs('grants')) && (await me.points()) === points + 5);
+}
+
+/** Starts the app anew on the person's phone. `loaded` has the batches of rides whose records the answers used. */
+async function start(me, send = overHttp) {
+  const [asked, loaded] = [[], new Set()];
+  async function noting(method, url, ...rest) {
+    asked.push(new URL(url).pathname.replace(/^.*accounts\/\w+/, ''));
+    const answer = await send(method, url, ...rest);
+    JSON.parse(answer.body, (_, value) => (value?.batch && value.records && loaded.add(value.batch), value));
+    return answer;
+  }
+  me.stored ??= JSON.stringify(stateOf(me));
+  const store = { get: () => me.stored, set: (text) => void (me.stored = text) };
+  const own = await sdk.open({ nodes: [city.url], policy: me.policy ?? city.policy, request: noting, random: randomBytes, store });
+  const gateway = sdk.openGateway(own, { url: wallet.url, request: noting });
+  return { asked, loaded, gateway, alone: sdk.openApp(own), app: sdk.openApp(own, gateway), service: openService(own, gateway) };
+}
+
+/** What the home screen shows. */
+async function homeOf(app, load = app.opening) {
+  const overview = await load();
+  const [{ verification }, rides, line, reward, ...rest] = await Promise.all([
+    ...[app.verifyMonth(), app.lastRides(), app.newestLine(), app.featured({ storedDetails: true })],
+    ...[app.unread(overview), app.isEarning(), app.comingRate('green-points')],
+  ]);
+  const metres = rides.data.flatMap((day) => day.rides.map((each) => each.metres));
+  return { verification, metres, reasons: line?.source.grant?.reasons, reward: reward && `${reward.offer.offer} ${reward.price}`, rest };
+}
+
+async function allRides(app) {
+  const metres = [];
+  for (let page = { next: '' }; page.next !== null; ) {
+    page = await app.rides({ before: page.next });
+    metres.push(...page.data.flatMap(({ rides }) => rides.map((each) => each.metres)));
+  }
+  return metres.sort();
+}
+
+describe('the opening of a wallet', () => {
+  const distances = Array.from({ length: 10 }, (_, n) => 1000 + n);
+  const shown = {
+    verification: { state: 'verified', provenGrams: 463, unproven: null, reason: null },
+    ...{ metres: [1009], reasons: ['check-in'], reward: 'shop.coffee 200', rest: [true, true, null] },
+  };
+  let commuter;
+
+  before(async () => {
+    await allowGrants(wallet, 100_000, 1_000_000);
+    await verifier.stop();
+    commuter = await person({ cards: ['metro', 'bike'] });
+    for (const metres of distances) {
+      await earn(commuter, metres);
+      if (metres % 4 === 0) await checkIn(commuter);
+    }
+    for (let n = 0; n < 5; n++) await checkIn(commuter);
+    await wallet.runJobs();
+  });
+
+  test('one request shows what separate ones show, and a visit without news loads no batch', async () => {
+    const { alone } = await start({ ...commuter });
+    assert.deepEqual(await homeOf(alone, alone.overview), shown);
+    const me = { ...commuter };
+    const first = await start(me);
+    assert.deepEqual([await homeOf(first.alone), first.loaded.size], [shown, 1]);
+    assert.equal(first.asked.filter((path) => path.endsWith('/receipt')).length, 2, 'an answer has eight');
+    const second = await start(me);
+    assert.deepEqual([await homeOf(second.alone), second.asked, second.loaded.size], [shown, ['/home'], 0]);
+  });
+
+  test('no screen loads more than two batches of rides, and the pages of rides have each once', async () => {
+    const open = async (screen) => {
+      const phone = await start({ ...commuter });
+      return [(await screen(phone)).data, phone.loaded.size];
+    };
+    assert.equal((await open(({ app }) => app.lastRides()))[1], 1);
+    assert.equal((await open(({ app }) => app.rides()))[1], 2);
+    assert.equal((await open(({ app }) => app.history()))[1], 2);
+    const [[{ messages }], loaded] = await open(({ service }) => service.messages());
+    assert.deepEqual([messages.find(({ kind }) => kind === 'trips').text.en, loaded], ['Metro; 463 g saved.', 2]);
+    assert.deepEqual(await allRides((await start({ ...commuter })).app), distances);
+  });
+
+  test('the next visit notices rides, revocations, offers, purchases, another account or ledger, and erasure', async () => {
+    const me = await person({ cards: [] });
+    const visit = async (...requests) => {
+      const { alone, asked } = await start(me);
+      const { metres, reward, verification } = await homeOf(alone);
+      if (requests.length) assert.deepEqual(asked, requests);
+      return `${metres}; ${verification.provenGrams}; ${reward}`;
+    };
+    await earn(me, 12_000);
+    assert.equal(await visit(), '12000; 560; shop.coffee 200');
+    await earn(me, 10_000);
+    const batch = await earn(me, 6000);
+    await publish('shop.tea', 50);
+    await publish('shop.last', 20, '1');
+    assert.equal(await visit('/home'), '6000; 1307; shop.last 20');
+    await city.apply('activity.revoke', { batch, records: null, reason: 'other', free: false, evidence: null }, city.key('metro'));
+    await me.buy('shop.last');
+    assert.equal(await visit(), '10000; 1027; shop.tea 50');
+    await city.apply('offer.revise', termsOf('shop.tea', 300), city.key('shop'), 2);
+    assert.equal(await visit('/home'), '10000; 1027; shop.coffee 200');
+    await shop.ok('/v1/redemptions/confirm', { code: (await me.buy('shop.tea')).code });
+    assert.equal(await visit(), '10000; 1027; shop.tea 300');
+    await close('shop.tea');
+    me.policy = `${city.policy}# as of a successor\n`;
+    assert.equal(await visit('/home', '/v1/methodologies/metro-shenzhen@1'), '10000; 1027; shop.coffee 200');
+
+    const other = { stored: JSON.stringify({ ...JSON.parse(me.stored), ...stateOf(commuter) }) };
+    assert.deepEqual(await homeOf((await start(other)).alone), shown);
+    assert.match(me.stored, /"inputs":\["10000"\]/);
+    await me.wallet.erase();
+    await until(async () => (await me.wallet.erasure()).texts);
+    assert.equal(await visit(), '; 0; shop.coffee 200');
+    assert.doesNotMatch(me.stored, /"inputs":\["10000"\]|shop\.tea/);
+  });
+
+  test('the phone verifies the receipts that come with the home screen', async () => {
+    const altered = async (...asked) => {
+      const answer = await overHttp(...asked);
+      return asked[1].includes('/home?') ? { ...answer, body: answer.body.replace('\\"grams\\":\\"46\\"', '\\"grams\\":\\"99\\"') } : answer;
+    };
+    assert.match((await homeOf((await start({ ...commuter }, altered)).alone)).verification.reason, /path/);
+  });
+
+  test('parallel requests log in once, and news that do not come hide no profile', async () => {
+    const me = await person();
+    await report('metro', [ride(me.cards.metro, 12_000)]);
+    const { gateway, asked } = await start(me);
+    const [plain, { news, ...rest }] = await Promise.all([gateway.me(), gateway.ask('?expand=news')]);
+    assert.deepEqual([rest, asked.filter((path) => path === '/v1/logins').length], [plain, 1]);
+    assert.deepEqual(news, { message: 0, rides: { [me.links.metro]: (await gateway.ask(`/links/${me.links.metro}`)).rides } });
+    await assert.rejects(gateway.ask('?expand=all'), { code: 'query_invalid' });
+
+    const told = sdk.openApp(me.wallet, { ask: async () => ({ ...plain, news }) });
+    await told.opening();
+    assert.deepEqual((await told.unsent()).map(({ grams }) => grams), [560]);
+    const waiting = sdk.openApp(me.wallet, { ask: () => new Promise(() => {}), me: async () => ({ ...plain, rebinds_at: 7 }) });
+    assert.equal((await waiting.opening()).me.rebinds_at, 7);
+  });
+
+  test('each part has the right, the line in the access log and the charge of its own request', async (t) => {
+    const path = `${city.url}/v1/accounts/${commuter.account}/home?batches_from=2020-01&expand=`;
+    const read = async (parts, scope) => {
+      const grant = scope ? grantOf(commuter, scope) : city.token('wallet');
+      return (await request(path + parts, { method: 'GET', headers: { authorization: `Bearer ${grant}`, 'tanji-purpose': scope ? 'own' : 'custody' } })).body;
+    };
+    const all = 'earned,last_batch,newest_line,receipts';
+    assert.deepEqual((await read(all, ['account'])).expanded, { refused: Object.fromEntries(all.split(',').map((name) => [name, 'forbidden'])) });
+    assert.deepEqual((await read(all, ['account', 'history'])).expanded.refused, { last_batch: 'forbidden' });
+    assert.equal((await read('earned,keys', ['account'])).code, 'query_invalid');
+
+    const { last_batch: batch, newest_line: line } = (await read(all)).expanded;
+    assert.deepEqual([batch.value.page.data[0].records[0].record, line.value.data[0].source.grant.reasons], [undefined, []]);
+    const logged = () => fs.readFileSync(`${city.folder}/ledger/metro/data/access.log`, 'utf8').split('\n').filter((each) => each.includes('custody'));
+    await until(() => logged().join().includes('getHome'));
+    assert.deepEqual(logged().map((each) => JSON.parse(each).route), ['getEarned', 'listAccountRecords', 'listHistory', ...Array(8).fill('leafReceipt'), 'getHome']);
+
+    t.after(() => city.startNode());
+    await city.startNode('rate.ip=[3,1]');
+    assert.deepEqual((await until(async () => (await read('receipts', ['account', 'history'])).expanded)).refused, { receipts: 'rate_limited' });
+  });
+
+  test('a returning visit in Chromium makes eight requests', { skip: lacks('chromium') }, async (t) => {
+    const { openBrowser, openPages, settled } = await import('../../api/pages/test/browser.mjs');
+    // Pages that the test supplies from dist/ could otherwise not reach the loopback.
+    const browser = await openBrowser(['--disable-features=LocalNetworkAccessChecks']);
+    t.after(() => browser.close());
+    await city.startNode(`api.gateways.wallet=${wallet.url}`);
+    await wallet.restart({ wallet: { login: { origins: [city.url] } } });
+    const window = await openPages(browser, city.url, { width: 390, locale: 'zh-CN' });
+    const { page } = window;
+    await page.addInitScript((state) => {
+      localStorage['tanji.wallet'] ??= state;
+      // On a slow machine, timeouts and the poll would add requests.
+      for (const name of ['setTimeout', 'setInterval']) {
+        const real = globalThis[name];
+        globalThis[name] = (work, ms) => (ms >= 2000 ? 0 : real(work, ms));
+      }
+      const [now, ahead] = [Date.now, JSON.parse(state).at - Date.now()];
+      Date.now = () => now() + ahead;
+    }, JSON.stringify({ ...stateOf(commuter), at: Date.now() }));
+    const asked = [];
+    page.on('request', (each) => asked.push(new URL(each.url()).pathname.replace(commuter.account, 'A')));
+    for (let visit = 0; visit < 2; visit++) {
+      await page.goto('about:blank');
+      asked.length = 0;
+      await page.goto(`${city.url}/#/wallet`);
+      for (const part of ['[data-verification=verified]', '[data-last-ride]', '[data-bonus]', '[data-unread]', 'text=去兑换']) await page.waitForSelector(part);
+      await settled(window);
+    }
+    assert.deepEqual(asked.filter((path) => /^\/(v1|log)/.test(path)).sort(), [
+      ...['/log/consistency', '/log/policy', '/v1', '/v1/accounts/A/home', '/v1/events'],
+      ...['/v1/logins', '/v1/logins/begin', '/v1/me'],
+    ]);
+  });
+
+  test('servers of release 0.4.0 refuse each new parameter once, and the wallet shows the same', async () => {
+    let refusals = 0;
+    const isOld = !(await city.get('/v1/openapi.json')).components.schemas.HomeParts;
+    async function asOld(method, url, ...rest) {
+      const isRefused = (isOld ? /\/me\?expand/ : /(home|me)\?expand|batches=/).test(url);
+      const answer = isRefused ? { status: 400, body: '{"code":"query_invalid"}' } : await overHttp(method, url, ...rest);
+      refusals += answer.status === 400;
+      return answer;
+    }
+    const { app } = await start({ ...commuter }, asOld);
+    await until(async () => (await app.opening()).me);
+    assert.deepEqual([await homeOf(app), await allRides(app), refusals], [shown, distances, 3]);
+  });
+});
