@@ -11,7 +11,7 @@ namespace tanji::api {
 namespace {
 
 constexpr std::size_t waiting_views_max = 32;
-constexpr std::size_t recent_batches_max = 50'000;
+constexpr std::size_t recent_batches_max = 10'000;  // each page of a list reads their ids again
 constexpr std::size_t batches_per_time_check = 16;
 
 std::vector<Bytes> scan_deadlines(const ledger::View& view) {
