@@ -106,6 +106,17 @@ TEST(Table, ReadsTheSharedFilesAsThePagesDo) {
     }
 }
 
+TEST(Table, NotesAFormatThatOnlyThePagesApply) {
+    const std::string path = std::string(tests::data_folder) + "/table/shared/masked.xlsx";
+    const RowsPtr rows = Table::open(path, {.columns = {{"券码"}}}).value().rows();
+    for (const char* const stored : {"123456", "123456789"}) {
+        Row row;
+        ASSERT_TRUE(rows->next(row));
+        EXPECT_EQ(row.cells.at(0), stored);
+        EXPECT_TRUE(row.notes.at(0).has_pattern);
+    }
+}
+
 TEST(Table, TheHeaderIsFoundBelowATitle) {
     const auto table = Table::of_text("Rides of June\n\nprinted;1 July\n用户;km\nu1;2.4\n", rides);
     EXPECT_EQ(content(table), "5:u1=2.4 ");

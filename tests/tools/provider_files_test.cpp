@@ -265,6 +265,7 @@ TEST_F(ProviderFilesTest, PlaceholdersJoinNoLines) {
             fmt::format("from,to,km\n{0},W,0\nW,C,15\n{0},N,0\nN,C,14\n", none);
         DistanceTable lines(write("lines.csv", rows), false);
         EXPECT_EQ(lines.between("W", "N"), 29'000) << none;
+        EXPECT_THAT(lines.warning().english, HasSubstr("line 2, 4")) << none;
         lines.add_neighbours("-", "W", 1);
         EXPECT_FALSE(lines.has(none)) << none;
     }

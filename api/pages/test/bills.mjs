@@ -8,7 +8,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadParts } from './parts.mjs';
-import { writeSheets } from './workbook.mjs';
+import { hiddenRow, writeSheets } from './workbook.mjs';
 
 const [folder, sample] = process.argv.slice(2);
 globalThis.document = { baseURI: 'http://node.example/' };
@@ -229,6 +229,12 @@ const announcing = (size) => {
 };
 await assert.rejects(proposed(announcing(4e9)), /unpacks to more than 50 MB/);
 await assert.rejects(proposed(announcing(10)), /damaged/);
+
+const filtered = join(folder, 'filtered.xlsx');
+writeSheets(filtered, [{ name: '1', rows: [['月份', '用电量(kWh)'], ['2025-01', '100'], hiddenRow(['2025-02', '30'])] }]);
+const [shown] = await proposed(readFileSync(filtered));
+assert.deepEqual([shown.said, shown.left], ['power 100', ['3: hidden in the sheet']]);
+assert.equal((await proposed(readFileSync(filtered), { 'row 3': 'on' }))[0].said, 'power 130');
 
 // Seeded damage gives a table or a sentence, never a programming error.
 let seed = 51;

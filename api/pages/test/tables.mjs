@@ -9,11 +9,13 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { URL } from 'node:url';
 import { loadParts } from './parts.mjs';
+import { hiddenRow, writeWorkbook } from './workbook.mjs';
 
 globalThis.document = { baseURI: 'http://node.example/' };
 Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' }, configurable: true });
-const { sheetsOf, columnsIn, faultOf, withPartner } = await loadParts(
+const { sheetsOf, columnsIn, faultOf, findRides, spellingsOf, withPartner } = await loadParts(
   `export * from './src/parts/table_file.ts';
+  export * from './src/verifier/rides_in_file.ts';
   export * from './src/office/coupons_file.ts';`,
   join(process.argv[2], 'tables.mjs'),
 );
@@ -37,16 +39,27 @@ for (const name of readdirSync(shared).filter((each) => each.endsWith('.rows')))
 
 const columnIn = async (content) => (await columnsIn(new Blob([content])))[0];
 const texts = (cells) => cells.map(({ text }) => text);
-for (const content of ['券码\n`1001\n`1002', "'1001\n'1002", 'code\n1001.0\n1002.0']) {
+for (const content of ['券码\n`1001\n`1002', "'1001\n'1002", 'code\n1001.0\n1002.0', "1001\n'1002"]) {
   assert.deepEqual(texts((await columnIn(content)).codes), ['1001', '1002']);
 }
 const filtered = await columnIn(read('filtered.xlsx'));
 assert.deepEqual([texts(filtered.codes), filtered.hiddenRows], [['1002'], 2]);
-for (const content of [read('rounded.xlsx'), '880012000000\n880013000000\n880013000000']) {
+for (const content of [read('rounded.xlsx'), '1.2345001E7', '880012000000\n880013000000\n880013000000']) {
   const { codes } = await columnIn(content);
   assert.match(faultOf(codes, codes), /rounded/);
 }
 const cards = await columnIn('卡号,密码\n88001,4001\n88002,');
-assert.match(withPartner(cards.codes, cards.partner).fault, /missing in line 3/);
+assert.match(withPartner(cards.codes, cards.partner, true).fault, /missing in line 3/);
 const masked = await columnIn(read('masked.xlsx'));
-assert.deepEqual(texts(masked.codes), ['N00012-3456']);
+assert.deepEqual(texts(masked.codes), ['N00012-3456', 'NO123456789']);
+assert.ok(spellingsOf(masked.codes)[0].others.includes('123456'));
+const othersIn = async (content) => spellingsOf((await columnIn(content)).codes)[0].others;
+assert.deepEqual(await othersIn('012345000'), ["'012345000", '`012345000', '12345000', '12345000.0', '1.2345E7']);
+assert.ok(!(await othersIn('01234\n1234')).includes('1234'));
+assert.ok(spellingsOf(withPartner(cards.codes, cards.partner, false).cells)[0].others.includes('88001 / 4001'));
+assert.equal((await columnIn('券码,核销时间\nA1001,2026-06-04\nA1002,')).statuses[0].heading, '核销时间');
+
+const list = join(process.argv[2], 'list.xlsx');
+writeWorkbook(list, [['batch', 'record'], hiddenRow(['b', '0']), ['b', '1']]);
+const found = await findRides(new Blob([readFileSync(list)]), { batch: { id: 'b' }, records: [{}, {}] });
+assert.deepEqual([found.records, found.hiddenRows], [[1], 1]);

@@ -18,7 +18,9 @@ const dayNumber = (moment) => (Date.parse(`${moment.replace(' ', 'T')}Z`) - Date
 /** Cells that look like `2026-12-07 08:22:30` become dates, numbers stay numbers. */
 export const writeWorkbook = (file, rows) => writeSheets(file, [{ name: '1', rows }]);
 
-/** Each sheet has a name, rows, and perhaps the state `hidden`. */
+export const hiddenRow = (cells) => Object.assign([...cells], { isHidden: true });
+
+/** Each sheet has a name, rows, and perhaps the state `hidden`. A row can be `hiddenRow(cells)`. */
 export function writeSheets(file, sheets) {
   const texts = [];
   const cell = (value, place) => {
@@ -28,7 +30,7 @@ export function writeSheets(file, sheets) {
   };
   const rowOf = (cells, i) => {
     const made = cells.map((value, n) => cell(value, `${String.fromCharCode(65 + n)}${i + 1}`));
-    return `<row r="${i + 1}">${made.join('')}</row>`;
+    return `<row r="${i + 1}"${cells.isHidden ? ' hidden="1"' : ''}>${made.join('')}</row>`;
   };
   const each = (write) => sheets.map((sheet, n) => write(sheet, n + 1));
   const folder = mkdtempSync(join(tmpdir(), 'workbook-'));

@@ -32,8 +32,8 @@ describe('coupons', () => {
   const box = nacl.box.keyPair();
   let data, me;
 
-  async function publish() {
-    const terms = { offer: `c${fresh().slice(0, 8)}`, title: { en: 'A ride' }, price: 1, stock: 0, pickup: false, quantity_max: 1 };
+  async function publish(en = 'A ride') {
+    const terms = { offer: `c${fresh().slice(0, 8)}`, title: { en }, price: 1, stock: 0, pickup: false, quantity_max: 1 };
     return (await data.post('/v1/offers', terms, { 'idempotency-key': fresh() })).body.offer;
   }
 
@@ -122,7 +122,7 @@ describe('coupons', () => {
     await restocked;
     await shop.start();
     assert.ok(answers.reduce((sum, { body }) => sum + (body?.added ?? 0), 0) <= 6);
-    assert.deepEqual(await shop.ok(path, { codes: [...codes, codes[0]] }), { added: 0, repeated: 1, known: 6 });
+    assert.deepEqual(await shop.ok(path, { codes: [...codes, codes[0]] }), { added: 0, repeated: 1, known: 6, respelled: 0 });
     await Promise.all([shop.runJobs('coupons'), shop.runJobs('coupons')]);
     assert.equal((await stockOf(offer)).supplied, '6');
 
@@ -168,10 +168,39 @@ describe('coupons', () => {
     for (const withdrawn of [2, 0]) assert.deepEqual(await data.ok(`${path}/withdraw`, {}), { withdrawn });
     assert.equal((await buy()).state, 'released');
     const corrected = [codes[0], codes[2], codes[3], ...newCodes(1)];
-    assert.deepEqual(await data.ok(path, { codes: corrected }), { added: 3, repeated: 0, known: 1 });
+    assert.deepEqual(await data.ok(path, { codes: corrected }), { added: 3, repeated: 0, known: 1, respelled: 0 });
     await shop.runJobs('coupons');
     assert.equal((await stockOf(offer)).remaining, '3');
     assert.equal(codeIn(await buy(), box), codes[2]);
+  });
+
+  test('a file that was imported in other spellings sells no code twice, and is withdrawn alone', { skip }, async (test) => {
+    const [offer, good] = [await publish('A card'), newCodes(3)];
+    const buy = async () => codeIn(await ended(me, await reserve(offer)), box);
+    const codes = ["'012345001", good[0], '12345002.0', good[1], '1.2345003E7', '012345004', good[2]];
+    await data.ok(`/v1/offers/${offer}/codes`, { codes });
+    await shop.runJobs('coupons');
+    assert.equal(await buy(), codes[0]);
+    assert.deepEqual(await data.ok('/v1/offers/coffee/codes/withdraw', { codes }), { withdrawn: 0 });
+    assert.equal(refusal(await data.post(`/v1/offers/${offer}/codes/withdraw`, { codes: [] })), '400 fields_invalid');
+
+    const window = await openOffice(test, data, '#/coupons');
+    const paste = async (expected) => {
+      await press(window, 'A card');
+      await window.page.fill('[name=codes]', `卡号,密码\n${[1, 2, 3, 4].map((n) => `01234500${n},400${n}`).join('\n')}`);
+      await press(window, 'Read');
+      await shows(window.page, '.panel', expected);
+    };
+    await paste(/another spelling.*\(4\).*New\s*0/s);
+    await look(window, 'coupons-respelled');
+    await press(window, 'Withdraw these codes');
+    await press(window, 'Withdraw the unsold ones');
+    await shows(window.page, '[data-news]', /withdrawn: 3/);
+    await paste(/another spelling.*\(1\)/s);
+    await press(window, 'Import 3 codes');
+    await shows(window.page, '[data-news]', /3 codes were imported/);
+    for (const code of [...good, '012345002 / 4002']) assert.equal(await buy(), code);
+    assert.equal((await countsOf(offer)).left, 2);
   });
 
   test('data staff manage only coupon offers', async () => {

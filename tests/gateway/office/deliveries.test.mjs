@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { after, before, describe, test } from 'node:test';
+import { hiddenRow, writeWorkbook } from '../../../api/pages/test/workbook.mjs';
 import { chat, city, fresh, metro, sha256, until, verifier } from '../city.mjs';
 import { dayOf, gateFile, gateRide, lastDelivery, readFile, writeStations } from '../gates.mjs';
 import { attest, havePoints, issue, riders, waitingBatches } from '../providing.mjs';
@@ -215,12 +216,25 @@ describe('deliveries in the office', () => {
     }
   });
 
+  test('hidden rows, guarded cards and distances without a station are alarms', async (test) => {
+    const rows = gateFile(gateRide({ cards: { metro: '`880011' } }, '08', 10)).trim().split('\n').map((row) => row.split(','));
+    writeWorkbook(`${metro.folder}/hidden.xlsx`, rows.with(1, hiddenRow(rows[1])));
+    fs.appendFileSync(`${metro.folder}/metro-distances.csv`, '/,罗湖,0\n');
+    test.after(() => writeStations());
+    await readFile(fs.readFileSync(`${metro.folder}/hidden.xlsx`), 'hidden.xlsx');
+    for (const words of ['hidden rows count too (1)', 'is read as stored', 'rows without two stations']) {
+      await until(() => chat.of('metro').some((line) => line.includes(words)), words);
+    }
+  });
+
   test('a card unlike those in the files is refused at the desk, and is an alarm if it is linked', { skip }, async (test) => {
     await metro.sql('DELETE FROM card_shapes'); // as before the first file
     await metro.sql('DELETE FROM unmatched_cards');
     const [early] = await riders(2, { cards: ['u1234567', 'U7654321'] });
     const alarmOf = (me) => until(() => chat.of('metro').find((line) => line.includes(`link ${me.links.metro} may never earn`)));
-    await readFile(gateFile(gateRide({ cards: { metro: 'U1234567' } }, '08', 10)));
+    const [rare] = await riders(1, { cards: ['2345678'] });
+    const cards = ['U1234567', 'U1234568', 'u7777777', rare.cards.metro]; // the last two prove no shape
+    await readFile(gateFile(...cards.map((card) => gateRide({ cards: { metro: card } }, '08', 10))));
     assert.match(await alarmOf(early), /has 8 characters \(digits, small letters\), but .* have 8 characters \(digits, capital letters\)/);
     const [late] = await riders(1, { cards: ['U123-4567'] });
     assert.match(await alarmOf(late), /hyphens/);

@@ -11,8 +11,10 @@ PARTS = {
     "workbook.xml": '<workbook xmlns:r="r"><sheets><sheet name="1" r:id="s"/></sheets></workbook>',
     "_rels/workbook.xml.rels": '<Relationships><Relationship Id="s" Target="sheet.xml"/></Relationships>',
     "styles.xml": '<styleSheet><numFmts><numFmt numFmtId="164" formatCode="0000000000"/>'
-                  '<numFmt numFmtId="165" formatCode="&quot;N0&quot;0000\\-0000"/></numFmts><cellXfs>'
-                  '<xf numFmtId="0"/><xf numFmtId="164"/><xf numFmtId="22"/><xf numFmtId="165"/></cellXfs></styleSheet>',
+                  '<numFmt numFmtId="165" formatCode="&quot;N0&quot;0000\\-0000"/>'
+                  '<numFmt numFmtId="166" formatCode="&quot;NO&quot;@"/></numFmts><cellXfs>'
+                  '<xf numFmtId="0"/><xf numFmtId="164"/><xf numFmtId="22"/><xf numFmtId="165"/>'
+                  '<xf numFmtId="166"/></cellXfs></styleSheet>',
 }
 
 
@@ -49,5 +51,5 @@ FILES = {
 for file, (content, expected) in FILES.items():
     Path(__file__).with_name(file).write_bytes(content)
     Path(__file__).with_name(f"{file}.rows").write_text(expected)
-# Only the pages apply a format with text, because it would change the tags of imported rides.
-Path(__file__).with_name("masked.xlsx").write_bytes(workbook(row("123456", 's="3"')))
+# Only the pages apply a format with text, because it would change the tags of imported rides. The importer warns.
+Path(__file__).with_name("masked.xlsx").write_bytes(workbook(row("123456", 's="3"'), row("123456789", 's="4" t="str"')))

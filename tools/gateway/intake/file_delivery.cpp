@@ -6,6 +6,7 @@
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/intake/file_checks.h"
 #include "tools/gateway/intake/pairing.h"
+#include "tools/gateway/links/links.h"
 #include "tools/gateway/ride_data/ride_table.h"
 
 #include <algorithm>
@@ -100,7 +101,7 @@ public:
         }
         activate_or_hold();
         if (!file_.is_held) {
-            check_card_shapes(gateway_);
+            check_linked_cards();
         }
         return report(derive_due(gateway_));
     }
@@ -293,6 +294,9 @@ private:
                        "that count under `only` in the map")
                 );
             }
+            for (const auto& [kind, text] : intake_.summary().caveats) {
+                alarm(kind, text);
+            }
             if (intake_.summary().ignores_mode && delivery_.reason != "mode_ignored") {
                 alarm("mode_ignored", ignored_mode_text());
             }
@@ -328,6 +332,19 @@ private:
             .cause = is_unreadable ? faults : Message(),
             .is_left_out = is_left_out,
         };
+    }
+
+    void check_linked_cards() {
+        std::vector<std::string> digests;
+        for (const auto& [shape, cards] : intake_.totals().shapes) {
+            for (const std::string& card : cards) {
+                digests.push_back(card_digest(gateway_, card, rules_.is_of_meters()));
+            }
+        }
+        if (delivery_.state == "live") {
+            note_reported_cards(db_, digests);
+        }
+        check_card_shapes(gateway_);
     }
 
     void count(std::string_view counter, std::int64_t rows) {

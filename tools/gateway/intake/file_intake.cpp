@@ -47,7 +47,7 @@ FileIntake::FileIntake(Gateway& gateway, RideRulesPtr rules, const std::string& 
       rows_(redacted(*rules_, [&] {
           // The row of an unlinked card matters if a linked one could have its number.
           return tools::StatedRows(path, rules_->map, [this](const std::string& card) {
-              ++totals_.shapes[shape_of_card(card)];
+              sample_card(totals_.shapes, card);
               return may_be_linked(card) || !rows_.is_card_in_number();
           });
       })) {}

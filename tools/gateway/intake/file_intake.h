@@ -21,8 +21,8 @@ class FileIntake {
 public:
     // What the checks of a file need to know.
     struct Totals {
-        ShapeCounts shapes;  // of all cards, linked or not
-        Message damage;      // the text for `card_damaged`
+        CardsByShape shapes;  // of all cards, linked or not
+        Message damage;       // the text for `card_damaged`
         RefusedRows refused;
         RefusedRows late;           // stored all the same, see RideIntake::keep_late_rows()
         std::int64_t parsed = 0;    // rows other than entries that passed the filter

@@ -45,9 +45,10 @@ Message describe_card_shape(CardShape shape) {
 std::vector<CardShape> shapes_in_files(Database& db, const std::string& scenes) {
     std::vector<CardShape> shapes;
     for (const Row& row :
-         db.all("SELECT s.scene, shape FROM card_shapes s WHERE (SELECT state FROM deliveries"
-                " WHERE id = s.delivery) = 'live' GROUP BY s.scene, shape"
-                " ORDER BY SUM(n) DESC, shape")) {
+         db.all("SELECT scene, shape FROM (SELECT s.scene, shape, SUM(n) AS total, MAX(n) AS cards,"
+                " MAX(MAX(n)) OVER (PARTITION BY s.scene) AS most FROM card_shapes s WHERE (SELECT"
+                " state FROM deliveries WHERE id = s.delivery) = 'live' GROUP BY s.scene, shape)"
+                " AS seen WHERE cards >= 3 OR cards = most ORDER BY total DESC, shape")) {
         const std::string scene = ',' + row.text("scene");
         const bool is_covered = scenes.contains(scene + ',') || scenes.contains(scene + '=');
         if (is_covered && !contains(shapes, row.integer("shape"))) {
@@ -85,14 +86,21 @@ CardShape shape_of_card(std::string_view card) {
     return shape;
 }
 
+void sample_card(CardsByShape& shapes, const std::string& card) {
+    constexpr std::size_t sample_max = 100;
+    if (auto& cards = shapes[shape_of_card(card)]; cards.size() < sample_max) {
+        cards.insert(card);
+    }
+}
+
 void store_file_shapes(
-    Database& db, const std::string& scene, std::int64_t delivery, const ShapeCounts& shapes
+    Database& db, const std::string& scene, std::int64_t delivery, const CardsByShape& shapes
 ) {
     db.run("DELETE FROM card_shapes WHERE scene = $1 AND delivery = $2", {scene, delivery});
-    for (const auto& [shape, rows] : shapes) {
+    for (const auto& [shape, cards] : shapes) {
         db.run(
             "INSERT INTO card_shapes (scene, delivery, shape, n) VALUES ($1, $2, $3, $4)",
-            {scene, delivery, shape, rows}
+            {scene, delivery, shape, std::ssize(cards)}
         );
     }
     db.run(

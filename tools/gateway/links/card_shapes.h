@@ -1,24 +1,29 @@
 // Finds linked numbers that are spelt unlike any in the provider's files, and so would never earn.
 // A shape is a number's length and the classes of its characters. `card_shapes` has those of each
 // scene's latest files, of which only live ones count. `unmatched_cards` has the shape of a linked
-// card or meter until a file has that shape too. No number is stored, and no digest changes.
+// card or meter until the files have that shape too. A stray row proves nothing: a shape counts if
+// one file has three numbers of it, or no shape has more. No number is stored, and no digest
+// changes.
 
 #pragma once
 
 #include "tools/gateway/core/gateway.h"
 
+#include <set>
+
 namespace tanji::gateway {
 
 using CardShape = std::int64_t;
-using ShapeCounts = std::map<CardShape, std::int64_t>;  // rows
+using CardsByShape = std::map<CardShape, std::set<std::string>>;  // a sample of each
 
 Part card_shapes_part();
 
 CardShape shape_of_card(std::string_view card);
+void sample_card(CardsByShape& shapes, const std::string& card);
 
 // REQUIRES: inside a transaction.
 void store_file_shapes(
-    Database& db, const std::string& scene, std::int64_t delivery, const ShapeCounts& shapes
+    Database& db, const std::string& scene, std::int64_t delivery, const CardsByShape& shapes
 );
 
 // Remembers the shape of a ticket's card unless a file of these scenes has it. Returns how it
@@ -31,7 +36,7 @@ Message note_card_shape(
 // With a digest, it checks only that card.
 void check_card_shapes(Gateway& gateway, const std::string& digest = {});
 
-// A request has reported rides of these cards, so they earn whatever the files have.
+// Rides of these cards have come, so they earn whatever their shape.
 void note_reported_cards(Database& db, std::span<const std::string> digests);
 
 // Forgets the cards that have neither a ticket nor a link.

@@ -164,11 +164,14 @@ TimeS RideRules::kept_since() const {
            std::max(correction_days, versions.front().report_within_days + 1) * tools::day_s;
 }
 
-std::optional<Message> RideRules::table_fault() const try {
+std::optional<Message> RideRules::table_fault(bool or_warning) const try {
     for (const tools::TableMap* each = map.get(); each != nullptr; each = each->otherwise.get()) {
         for (const tools::InputSource& input : each->inputs) {
             if (const auto* way = std::get_if<tools::BetweenStations>(&input)) {
                 const tools::DistanceTable loaded(way->file, way->to.empty());
+                if (or_warning && !loaded.warning().empty()) {
+                    return loaded.warning();
+                }
             }
         }
     }

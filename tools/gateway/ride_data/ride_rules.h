@@ -82,7 +82,8 @@ struct RideRules {
     // Rides that ended earlier can be neither reported nor, as a rule, corrected.
     TimeS kept_since() const;
     // Why a table of distances that the map names cannot be read. It quotes no ride.
-    std::optional<Message> table_fault() const;
+    // With `or_warning`, also which rows it skips.
+    std::optional<Message> table_fault(bool or_warning = false) const;
 };
 using RideRulesPtr = std::shared_ptr<const RideRules>;
 

@@ -316,7 +316,8 @@ void check_scene(Gateway& gateway, const RideRules& rules) {
     if (gateway.node().get("/v1/programmes/" + tools::query_value(programme)).status == 404) {
         tools::fail("rides.programme: the ledger has no programme {}", programme);
     }
-    if (const auto fault = scene_fault(gateway, rules.scene.key);
+    const auto broken = scene_fault(gateway, rules.scene.key);
+    if (const auto fault = broken ? broken : rules.table_fault(/*or_warning=*/true);
         fault && !gateway.state<RideSetup>().settings.inbox.empty()) {
         gateway.warn(*fault);
     }

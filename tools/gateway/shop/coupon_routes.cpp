@@ -18,8 +18,7 @@ constexpr std::size_t coupons_a_request_max = 1'000;
 // The ending of a shorter code would help to guess it.
 constexpr std::size_t coupon_ending_from_bytes = 8;
 
-std::vector<std::string> read_coupon_codes(const Call& call) {
-    FieldReader in = call.fields();
+std::vector<std::string> read_coupon_codes(FieldReader& in) {
     std::vector<std::string> codes = in.texts("codes");
     const auto is_faulty = [](const std::string& code) {
         return code.size() > coupon_bytes_max || code.starts_with(' ') || code.ends_with(' ') ||
@@ -35,7 +34,6 @@ std::vector<std::string> read_coupon_codes(const Call& call) {
                coupon_bytes_max)
         );
     }
-    in.finish();
     return codes;
 }
 
@@ -46,9 +44,24 @@ std::string ending_of_coupon(const std::string& code) {
     return is_safe ? code.substr(code.size() - 2) : "";
 }
 
+std::vector<SqlValues> coupon_digests(const Gateway& gateway, std::span<const std::string> codes) {
+    std::vector<SqlValues> digests;
+    for (const std::string& code : codes) {
+        digests.push_back({gateway.mac({coupon_purpose, code})});
+    }
+    return digests;
+}
+
 Json import_coupons(Gateway& gateway, Call& call) {
     const bool is_dry_run = word_parameter(call, "dry_run", {"false", "true"}) == "true";
-    const std::vector<std::string> codes = read_coupon_codes(call);
+    FieldReader in = call.fields();
+    // Other texts under which an earlier import may have stored a code.
+    std::map<std::string, std::vector<std::string>> spellings;
+    for (FieldReader& each : in.objects("spellings")) {
+        spellings[each.text("code")] = each.texts("others");
+    }
+    const std::vector<std::string> codes = read_coupon_codes(in);
+    in.finish();
     need_command_type(gateway, "offer.restock");
     const std::string offer = offer_in_path(gateway, call);
     need(
@@ -59,28 +72,40 @@ Json import_coupons(Gateway& gateway, Call& call) {
     );
     std::set<std::string_view> distinct;
     std::vector<NewCoupon> fresh;
+    std::int64_t respelled = 0;
+    const auto has_any = [&](const std::vector<std::string>& texts) {
+        constexpr std::string_view sql = "SELECT n FROM coupons WHERE digest IN ({})";
+        return !run_in_bulk(gateway.db(), sql, {}, coupon_digests(gateway, texts)).empty();
+    };
     for (const std::string& code : codes) {
-        const std::string digest = gateway.mac({coupon_purpose, code});
-        if (distinct.insert(code).second &&
-            !gateway.db().one("SELECT n FROM coupons WHERE digest = $1", {digest})) {
-            const Blob encrypted = is_dry_run ? Blob() : gateway.encrypt(coupon_purpose, code);
-            fresh.push_back({digest, encrypted, ending_of_coupon(code)});
+        if (!distinct.insert(code).second || has_any({code})) {
+            continue;
         }
+        if (has_any(spellings[code])) {
+            ++respelled;
+            continue;
+        }
+        const Blob encrypted = is_dry_run ? Blob() : gateway.encrypt(coupon_purpose, code);
+        fresh.push_back({gateway.mac({coupon_purpose, code}), encrypted, ending_of_coupon(code)});
     }
     const std::int64_t added =
         is_dry_run || fresh.empty() ? std::ssize(fresh) : store_coupons(gateway.db(), offer, fresh);
     return json_object(
         {{"added", added},
          {"repeated", codes.size() - distinct.size()},
-         {"known", std::ssize(distinct) - added}}
+         {"known", std::ssize(distinct) - added - respelled},
+         {"respelled", respelled}}
     );
 }
 
 Json withdraw_coupons(Gateway& gateway, Call& call) {
-    call.fields().finish();
+    FieldReader in = call.fields();
+    const auto codes = in.has("codes") ? read_coupon_codes(in) : std::vector<std::string>();
+    in.finish();
     const std::string offer = offer_in_path(gateway, call);
     read_offer(gateway, offer);  // refuses an unknown offer
-    return json_object({{"withdrawn", delete_unsold_coupons(gateway, offer)}});
+    const std::vector<SqlValues> digests = coupon_digests(gateway, codes);
+    return json_object({{"withdrawn", delete_unsold_coupons(gateway, offer, digests)}});
 }
 
 Json list_coupon_stock(Gateway& gateway, const Call& call) {

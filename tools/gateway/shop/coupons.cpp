@@ -262,6 +262,20 @@ void resend_coupon(Gateway& gateway, const JsonValue& request) {
     }
 }
 
+// Renumbers the codes behind deleted ones. Negative numbers keep the index unique meanwhile.
+void close_coupon_gaps(Database& db, const std::string& offer, const std::vector<Row>& gaps) {
+    std::int64_t first = INT64_MAX;
+    for (const Row& gap : gaps) {
+        first = std::min(first, gap.integer("n"));
+    }
+    db.run(
+        "UPDATE coupons SET n = -r.place FROM (SELECT digest, ROW_NUMBER() OVER (ORDER BY n) AS"
+        " place FROM coupons WHERE offer = $1 AND n > $2) AS r WHERE coupons.digest = r.digest",
+        {offer, first}
+    );
+    db.run("UPDATE coupons SET n = $2 - n - 1 WHERE offer = $1 AND n < 0", {offer, first});
+}
+
 // --- Recovery ---
 
 // The customer has the code of a sale that the ledger has lost. So it is sold to the same order
@@ -430,17 +444,28 @@ std::int64_t store_coupons(
     return added;
 }
 
-std::int64_t delete_unsold_coupons(Gateway& gateway, const std::string& offer) {
+std::int64_t delete_unsold_coupons(
+    Gateway& gateway, const std::string& offer, const std::vector<SqlValues>& digests
+) {
     skip_coupons_on_ledger(gateway, offer);
     Database& db = gateway.db();
+    const std::string unsold = "n >= (SELECT taken FROM coupon_offers WHERE offer = $1)";
+    // The concatenation makes the database search by digest, and not scan the offer.
+    const std::string listed = "DELETE FROM coupons WHERE digest IN ({}) AND offer || '' = $1 AND ";
     std::int64_t deleted = 0;
     db.transaction([&] {
         db.lock(coupon_purpose);
-        db.run("UPDATE coupon_offers SET imported = taken WHERE offer = $1", {offer});
-        deleted = db.run(
-            "DELETE FROM coupons WHERE offer = $1"
-            " AND n >= (SELECT taken FROM coupon_offers WHERE offer = $1)",
-            {offer}
+        if (digests.empty()) {
+            deleted = db.run("DELETE FROM coupons WHERE offer = $1 AND " + unsold, {offer});
+        } else {
+            const auto gaps = run_in_bulk(db, listed + unsold + " RETURNING n", {offer}, digests);
+            close_coupon_gaps(db, offer, gaps);
+            deleted = std::ssize(gaps);
+        }
+        db.run(
+            "UPDATE coupon_offers SET imported = imported - $2,"
+            " low_at = (imported - $2 - taken) / 10 WHERE offer = $1 AND $2 > 0",
+            {offer, deleted}
         );
     });
     return deleted;

@@ -37,9 +37,12 @@ std::int64_t store_coupons(
     Database& db, const std::string& offer, const std::vector<NewCoupon>& coupons
 );
 
-// Deletes the offer's codes that no order has had, and returns how many. They can be imported
-// again. The ledger's stock cannot fall, so the round releases the orders that find no code.
-std::int64_t delete_unsold_coupons(Gateway& gateway, const std::string& offer);
+// Deletes the offer's codes that no order has had, and returns how many: those with these digests,
+// or all if none is given. They can be imported again, and the others keep their order. The
+// ledger's stock cannot fall, so the round releases the orders that find no code.
+std::int64_t delete_unsold_coupons(
+    Gateway& gateway, const std::string& offer, const std::vector<SqlValues>& digests
+);
 
 void add_coupon_job(Gateway& gateway);
 

@@ -154,8 +154,10 @@ DistanceTable::DistanceTable(const std::string& path, bool has_fares) : has_fare
         }
         return *number;
     };
+    std::vector<std::uint64_t> skipped;
     for (const table::RowsPtr rows = table.rows(); rows->next(row);) {
         if (!has_fares && (!is_station_name(row.cells[from]) || !is_station_name(row.cells[to]))) {
+            skipped.push_back(row.line);
             continue;
         }
         const Amount metres = number_at(way, in_km ? 6 : 3) / 1'000;
@@ -167,12 +169,19 @@ DistanceTable::DistanceTable(const std::string& path, bool has_fares) : has_fare
         // 0 can be a station's code, but without a distance it marks the end of a line.
         if (metres == 0 && (table::is_placeholder(table::trimmed(row.cells[from])) ||
                             table::is_placeholder(table::trimmed(row.cells[to])))) {
+            skipped.push_back(row.line);
             continue;
         }
         const std::size_t first = add_station(row.cells[from]);
         const std::size_t second = add_station(row.cells[to]);
         Amount& known = ways_[first].try_emplace(second, metres).first->second;
         known = std::min(known, metres);
+    }
+    if (!skipped.empty()) {
+        warning_ =
+            tr("{} has rows without two stations, which are skipped: line {}",
+               path,
+               fmt::join(skipped, ", "));
     }
     for (std::size_t first = 0; first < ways_.size(); ++first) {
         for (const auto& [second, metres] : ways_[first]) {

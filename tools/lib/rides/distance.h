@@ -49,6 +49,8 @@ public:
     // Throws a table::ReadError that names the file.
     DistanceTable(const std::string& path, bool has_fares);
 
+    // Names the rows that are no routes, if there are any.
+    const Message& warning() const { return warning_; }
     bool has_fares() const { return has_fares_; }
     // Whether the file is a list of neighbouring stations. Only then is a route that it lacks the
     // shortest path: in a table of all pairs, a path over a third station could be a detour.
@@ -75,6 +77,7 @@ private:
     std::vector<Amount> paths_from(std::size_t origin) const;
 
     bool has_fares_;
+    Message warning_;
     std::map<std::int64_t, Amount> fares_;  // by hundredths
     std::unordered_map<std::string, std::size_t> stations_;
     std::vector<std::map<std::size_t, Amount>> ways_;  // from each station

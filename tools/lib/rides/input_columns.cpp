@@ -265,6 +265,13 @@ Amount InputColumns::circle(const Cells& cells, const Row& row) const {
     return great_circle_metres(*from, *to);
 }
 
+Message InputColumns::distance_warning() const {
+    const auto found = std::ranges::find_if(inputs_, [](const Cells& cells) {
+        return cells.ways && !cells.ways->warning().empty();
+    });
+    return found != inputs_.end() ? found->ways->warning() : Message();
+}
+
 Message InputColumns::words() const {
     const bool adds_up = std::ranges::any_of(inputs_, [](const Cells& cells) {
         return cells.ways && cells.ways->has_neighbours();

@@ -28,6 +28,7 @@ public:
     void settle(bool has_commas);
     // `, ways as shortest paths …`, or empty.
     Message words() const;
+    Message distance_warning() const;
 
     // The amounts of a record that lasted so many seconds, in the order of the methodology. `entry`
     // is the first station of a ride whose entry stands in another row.

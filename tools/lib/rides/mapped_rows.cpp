@@ -315,6 +315,13 @@ MappedColumns::MappedColumns(
     amounts.settle(times.has_commas(table.separator()));
     wanted.settle(table, amounts.numbers());
     found = table.found() + times.words() + wanted.words() + names.words() + amounts.words();
+    caveats = {
+        {"card_format", names.format_warning()},
+        {"distances_skipped", amounts.distance_warning()},
+        {"mode_ignored", wanted.mode_warning()},
+        {"rows_hidden", wanted.hidden_warning()},
+    };
+    std::erase_if(caveats, [](const auto& each) { return each.second.empty(); });
 }
 
 table::Result<table::Table> open_mapped(

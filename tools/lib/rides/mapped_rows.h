@@ -37,6 +37,7 @@ struct MappedColumns {
     Times times;
     InputColumns amounts;
     Message found;  // how the file is understood, in one line
+    Caveats caveats;
     table::RowCounts counts;
 };
 
@@ -59,7 +60,7 @@ public:
     void restart() override;
     Message found() const override { return columns_.found; }
     IgnoredStatus ignored_status() const override { return columns_.wanted.ignored_status(); }
-    Message mode_warning() const override { return columns_.wanted.mode_warning(); }
+    Caveats caveats() const override { return columns_.caveats; }
     SkippedRows left_out() const override { return columns_.wanted.left_out(); }
 
 protected:

@@ -257,6 +257,7 @@ public:
     }
 
     void restart() override { next_ = 0; }
+    Caveats caveats() const override { return columns_.caveats; }
 
     bool next(ReadRow& row) override {
         const std::size_t place = next_++;

@@ -154,8 +154,10 @@ void Names::see(const Row& row) {
             for (const table::CellNote& note : row.notes) {
                 if (note.column_index == cell.column_index) {
                     cell.shown_digits = std::max(cell.shown_digits, note.digits);
+                    cell.looks_different |= note.has_pattern || note.digits > 0;
                 }
             }
+            cell.looks_different |= name.starts_with('`') || name.starts_with('\'');
             cell.names.see(name);
             cell.cut.see(name, row.line);
             cell.rounded.see(name, row.line);
@@ -237,6 +239,17 @@ Message Names::words() const {
         }
     }
     return words;
+}
+
+Message Names::format_warning() const {
+    if (!map_.asks || account_.empty() || account_[0].digits > 0 || !account_[0].looks_different) {
+        return {};
+    }
+    return tr(
+        "{} is read as stored: with an apostrophe or backtick, and without what a number format "
+        "adds. Export it as plain text, or confirm its length under `digits` in the map",
+        account_[0].column
+    );
 }
 
 std::string Names::name(const Cell& cell, const Row& row) const {

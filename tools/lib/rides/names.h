@@ -31,6 +31,8 @@ public:
     void settle();
     // `, with card without the zeros that the sheet shows in front …`, or empty.
     Message words() const;
+    // Empty unless a person sees other cards than are read. Digests and tags depend on the latter.
+    Message format_warning() const;
 
     std::string account(const table::Row& row) const;
     // Fills event, earlier events, keys and evidence. REQUIRES: `made` has start and end.
@@ -45,6 +47,7 @@ private:
         table::TruncationDetector cut = {};
         table::RoundingDetector rounded = {};
         std::size_t shown_digits = 0;  // of numbers that have fewer
+        bool looks_different = false;  // by its format, or by a guard such as '
     };
     using Cells = std::vector<Cell>;
 

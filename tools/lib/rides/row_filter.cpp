@@ -94,9 +94,12 @@ RowSelector::RowSelector(
         }
     }
     for (std::size_t i = 0; is_journey(map.kind) && i < columns.size(); ++i) {
-        const bool is_used =
-            std::ranges::count(filters_, ColumnIndex(i), &Filter::column_index) > 0 ||
-            std::ranges::count(map.keys, columns[i], &KeyColumn::column) > 0;
+        // `except` lets a mode pass that nobody has thought of.
+        const auto selects = [&](const Filter& each) {
+            return each.column_index == i && !each.rule.leaves_out;
+        };
+        const bool is_used = std::ranges::any_of(filters_, selects) ||
+                             std::ranges::count(map.keys, columns[i], &KeyColumn::column) > 0;
         if (!is_used && is_mode_column(columns[i])) {
             modes_.try_emplace(i);
         }
@@ -213,10 +216,6 @@ Message RowSelector::words() const {
     }
     if (sums_ != 0) {
         words += tr(", without the sums in line {}", sums_);
-    }
-    if (hidden_ != 0) {
-        words += hidden_ == 1 ? tr(", with a row that the sheet hides")
-                              : tr(", with {} rows that the sheet hides", hidden_);
     }
     if (ignored_status() == IgnoredStatus::cancellations) {
         words +=

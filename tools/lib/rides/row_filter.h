@@ -70,11 +70,12 @@ public:
     void select_row(const table::Row& row, bool is_dated);
     // Adds up the table if its last row could be one of sums.
     void settle(const table::Table& table, const table::NumberColumn& numbers);
-    // What people should know: `, without the sums in line 14, with 2 rows that the sheet hides`.
+    // What people should know: `, without the sums in line 14`.
     Message words() const;
     IgnoredStatus ignored_status() const;
     // Empty unless a column that the map ignores has several modes of travel, or a foreign one.
     Message mode_warning() const;
+    Message hidden_warning() const { return table::hidden_rows_warning(hidden_); }
 
     // How many rows of units and of sums the table has.
     std::uint64_t units_and_sums() const {

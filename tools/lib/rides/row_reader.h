@@ -13,6 +13,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -76,6 +77,10 @@ struct SkippedRows {
 // What a status column contains that the map does not filter by.
 enum class IgnoredStatus : std::uint8_t { none, several_values, cancellations };
 
+// Where a file is read otherwise than a person would expect, by the kind of the gateway's alarm.
+// None quotes a card.
+using Caveats = std::map<std::string, Message>;
+
 // Reads the activities of one file.
 class RowReader {
 public:
@@ -92,8 +97,7 @@ public:
     // first`.
     virtual Message found() const = 0;
     virtual IgnoredStatus ignored_status() const = 0;
-    // Names the modes of travel that the map ignores, if there are any.
-    virtual Message mode_warning() const { return {}; }
+    virtual Caveats caveats() const = 0;
     // REQUIRES: all rows were read.
     virtual SkippedRows left_out() const = 0;
 };

@@ -60,7 +60,8 @@ StatedRows::StatedRows(const std::string& file, const TableMapPtr& map, CardFilt
     std::ranges::transform(table_.columns(), std::back_inserter(column_keys_), table::name_key);
     columns_.emplace(table_, *map_, nullptr, [this](const table::Row& row) { see(row); });
     summary_.ignored_status = columns_->wanted.ignored_status();
-    summary_.ignores_mode = !columns_->wanted.mode_warning().empty();
+    summary_.caveats = columns_->caveats;
+    summary_.ignores_mode = summary_.caveats.erase("mode_ignored") > 0;
     const std::uint64_t listed = columns_->counts.rows;
     summary_.data_rows = listed - std::min(listed, columns_->wanted.units_and_sums());
     summary_.ignored_ratio = find_ignored_ratio(table_, *map_);

@@ -44,6 +44,7 @@ struct FileSummary {
     Message ignored_ratio;          // see find_ignored_ratio()
     std::optional<TimeS> exported;  // the latest time in `columns.exported`
     IgnoredStatus ignored_status = IgnoredStatus::none;
+    Caveats caveats;            // without `mode_ignored`, which can hold the file
     bool ignores_mode = false;  // see RowSelector
 };
 

@@ -97,6 +97,7 @@ struct CellNote {
     std::size_t column_index = 0;
     bool is_merged = false;  // one cell stands for several rows
     std::size_t digits = 0;  // the sheet shows the number with zeros in front, up to so many digits
+    bool has_pattern = false;  // the sheet adds other characters, as the format 0000-0000 does
 };
 
 // One row of a table. Its texts are valid until the next row is read.
@@ -108,6 +109,11 @@ struct Row {
     bool is_hidden = false;   // by a filter in the sheet
     std::vector<CellNote> notes = {};
 };
+
+// For a reader that takes hidden rows like the others. Empty for 0.
+inline Message hidden_rows_warning(std::uint64_t rows) {
+    return rows == 0 ? Message() : tr("hidden rows count too ({}): delete unwanted ones", rows);
+}
 
 // Reads rows from the first to the last.
 class Rows {

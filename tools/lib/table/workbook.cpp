@@ -43,6 +43,7 @@ private:
 struct CellStyle {
     Shown shown = Shown::number;
     std::size_t digits = 0;  // shown at least
+    bool has_pattern = false;
 };
 
 struct WorkbookParts {
@@ -91,6 +92,13 @@ std::size_t digits_shown(std::string_view format) {
     return digits.size() > 1 && digits.find_first_not_of('0') == std::string_view::npos
                ? digits.size()
                : 0;
+}
+
+// Whether a format adds other characters to an identifier: 0000-0000 or "NO"@.
+bool is_identifier_pattern(std::string_view format) {
+    format = format.substr(0, format.find(';'));
+    return digits_shown(format) == 0 && !format.contains('.') &&
+           (format.contains("00") || format.contains('"'));
 }
 
 // The formats that have no text in the file. Those from 27 and from 50 are of East Asia.
@@ -145,7 +153,7 @@ std::vector<CellStyle> read_styles(const Archive& archive) {
     std::map<int, CellStyle> custom;
     for (const pugi::xml_node& format : child(styles, "numFmts").children()) {
         const char* const code = format.attribute("formatCode").value();
-        const CellStyle style{.shown = shown_by(code), .digits = digits_shown(code)};
+        const CellStyle style{shown_by(code), digits_shown(code), is_identifier_pattern(code)};
         custom.emplace(format.attribute("numFmtId").as_int(), style);
     }
     std::vector<CellStyle> found;
@@ -264,8 +272,10 @@ public:
             }
             cells_.resize(std::max(cells_.size(), column + 1));
             cells_[column] = text_in(cell);
-            if (const std::size_t digits = style_of(cell).digits; digits > cells_[column].size()) {
-                row.notes.push_back({.column_index = column, .digits = digits});
+            if (const CellStyle style = style_of(cell); style.digits > cells_[column].size()) {
+                row.notes.push_back({.column_index = column, .digits = style.digits});
+            } else if (style.has_pattern && style.shown == Shown::number) {
+                row.notes.push_back({.column_index = column, .has_pattern = true});
             }
         }
         repeat_merged(row);

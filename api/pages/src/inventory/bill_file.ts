@@ -63,10 +63,10 @@ export async function readBills(file: Blob): Promise<Bill[]> {
         refuse(most.cells, '个单元格', 'cells');
   for (const sheet of sheets) {
     const rows: TableRow[] = [];
-    for await (const { line, cells } of sheet.rows(isWithin)) {
+    for await (const { line, cells, isHidden } of sheet.rows(isWithin)) {
       if (cells.slice(most.columns).some(Boolean)) refuse(most.columns, '列', 'columns');
       if ((cellsRead += cells.length) > most.cells) refuse(most.cells, '个单元格', 'cells');
-      rows.push({ line, cells: cells.slice(0, most.columns).map(normalized) });
+      rows.push({ line, isHidden, cells: cells.slice(0, most.columns).map(normalized) });
     }
     if (rows.some(({ cells }) => cells.some((cell) => /\d/.test(cell))))
       bills.push({ name: sheet.name, rows: rows.filter(({ cells }) => filled(cells)) });

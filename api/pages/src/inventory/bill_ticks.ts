@@ -232,6 +232,7 @@ export function reasonsIn(table: Table, period: Span, choices: Choices, valueOf:
   const byRow = leaveRows(reasons, rows, counted, byColumn);
   leaveTotals(reasons, table, counted, byRow);
   leaveByDates(reasons, table, counted, period);
+  leave(rows, ({ isHidden = false }) => isHidden && say('在表格中被隐藏', 'hidden in the sheet'));
   return {
     why,
     byRow,

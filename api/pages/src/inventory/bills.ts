@@ -190,6 +190,11 @@ export function propose(table: Table, period: Span, choices: Choices) {
     unread.some(({ quantity }) => !quantity) ||
     taken.some(({ source, unit }) => !source || !unit);
   const notes = [
+    rows.some(({ isHidden }) => isHidden) &&
+      say(
+        '表格中有隐藏或筛选掉的行，勾选后才会计入。',
+        'The sheet has hidden or filtered rows. They count only if you tick them.',
+      ),
     ...amountNotes(selection),
     ...gapNotes(selection, period),
     ...items.map(

@@ -192,7 +192,7 @@ function rowsIn(body: TableRow[], columns: Column[], calendar: Calendar): Row[] 
   const dated = named(columns, dates);
   const [unitAt] = named(columns, unitColumn);
   const remarks = named(columns, remark).map(({ at }) => at);
-  return body.map(({ line, cells }): Row => {
+  return body.map(({ line, cells, isHidden }): Row => {
     const words = cells.filter(
       (cell, at) =>
         cell &&
@@ -215,6 +215,7 @@ function rowsIn(body: TableRow[], columns: Column[], calendar: Calendar): Row[] 
     ]; // M3 names a meter
     return {
       line,
+      isHidden,
       cells: [...cells],
       name,
       sources: sourcesIn(name),
@@ -254,7 +255,7 @@ export function tableIn(bill: Bill, period: Span, choices: Choices): Table {
   const mark = (choices.mark ?? '.') as DecimalMark;
   // One cell with spaces in it was typed: `外购电 310 度`.
   const all = bill.rows.every(({ cells }) => filled(cells) < 2)
-    ? bill.rows.map(({ line, cells }) => ({ line, cells: cells.join('').split(' ') }))
+    ? bill.rows.map((row) => ({ ...row, cells: row.cells.join('').split(' ') }))
     : bill.rows;
   const [from, to] = headingIn(all.slice(0, 100).map(({ cells }) => cells));
   const heading = all.slice(from, to).map(({ cells }) => cells);

@@ -1,5 +1,5 @@
 // A list of phone numbers or accounts, from a spreadsheet or a text file. Only the chosen column leaves the browser.
-import { hiddenRowsText, sheetsOf } from '../parts/table_file.js';
+import { hiddenRowsText, linesText, sheetsOf } from '../parts/table_file.js';
 import type { TableRow } from '../parts/workbook.js';
 import { count, say } from '../text.js';
 import { type View, html, useState } from '../view.js';
@@ -76,16 +76,9 @@ async function columnsOf(file: Blob): Promise<ListColumn[]> {
   );
 }
 
-/** Ascending line numbers, with consecutive ones joined: `3`, `7–9`. */
-function rangesOf(lines: number[]): string[] {
-  const starts = lines.filter((line, n) => lines[n - 1] !== line - 1);
-  const ends = lines.filter((line, n) => lines[n + 1] !== line + 1);
-  return starts.map((start, n) => (start === ends[n] ? `${start}` : `${start}–${ends[n]}`));
-}
-
 function summary({ entries, unreadable }: ListColumn): string {
   const read = say(`共 ${count(entries.length)} 条。`, `Entries: ${count(entries.length)}. `);
-  const lines = rangesOf(unreadable).join(say('、', ', '));
+  const lines = linesText(unreadable);
   return (
     read +
     (lines &&

@@ -247,6 +247,22 @@ const fileAlarms = (): Record<string, Advice> => {
         'filter the column of modes in the map, and deliver the file again.',
       ),
     ],
+    rows_hidden: advice(
+      say('文件中隐藏的行也已计入', 'A file’s hidden rows were taken'),
+      '如不应计入，请删除这些行并替换文件。',
+      'If they should not count, delete them and replace the file.',
+    ),
+    distances_skipped: [
+      say('里程表中有的行缺少站名', 'Rows of the table of distances lack a station'),
+      forTechnician('补全或删除这些行。', 'complete or delete these rows.'),
+    ],
+    card_format: [
+      say('读取的卡号与表格中显示的不同', 'Cards are read otherwise than the sheet shows them'),
+      forTechnician(
+        '核对绑卡时的写法，再按纯文本导出卡号，或在映射中设置 digits。',
+        'check how cards are linked. Then export them as plain text, or set digits in the map.',
+      ),
+    ],
     card_shape: [
       say('已绑定的号码与文件中的格式不符', 'A linked number is unlike those in the files'),
       forTechnician(

@@ -157,14 +157,6 @@ export function Coupons({ about }: OfficeContext): View {
     loaded.reload();
     sent.reload();
   };
-  const imported = (added: number): void =>
-    choose(
-      '',
-      say(
-        `已导入 ${count(added)} 个券码，几秒后上架。`,
-        `${count(added)} codes were imported. They go on sale within seconds.`,
-      ),
-    );
   const mayManage = loaded.value !== null && !keyLacks.some((type) => type.startsWith('offer.'));
   const current = offers.find(({ offer, state }) => offer === chosen && state === 'open');
   const pages = {
@@ -202,7 +194,11 @@ export function Coupons({ about }: OfficeContext): View {
         </h2>
         ${offerActions(current, loaded.reload)}
       </div>
-      <${CouponImport} offer=${chosen} left=${current.left} done=${imported} />
+      <${CouponImport}
+        offer=${chosen}
+        left=${current.left}
+        done=${(text: string) => choose('', text)}
+      />
     </section>`}
     <section>
       <h2>

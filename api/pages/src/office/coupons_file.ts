@@ -1,12 +1,14 @@
 // Finds the coupon codes in a text, CSV or Excel file. Whatever it leaves out is shown.
 import { utf8 } from '../../../js/src/bytes.js';
-import { sheetsOf } from '../parts/table_file.js';
+import { linesText, sheetsOf } from '../parts/table_file.js';
 import type { TableRow } from '../parts/workbook.js';
 import { say } from '../text.js';
 
 export interface Cell {
   line: number;
   text: string;
+  /** Other texts that the file has for this code: as stored, and with or without its PIN. */
+  aliases: string[];
 }
 
 export interface CodeColumn {
@@ -25,7 +27,7 @@ export interface CodeColumn {
 
 interface SideColumn {
   heading: string;
-  byLine: Map<number, string>;
+  byLine: Map<number, Cell>;
 }
 
 const codeHeading =
@@ -35,9 +37,12 @@ const pinHeading =
 const cardHeading = /^.{0,4}(卡号|券号)$|^card[ _-]?(number|no\.?)?$/i;
 const statusHeading =
   /^.{0,6}状态$|^是否.{1,4}$|^(使用|核销)情况$|^(\w+[ _-])?(status|state|used|redeemed)$/i;
+const useTimeHeading =
+  /^(使用|核销|兑换|领取)(时间|日期)$|^(used|redeemed)[ _-]?(at|on|date|time)$/i;
 const spentStatus = /^已(使用|核销|兑换|过期|作废|失效)$|^(expired|void)$/i;
 export const unusedStatus =
   /^([未待](使用|核销|兑换|领取)|可用|有效|正常|unused|available|active|valid)$/i;
+const exportMark = /^['`](.*)$|^(\d+)\.0+$/;
 const mayBeCode = ({ text }: Cell): boolean => /^[ -~]{4,}$/.test(text);
 
 /** The length that most cells share, or null. Issuers often fix the length, so other cells are probably no codes. */
@@ -49,23 +54,50 @@ function usualLength(cells: Cell[]): number | null {
 
 /**
  * A column's filled cells. Exports guard numbers against rounding with an apostrophe or a backtick, or append `.0`.
- * These marks are removed if most cells with digits have them.
+ * These marks are removed from numbers, and from other cells if most have them.
  */
 function cellsOf(rows: TableRow[], index: number): Cell[] {
-  const mark = /^['`](.*)$|^(\d+)\.0+$/;
-  const all = rows.map(({ line, cells }) => ({ line, text: (cells[index] ?? '').trim() }));
+  const all = rows.flatMap(({ line, cells, stored = cells }) => {
+    const text = (cells[index] ?? '').trim();
+    return text ? [{ line, text, aliases: [(stored[index] ?? text).trim()] }] : [];
+  });
   const countOf = (pattern: RegExp): number => all.filter(({ text }) => pattern.test(text)).length;
-  if (countOf(mark) > countOf(/\d/) / 2)
-    for (const cell of all) cell.text = cell.text.replace(mark, '$1$2');
+  const areMarked = countOf(exportMark) > countOf(/\d/) / 2;
+  for (const cell of all)
+    if (areMarked || /^['`]?[\d.]+$/.test(cell.text))
+      cell.text = cell.text.replace(exportMark, '$1$2');
   return all.filter(({ text }) => text);
+}
+
+/** The forms that exports and spreadsheets give to a code. */
+function exportedForms(code: string): string[] {
+  const guarded = [code, `'${code}`, `\`${code}`];
+  if (!/^\d+$/.test(code)) return guarded;
+  const digits = code.replace(/^0+(?=.)/, '');
+  const power = `${digits[0]}.${digits.slice(1).replace(/0+$/, '') || 0}E${digits.length - 1}`;
+  return [...guarded, digits, `${digits}.0`, power];
+}
+
+/**
+ * Each distinct code, with the other texts under which an earlier import may have stored it. The gateway compares
+ * digests, so it cannot find these itself.
+ */
+export function spellingsOf(cells: Cell[]): { code: string; others: string[] }[] {
+  const byCode = new Map(cells.map(({ text, aliases }) => [text, aliases]));
+  const isOther = (text: string): boolean =>
+    !byCode.has(text) && /^(?! )[ -~]{0,160}[!-~]$/.test(text);
+  return [...byCode].map(([code, aliases]) => ({
+    code,
+    others: [...new Set([code, ...aliases].flatMap(exportedForms))].filter(isOther),
+  }));
 }
 
 const headingAt = (cells: Cell[], ...patterns: RegExp[]): number =>
   cells.slice(0, 10).findIndex(({ text }) => patterns.some((pattern) => pattern.test(text)));
 
-const sideColumn = (cells: Cell[], pattern: RegExp): SideColumn => ({
-  heading: (cells[headingAt(cells, pattern)] ?? cells[0])?.text ?? '',
-  byLine: new Map(cells.map(({ line, text }) => [line, text])),
+const sideColumn = (cells: Cell[], ...patterns: RegExp[]): SideColumn => ({
+  heading: (cells[headingAt(cells, ...patterns)] ?? cells[0])?.text ?? '',
+  byLine: new Map(cells.map((cell) => [cell.line, cell])),
 });
 
 function partnerOf(own: Cell[], others: Cell[][]): CodeColumn['partner'] {
@@ -76,28 +108,44 @@ function partnerOf(own: Cell[], others: Cell[][]): CodeColumn['partner'] {
 }
 
 const isStatusColumn = (cells: Cell[]): boolean =>
-  headingAt(cells, statusHeading) >= 0 || cells.some(({ text }) => spentStatus.test(text));
+  headingAt(cells, statusHeading, useTimeHeading) >= 0 ||
+  cells.some(({ text }) => spentStatus.test(text));
+
+function statusIn({ heading, byLine }: SideColumn, line: number): string {
+  const text = byLine.get(line)?.text;
+  if (!text) return say('（空）', '(empty)');
+  return useTimeHeading.test(heading) && /\d/.test(text) ? say('（有日期）', '(a date)') : text;
+}
 
 export const statusOf = ({ statuses }: CodeColumn, { line }: Cell): string =>
-  statuses.map(({ byLine }) => byLine.get(line) ?? say('（空）', '(empty)')).join(' / ');
+  statuses.map((column) => statusIn(column, line)).join(' / ');
 
-/** Each card number with its PIN, as one code. */
+/** A shorter PIN could equal an unrelated code. */
+const distinctPinLength = 8;
+
+/** With `joins`, each card number and its PIN become one code. The forms that are not chosen become aliases. */
 export function withPartner(
   chosen: Cell[],
   { heading, byLine, isPin }: NonNullable<CodeColumn['partner']>,
+  joins: boolean,
 ): { cells: Cell[]; fault: string | null } {
-  const halves = chosen.map(({ line }) => ({ line, text: byLine.get(line) ?? '' }));
-  const cells = chosen.map(({ line, text }) => ({
-    line,
-    text: isPin ? `${text} / ${byLine.get(line)}` : `${byLine.get(line)} / ${text}`,
-  }));
-  const missing = halves
-    .filter(({ text }) => !text)
-    .map(({ line }) => line)
-    .join(say('、', ', '));
+  const cells = chosen.map((own) => {
+    const other = byLine.get(own.line);
+    if (!other) return own;
+    const both = isPin ? `${own.text} / ${other.text}` : `${other.text} / ${own.text}`;
+    const halves = isPin && other.text.length < distinctPinLength ? [own] : [own, other];
+    const aliases = [both, ...halves.flatMap((half) => [half.text, ...half.aliases])];
+    return { line: own.line, text: joins ? both : own.text, aliases };
+  });
+  if (!joins) return { cells, fault: null };
+  const lines = chosen.map(({ line }) => line);
+  const missing = linesText(lines.filter((line) => !byLine.has(line)));
   const fault = missing
     ? say(`第 ${missing} 行缺少「${heading}」。`, `“${heading}” is missing in line ${missing}.`)
-    : faultOf(cells, halves);
+    : faultOf(
+        cells,
+        lines.flatMap((line) => byLine.get(line) ?? []),
+      );
   return { cells, fault };
 }
 
@@ -109,6 +157,7 @@ function columnOf(place: string, all: Cell[], others: Cell[][], hiddenRows: numb
   const haveDigits = cells.filter(hasDigit).length > cells.length / 2;
   const isUsual = (cell: Cell, n: number): boolean =>
     mayBeCode(cell) &&
+    !exportMark.test(cell.text) &&
     (length === null || cell.text.length === length) &&
     (n > 0 || at >= 0 || !haveDigits || hasDigit(cell)); // a first cell without digits is probably a heading
   return {
@@ -117,7 +166,9 @@ function columnOf(place: string, all: Cell[], others: Cell[][], hiddenRows: numb
     codes: cells.filter(isUsual),
     unusual: cells.filter((cell, n) => !isUsual(cell, n)),
     hiddenRows,
-    statuses: others.filter(isStatusColumn).map((each) => sideColumn(each, statusHeading)),
+    statuses: others
+      .filter(isStatusColumn)
+      .map((each) => sideColumn(each, statusHeading, useTimeHeading)),
     partner: partnerOf(all, others),
   };
 }
@@ -154,18 +205,20 @@ export function faultOf(chosen: Cell[], all: Cell[]): string | null {
   const long = all.filter(({ text }) => /^\d{12,}$/.test(text));
   const areRounded = long.length > 2 && long.every(({ text }) => /^(\d{6}|\d{15})0+$/.test(text));
   const damaged =
-    all.find(({ text }) => /^\d(\.\d+)?E\+\d+$|^\d\.\d+E\d\d$/i.test(text)) ??
+    all.find(({ text }) => /^\d(\.\d+)?E\+\d+$|^\d\.\d+E\d\d?$/i.test(text)) ??
     (areRounded ? long[0] : undefined);
   if (damaged)
     return say(
       `第 ${damaged.line} 行的 ${damaged.text} 像是被表格软件舍入的数字。请把券码按“文本”格式重新导出。`,
       `${damaged.text} in line ${damaged.line} looks like a number that a spreadsheet has rounded. Export the codes again, as text.`,
     );
-  const overlong = chosen.find(({ text }) => utf8(text).length > 161);
+  const overlong = linesText(
+    chosen.filter(({ text }) => utf8(text).length > 161).map(({ line }) => line),
+  );
   if (overlong)
     return say(
-      `第 ${overlong.line} 行过长：券码至多 161 字节。`,
-      `Line ${overlong.line} is too long: a code has at most 161 bytes.`,
+      `第 ${overlong} 行过长：券码至多 161 字节。`,
+      `Line ${overlong} is too long: a code has at most 161 bytes.`,
     );
   return chosen.length ? null : say('没有可导入的券码。', 'There are no codes to import.');
 }

@@ -1,5 +1,6 @@
 // Imports codes for one offer: choose a file and its column, see the counts, and confirm.
-import { hiddenRowsText } from '../parts/table_file.js';
+import { useMemo } from 'preact/hooks';
+import { hiddenRowsText, linesText } from '../parts/table_file.js';
 import { count, say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { post, useLoaded } from './api.js';
@@ -8,47 +9,111 @@ import {
   type CodeColumn,
   columnsIn,
   faultOf,
+  spellingsOf,
   statusOf,
   unusedStatus,
   withPartner,
 } from './coupons_file.js';
 import { FileDrop } from './delivery_upload.js';
-import { Form, textOf, whenLoaded } from './parts.js';
+import { Action, Form, textOf, whenLoaded } from './parts.js';
 
 interface ImportProps {
   offer: string;
   /** How many unsold codes the offer has before the import. */
   left: number;
-  done: (added: number) => void;
+  done: (notice: string) => void;
 }
 
-const codesPerRequest = 1000;
+type Spellings = ReturnType<typeof spellingsOf>;
+type Imported = { added: number; respelled: number };
+
 const examplesMax = 5;
 
-/** Uploads codes, and returns how many are new. The gateway ignores known codes, so a retry is safe. */
-async function sendCodes(offer: string, codes: string[], isDryRun: boolean): Promise<number> {
-  let added = 0;
-  for (let at = 0; at < codes.length; at += codesPerRequest) {
-    const path = `v1/offers/${offer}/codes?dry_run=${isDryRun}`;
-    const body = { codes: codes.slice(at, at + codesPerRequest) };
-    added += (await post<{ added: number }>(path, body)).added;
+const chunksOf = <T>(items: T[], size: number): T[][] =>
+  Array.from({ length: Math.ceil(items.length / size) }, (_, n) =>
+    items.slice(n * size, (n + 1) * size),
+  );
+
+/** The gateway ignores known codes, so a retry is safe. */
+async function sendCodes(offer: string, all: Spellings, isDryRun: boolean): Promise<Imported> {
+  const total = { added: 0, respelled: 0 };
+  for (const spellings of chunksOf(all, 500)) {
+    const body = { codes: spellings.map(({ code }) => code), spellings };
+    const answer = await post<Imported>(`v1/offers/${offer}/codes?dry_run=${isDryRun}`, body);
+    total.added += answer.added;
+    total.respelled += answer.respelled;
   }
-  return added;
+  return total;
 }
+
+async function importCodes(offer: string, all: Spellings): Promise<string> {
+  const added = count((await sendCodes(offer, all, false)).added);
+  return say(
+    `已导入 ${added} 个券码，几秒后上架。`,
+    `${added} codes were imported. They go on sale within seconds.`,
+  );
+}
+
+/** Begins at the end, because the gateway renumbers the codes behind those that it deletes. */
+async function withdrawCodes(offer: string, all: Spellings): Promise<string> {
+  const texts = all.flatMap(({ code, others }) => [code, ...others]);
+  const path = `v1/offers/${offer}/codes/withdraw`;
+  let total = 0;
+  for (const codes of chunksOf(texts.reverse(), 1000))
+    total += (await post<{ withdrawn: number }>(path, { codes })).withdrawn;
+  return say(`已撤回 ${count(total)} 个未售券码。`, `Unsold codes withdrawn: ${count(total)}.`);
+}
+
+const withdrawAction = ({ offer, done }: ImportProps, codes: Spellings): View => html`<div
+  class="row"
+>
+  <${Action}
+    label=${say('撤回这批券码', 'Withdraw these codes')}
+    button=${say('撤回其中未售的券码', 'Withdraw the unsold ones')}
+    isDangerous
+    act=${() => withdrawCodes(offer, codes).then(done)}
+  >
+    <p>
+      ${say(
+        `从本权益中撤回所选 ${count(codes.length)} 个券码中尚未售出的部分，其他券码不受影响。`,
+        `Of the chosen codes (${count(codes.length)}), this offer loses those that are unsold. It keeps its other codes.`,
+      )}
+    </p>
+  <//>
+</div>`;
+
+const respelledQuestion = (total: number, areNew: boolean, toggle: () => void): View => html`<div
+  class="note"
+>
+  ${say(
+    `有 ${count(total)} 个券码曾以其他写法导入（如带单引号、缺少开头的 0 或密码），为避免重复发放，已略去。如需更正写法，请先撤回这批券码，再重新导入。`,
+    `Codes that were imported in another spelling, such as with an apostrophe, or without zeros or PIN, are left out (${count(total)}). To correct them, withdraw these codes and import them again.`,
+  )}
+  <br />
+  <label class="choice">
+    <input type="checkbox" checked=${areNew} onChange=${toggle} />
+    ${say(' 它们是不同的券码，一并导入', ' They are different codes: import them too')}
+  </label>
+</div>`;
 
 const cellText = ({ line, text }: Cell): string =>
   say(`第 ${line} 行「${text.slice(0, 40)}」`, `line ${line}: ${text.slice(0, 40)}`);
 
-function Counts({ offer, left, done, cells }: ImportProps & { cells: Cell[] }): View {
-  const codes = [...new Set(cells.map(({ text }) => text))];
-  const loaded = useLoaded(`${cells.length}`, () => sendCodes(offer, codes, true));
+function Counts({ cells, ...props }: ImportProps & { cells: Cell[] }): View {
+  const { offer, left, done } = props;
+  const [areNew, setAreNew] = useState(false);
+  const spellings = useMemo(() => spellingsOf(cells), [cells]);
+  const loaded = useLoaded(`${cells.length}`, () => sendCodes(offer, spellings, true));
+  const codes = areNew ? spellings.map(({ code }) => ({ code, others: [] })) : spellings;
+  const added = (loaded.value?.added ?? 0) + (areNew ? (loaded.value?.respelled ?? 0) : 0);
   const figure = (name: string, value: number): View => html`<div>
     <dt>${name}</dt>
     <dd>${count(value)}</dd>
   </div>`;
   return whenLoaded(
     loaded,
-    (added) => html`
+    ({ respelled }) => html`
+      ${respelled > 0 && respelledQuestion(respelled, areNew, () => setAreNew(!areNew))}
       <dl class="counts">
         ${figure(say('可导入', 'New'), added)}
         ${figure(say('文件内重复', 'Repeated in the file'), cells.length - codes.length)}
@@ -57,7 +122,7 @@ function Counts({ offer, left, done, cells }: ImportProps & { cells: Cell[] }): 
       </dl>
       ${added > 0 && html`<${Form}
         button=${say(`导入 ${count(added)} 个券码`, `Import ${count(added)} codes`)}
-        act=${() => sendCodes(offer, codes, false).then(done)}
+        act=${() => importCodes(offer, codes).then(done)}
         beside=${html`<small>
           ${say(
             '导入后，后台只显示券码的末两位',
@@ -65,6 +130,7 @@ function Counts({ offer, left, done, cells }: ImportProps & { cells: Cell[] }): 
           )}
         </small>`}
       />`}
+      ${added < codes.length && left > 0 && withdrawAction(props, codes)}
     `,
   );
 }
@@ -126,8 +192,9 @@ function Column({ column, ...props }: ImportProps & { column: CodeColumn }): Vie
   const chosen = candidates.filter(
     (cell) => !statuses.length || accepted.includes(statusOf(column, cell)),
   );
-  const joined = partner && joins ? withPartner(chosen, partner) : null;
+  const joined = partner && withPartner(chosen, partner, joins);
   const fault = faultOf(chosen, all) ?? joined?.fault;
+  const further = linesText(unusual.slice(examplesMax).map(({ line }) => line));
   const examples = unusual.slice(0, examplesMax).map(cellText).join(say('；', '; '));
   return html`
     ${unusual.length > 0 && html`<div class="note">
@@ -136,7 +203,7 @@ function Column({ column, ...props }: ImportProps & { column: CodeColumn }): Vie
         `Lines that look unlike the other codes, such as titles or codes without their leading zeros (${count(unusual.length)}): `,
       )}
       ${examples}
-      ${unusual.length > examplesMax && ' …'}
+      ${further && say(`；以及第 ${further} 行`, `; and line ${further}`)}
       <br />
       <label class="choice">
         <input type="checkbox" checked=${takesAll} onChange=${() => setTakesAll(!takesAll)} />

@@ -106,8 +106,8 @@ export const offerActions = (offer: Offer, changed: () => void): View => html`<d
   >
     <p>
       ${say(
-        '撤回后，可重新导入其中有效的券码。补充券码或下架之前，用户仍可下单，但订单会自动取消并退回积分。',
-        'You can then import the good ones again. Until you add codes or close the offer, customers can still order: their orders are cancelled, and their points return.',
+        '如只需撤回某一批，请关闭此窗口，重新选择该文件或粘贴券码。补充券码或下架之前，用户仍可下单，但订单会自动取消并退回积分。',
+        'To withdraw only some, close this window, and choose their file again or paste them. Until you add codes or close the offer, customers can still order: their orders are cancelled, and their points return.',
       )}
     </p>
   <//>

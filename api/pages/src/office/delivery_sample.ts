@@ -2,7 +2,7 @@
 import { strToU8, zipSync } from 'fflate';
 import type { Refused } from '../node.js';
 import { save } from '../parts/save.js';
-import { sheetsOf } from '../parts/table_file.js';
+import { hiddenRowsText, shownRowsOf } from '../parts/table_file.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { localTime } from '../zone.js';
@@ -10,10 +10,7 @@ import { get } from './api.js';
 import { type OfficeContext, Action, field, textOf } from './parts.js';
 
 /** `BATCH/7` names one record, as does a row of the console's CSV. A batch alone names all of its records. */
-async function recordsIn(form: FormData): Promise<RegExpMatchArray[]> {
-  const lines = [textOf(form, 'batches')];
-  for (const sheet of await sheetsOf(form.get('list') as File, 20e6))
-    for await (const { cells } of sheet.rows(() => true)) lines.push(cells.join('\t'));
+function recordsIn(lines: string[]): RegExpMatchArray[] {
   const text = lines.join('\n').replace(/^([0-9a-f]{32})[,;\t](\d+)\b.*/gm, '$1/$2');
   return [...text.matchAll(/\b([0-9a-f]{32})\b(?:\/(\d+))?/g)];
 }
@@ -23,7 +20,9 @@ async function recordsIn(form: FormData): Promise<RegExpMatchArray[]> {
  * the verifier's list may include other providers.
  */
 async function saveSample(form: FormData, member: string): Promise<string> {
-  const named = await recordsIn(form);
+  const { rows, hiddenRows } = await shownRowsOf(form.get('list') as File, 20e6);
+  const hidden = hiddenRows ? say('', ' ') + hiddenRowsText(hiddenRows) : '';
+  const named = recordsIn([textOf(form, 'batches'), ...rows.map(({ cells }) => cells.join('\t'))]);
   const batches = new Set(named.map(([, id]) => id));
   const files: Record<string, Uint8Array> = {};
   let [rides, skipped] = [0, 0];
@@ -44,7 +43,7 @@ async function saveSample(form: FormData, member: string): Promise<string> {
       say(
         `其中有 ${batches.size} 个批次，但没有本单位的出行。请向核查机构索取本单位的清单。`,
         `This names none of your rides (batches in it: ${batches.size}). Ask the verifier for your list.`,
-      ),
+      ) + hidden,
     );
   const name = `ride-numbers-${member}-${localTime(Date.now()).slice(0, 10)}.zip`;
   save(name, 'application/zip', zipSync(files) as BlobPart);
@@ -56,7 +55,7 @@ async function saveSample(form: FormData, member: string): Promise<string> {
     `已跳过 ${skipped} 个其他单位的批次。`,
     ` Other providers' batches skipped: ${skipped}.`,
   );
-  return skipped ? saved + others : saved;
+  return saved + (skipped ? others : '') + hidden;
 }
 
 export function Sample({ may, about }: OfficeContext): View {

@@ -96,10 +96,19 @@ function refuseOtherFormats(start: Uint8Array, encoding: string): void {
     );
 }
 
+/** Line numbers, with consecutive ones joined: `3, 7–9`. */
+export function linesText(lines: number[]): string {
+  const starts = lines.filter((line, n) => lines[n - 1] !== line - 1);
+  const ends = lines.filter((line, n) => lines[n + 1] !== line + 1);
+  return starts
+    .map((start, n) => (start === ends[n] ? `${start}` : `${start}–${ends[n]}`))
+    .join(say('、', ', '));
+}
+
 export const hiddenRowsText = (rows: number): string =>
   say(
-    `已略去 ${count(rows)} 个被隐藏或筛选掉的行。如需包含，请取消隐藏或筛选后重新上传。`,
-    `Hidden or filtered rows are left out (${count(rows)}). To include them, show them and upload the file again.`,
+    `已略去 ${count(rows)} 个被隐藏或筛选掉的行。如需包含，请取消隐藏或筛选后重新选择文件。`,
+    `Hidden or filtered rows are left out (${count(rows)}). To include them, show them and choose the file again.`,
   );
 
 /** The visible sheets of a workbook. A text table is one sheet without a name. */
@@ -115,4 +124,16 @@ export async function sheetsOf(file: Blob, unpackedMax = Infinity): Promise<Shee
       rows: (isWanted) => rowsOf(file, isWanted),
     },
   ];
+}
+
+/** The filled rows that a person sees in all sheets, and how many others are hidden. */
+export async function shownRowsOf(
+  file: Blob,
+  unpackedMax?: number,
+): Promise<{ rows: TableRow[]; hiddenRows: number }> {
+  const all: TableRow[] = [];
+  for (const sheet of await sheetsOf(file, unpackedMax))
+    for await (const row of sheet.rows(() => true)) if (row.cells.some(Boolean)) all.push(row);
+  const rows = all.filter(({ isHidden }) => !isHidden);
+  return { rows, hiddenRows: all.length - rows.length };
 }

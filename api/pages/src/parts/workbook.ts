@@ -8,6 +8,8 @@ export interface TableRow {
   cells: string[];
   /** By a filter, or by hand. */
   isHidden?: boolean;
+  /** By column, what a workbook has stored, before any format. */
+  stored?: string[];
 }
 
 export interface Sheet {
@@ -104,11 +106,17 @@ interface CellStyle {
   isDate: boolean;
   /** Of a format for identifiers, such as `00000000` or `"NO"0000-0000`: the text around its digits. */
   mask?: string[];
+  /** Of a format such as `"NO"@` or `"NO"0`. */
+  prefix?: string;
+  /** Whether text gets the prefix too. */
+  isText?: boolean;
 }
 
 function customStyle(format: string): CellStyle {
   const signs = format.replace(/".*?"|\[.*?\]|[\\_]./g, '');
   const isDate = /[ymdhs]/i.test(signs);
+  const prefix = /^((?:"[\w-]+"|\\[\w-])+)(?:[0#@]|General)$/.exec(format)?.[1];
+  if (prefix) return { isDate, isText: format.endsWith('@'), prefix: prefix.replace(/["\\]/g, '') };
   if (!/^[ -]*(0[ -]*){2,}(;|$)/.test(signs) || /0["\\]\./.test(format)) return { isDate };
   const mask = [''];
   for (const token of format.match(/".*?"|\[.*?\]|[\\_]?./g) ?? []) {
@@ -145,7 +153,7 @@ async function cellStyles(archive: Archive): Promise<CellStyle[]> {
  */
 function numberText(written: string, mask?: string[]): string {
   const number = Number(written);
-  if (!Number.isFinite(number)) return plain(written);
+  if (!Number.isFinite(number)) return written;
   const isExact = Math.abs(number) < 1e15 || (Number.isSafeInteger(number) && number % 10 !== 0);
   if (!isExact) return number.toExponential(14).toUpperCase();
   const text = String(number);
@@ -170,6 +178,14 @@ export function dateText(days: number): string {
   return seconds < 86_400 ? text.slice(11) : text.replace(' 00:00:00', '');
 }
 
+interface StoredCell {
+  column: number;
+  /** With `s`, the value is the number of a shared string. */
+  type: string;
+  value: string;
+  style?: CellStyle;
+}
+
 async function* sheetRows(
   archive: Archive,
   part: string,
@@ -177,23 +193,25 @@ async function* sheetRows(
   isWanted: (line: number, text: string) => boolean,
 ): AsyncGenerator<TableRow> {
   const styles = await cellStyles(archive);
-  /** A number stands for a shared string. */
-  const rows: {
-    line: number;
-    isHidden: boolean;
-    cells: [column: number, value: string | number][];
-  }[] = [];
+  const rows: { line: number; isHidden: boolean; cells: StoredCell[] }[] = [];
   const shared = new Map<number, string>();
-  const valueOf = (xml: string): string | number => {
-    const [type, written] = [attribute(xml, 't') || 'n', /<v\b[^<>]*>([^<]+)/.exec(xml)?.[1]];
-    if (!written) return wordsIn(xml);
-    if (type === 's') return shared.set(Number(written), '') && Number(written);
-    if (type === 'b') return written === '1' ? 'TRUE' : 'FALSE';
-    if (type !== 'n') return plain(written);
-    const style = styles[Number(attribute(xml, 's'))];
-    return style?.isDate
-      ? dateText(Number(written) + (Number(written) < 1 ? 0 : dayZero))
-      : numberText(written, style?.mask);
+  const storedIn = (xml: string, index: number): StoredCell => {
+    const written = /<v\b[^<>]*>([^<]+)/.exec(xml)?.[1];
+    const type = written ? attribute(xml, 't') || 'n' : 'inlineStr';
+    if (type === 's') shared.set(Number(written), '');
+    return {
+      column: attribute(xml, 'r') ? columnOf(attribute(xml, 'r')) : index,
+      type,
+      value: written ? plain(written) : wordsIn(xml),
+      style: styles[Number(attribute(xml, 's'))],
+    };
+  };
+  const shownAs = (text: string, { type, style }: StoredCell): string => {
+    if (type === 'b') return text === '1' ? 'TRUE' : 'FALSE';
+    if (type === 'n' && style?.isDate)
+      return dateText(Number(text) + (Number(text) < 1 ? 0 : dayZero));
+    if (type === 'n') return (style?.prefix ?? '') + numberText(text, style?.mask);
+    return text && style?.isText ? style.prefix + text : text;
   };
   let [line, seen] = [0, 0];
   for await (const row of elementsOf(archive, part, 'row|mergeCell')) {
@@ -206,17 +224,20 @@ async function* sheetRows(
       cells: row
         .split(/<c(?=[\s/>])/)
         .slice(1)
-        .map((xml, i) => [attribute(xml, 'r') ? columnOf(attribute(xml, 'r')) : i, valueOf(xml)]),
+        .map(storedIn),
     });
   }
   let n = 0;
   for await (const xml of elementsOf(archive, 'xl/sharedStrings.xml', 'si'))
     if (xml.startsWith('si') && shared.has(n++)) shared.set(n - 1, wordsIn(xml));
   for (const row of rows) {
-    const cells: string[] = [];
-    for (const [column, value] of row.cells)
-      cells[column] = typeof value === 'number' ? (shared.get(value) ?? '') : value;
-    yield { ...row, cells: Array.from(cells, (text) => text ?? '') };
+    const [cells, stored]: [string[], string[]] = [[], []];
+    for (const cell of row.cells) {
+      const text = cell.type === 's' ? (shared.get(Number(cell.value)) ?? '') : cell.value;
+      stored[cell.column] = text;
+      cells[cell.column] = shownAs(text, cell);
+    }
+    yield { ...row, stored, cells: Array.from(cells, (text) => text ?? '') };
   }
 }
 

@@ -3,6 +3,7 @@ import type { RevocationResult } from '../../../js/src/contract.js';
 import type { Command } from '../command.js';
 import { localText } from '../parts/evaluate.js';
 import { digestOf } from '../parts/files.js';
+import { hiddenRowsText, linesText } from '../parts/table_file.js';
 import { type Reason, reasonNames, reasonText } from '../parts/taken_back.js';
 import { useWork } from '../parts/work.js';
 import { count, say, sum } from '../text.js';
@@ -45,21 +46,20 @@ export function Rides({ review, records }: { review: Review; records: Reviewed[]
   </ul>`;
 }
 
-function foundText({ records, unclear, unknown }: FoundRides): string {
-  const lines = (numbers: number[]): string =>
-    numbers.slice(0, 5).join(say('、', ', ')) + (numbers.length > 5 ? '…' : '');
+function foundText({ records, unclear, unknown, hiddenRows }: FoundRides): string {
   return [
     say(`找到 ${records.length} 条记录。`, `${records.length} records found.`),
     unclear.length &&
       say(
-        `第 ${lines(unclear)} 行符合多条记录，没有选入，请自行核实。`,
-        `Line ${lines(unclear)} fits several records, so none was chosen for it.`,
+        `第 ${linesText(unclear)} 行符合多条记录，没有选入，请自行核实。`,
+        `Line ${linesText(unclear)} fits several records, so none was chosen for it.`,
       ),
     unknown.length &&
       say(
-        `第 ${lines(unknown)} 行不是本批次的出行。`,
-        `Line ${lines(unknown)} is not a ride of this batch.`,
+        `第 ${linesText(unknown)} 行不是本批次的出行。`,
+        `Line ${linesText(unknown)} is not a ride of this batch.`,
       ),
+    hiddenRows && hiddenRowsText(hiddenRows),
   ]
     .filter(Boolean)
     .join(say('', ' '));

@@ -1,7 +1,7 @@
 // Finds the records whose rides stand in a file that somebody has sent: a list with the numbers of records, or
 // rows of the provider's own table.
 import { localText } from '../parts/evaluate.js';
-import { sheetsOf } from '../parts/table_file.js';
+import { shownRowsOf } from '../parts/table_file.js';
 import type { TableRow } from '../parts/workbook.js';
 import { type Review, type Reviewed, givenBy } from './review.js';
 import { columnsOfAmount, columnsOfTime } from './trace.js';
@@ -12,13 +12,7 @@ export interface FoundRides {
   unclear: number[];
   /** Lines that fit none. */
   unknown: number[];
-}
-
-async function tableIn(file: File): Promise<TableRow[]> {
-  const rows: TableRow[] = [];
-  for (const sheet of await sheetsOf(file))
-    for await (const row of sheet.rows(() => true)) rows.push(row);
-  return rows.filter(({ cells }) => cells.some(Boolean));
+  hiddenRows?: number;
 }
 
 /**
@@ -96,6 +90,6 @@ function describedIn(rows: TableRow[], review: Review): FoundRides {
 }
 
 export async function findRides(file: File, review: Review): Promise<FoundRides> {
-  const rows = await tableIn(file);
-  return namedIn(rows, review) ?? describedIn(rows, review);
+  const { rows, hiddenRows } = await shownRowsOf(file);
+  return { ...(namedIn(rows, review) ?? describedIn(rows, review)), hiddenRows };
 }

@@ -52,22 +52,25 @@ std::set<UserId> read_pool_list(const std::string& file) try {
     }
     const std::size_t column = list->column_index(wanted.columns.at(list->variant()).front());
     std::set<UserId> accounts;
+    Message faults;
     table::Row row;
     for (const table::RowsPtr rows = list->rows(); rows->next(row);) {
+        const Message gap(faults.empty() ? "" : "\n");
         if (row.is_hidden) {
-            table::read_error("line {} is hidden by a filter: show it or delete it", row.line);
+            faults += gap + tr("line {} is hidden by a filter: show it or delete it", row.line);
+        } else if (row.cells.empty()) {
+            faults += gap + tr("line {}: {}", row.line, row.read_error);
+        } else if (const auto account = account_in_cell(row.cells.at(column))) {
+            accounts.insert(*account);
+        } else {
+            faults +=
+                gap +
+                tr("line {} has no account: the column \"account\" needs 32 hexadecimal digits",
+                   row.line);
         }
-        if (row.cells.empty()) {
-            table::read_error("line {}: {}", row.line, row.read_error);
-        }
-        const auto account = account_in_cell(row.cells.at(column));
-        if (!account) {
-            table::read_error(
-                "line {} has no account: the column \"account\" needs 32 hexadecimal digits",
-                row.line
-            );
-        }
-        accounts.insert(*account);
+    }
+    if (!faults.empty()) {
+        throw table::ReadError(faults);
     }
     return accounts;
 } catch (const table::ReadError& error) {

@@ -44,7 +44,7 @@ public:
     );
 
     void print_file_formats() const;
-    Message mode_warning(std::size_t file) const { return files_.at(file)->mode_warning(); }
+    Caveats caveats(std::size_t file) const { return files_.at(file)->caveats(); }
     const Zone& zone() const { return zone_; }
 
     // For a demo, moves old rides by whole days, so that the newest ended yesterday. Another run

@@ -420,7 +420,7 @@ private:
 
     void warn_of_rows() {
         for (std::size_t i = 0; i < options_.files.size(); ++i) {
-            if (const Message warning = rows_->mode_warning(i); !warning.empty()) {
+            for (const auto& [kind, warning] : rows_->caveats(i)) {
                 warnings_->add("in {}, {}", options_.files[i], warning);
             }
         }

@@ -31,19 +31,21 @@ namespace {
 // `account`. Throws a CliError that names the line of an error. With an account salt, the account
 // can be missing, and is then derived.
 std::map<std::string, UserId> read_cards(
-    const std::string& path, std::string_view account_salt = {}
-);
-
-constexpr std::size_t cards_max = 5'000'000;
-
-std::map<std::string, UserId> read_cards(const std::string& path, std::string_view account_salt) {
+    const CliContext& tool, const std::string& path, std::string_view account_salt = {}
+) {
+    constexpr std::size_t cards_max = 5'000'000;
     table::Wanted wanted{.columns = {{"card", "account"}, {"card"}}};
     wanted.columns.resize(account_salt.empty() ? 1 : 2);
     const auto list = unwrap(path, table::Table::open(path, wanted));
     table::NameColumn names;
+    std::uint64_t hidden = 0;
     table::RowsPtr rows = list.rows();
     for (table::Row row; rows->next(row);) {
         names.see(row.read_error.empty() ? row.cells[list.column_index("card")] : "");
+        hidden += row.is_hidden ? 1 : 0;
+    }
+    if (hidden > 0) {
+        tool.log_info(with_subject(path, table::hidden_rows_warning(hidden)));
     }
     std::map<std::string, UserId> cards;
     rows = list.rows();
@@ -472,7 +474,7 @@ void show_account_of_card(CliContext& tool, const CardOptions& options) {
             fail(Exit::usage, card ? tr("the card has no number") : card.error());
         }
         if (!options.cards.empty()) {
-            const auto cards = read_cards(options.cards);
+            const auto cards = read_cards(tool, options.cards);
             if (const auto known = cards.find(*card); known != cards.end()) {
                 tool.print(known->second.hex());
                 return;
@@ -563,10 +565,11 @@ ImportSetup set_up(CliContext& tool, ImportOptions& options, Remote& remote) {
         set_up_event_keys(tool, options, remote, setup);
     }
     if (!options.cards.empty() && !is_released_format(options.format)) {
-        setup.rules.cards = in_file(options.cards, [&] { return read_cards(options.cards); });
+        setup.rules.cards = in_file(options.cards, [&] { return read_cards(tool, options.cards); });
     }
     if (const std::string& only = options.only_cards; !only.empty()) {
-        auto listed = in_file(only, [&] { return read_cards(only, setup.rules.account_salt); });
+        auto listed =
+            in_file(only, [&] { return read_cards(tool, only, setup.rules.account_salt); });
         for (auto& [card, account] : listed) {
             const auto known = setup.rules.cards.find(card);
             account = known == setup.rules.cards.end() ? account : known->second;

@@ -45,6 +45,7 @@ struct MerchantSales {
     std::string found = {};  // how the file is written
     std::vector<MerchantSale> sales = {};
     std::uint64_t skipped = 0;  // totals and unpaid sales
+    std::uint64_t hidden = 0;
 };
 
 // Without blanks and without the apostrophe that keeps a text from becoming a formula.
@@ -184,6 +185,7 @@ MerchantSales read_merchant_sales(const std::string& file) try {
     reader.settle();
     each_row(*table, [&](const table::Row& row) {
         if (auto sale = reader.read(row)) {
+            list.hidden += row.is_hidden ? 1 : 0;
             list.sales.push_back(*std::move(sale));
         } else {
             ++list.skipped;
@@ -381,6 +383,9 @@ void check_clearing(CliContext& tool, const ClearingOptions& options) {
     }
     add_own_sales(reader, options.month, comparison);
     tool.log_info(fmt::format("{}: {}", options.file, list.found));
+    if (list.hidden > 0) {
+        tool.log_info(table::hidden_rows_warning(list.hidden));
+    }
     if (list.skipped > 0) {
         tool.log_info(fmt::format("{} lines are totals, or were never paid", list.skipped));
     }
