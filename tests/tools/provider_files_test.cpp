@@ -260,7 +260,7 @@ TEST_F(ProviderFilesTest, NeighbouringStationsGiveTheShortestPath) {
 }
 
 TEST_F(ProviderFilesTest, PlaceholdersJoinNoLines) {
-    for (const char* const none : {"", "-", "／", "NULL", "无", "起点", "0"}) {
+    for (const char* const none : {"", "-", "／", "NULL", "无", "（起点）", "0"}) {
         const std::string rows =
             fmt::format("from,to,km\n{0},W,0\nW,C,15\n{0},N,0\nN,C,14\n", none);
         DistanceTable lines(write("lines.csv", rows), false);

@@ -13,7 +13,7 @@ import { hiddenRow, writeWorkbook } from './workbook.mjs';
 
 globalThis.document = { baseURI: 'http://node.example/' };
 Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' }, configurable: true });
-const { sheetsOf, columnsIn, faultOf, findRides, spellingsOf, withPartner } = await loadParts(
+const { sheetsOf, columnsIn, faultOf, findRides, spellingsOf, statusOf, withPartner } = await loadParts(
   `export * from './src/parts/table_file.ts';
   export * from './src/verifier/rides_in_file.ts';
   export * from './src/office/coupons_file.ts';`,
@@ -39,7 +39,7 @@ for (const name of readdirSync(shared).filter((each) => each.endsWith('.rows')))
 
 const columnIn = async (content) => (await columnsIn(new Blob([content])))[0];
 const texts = (cells) => cells.map(({ text }) => text);
-for (const content of ['券码\n`1001\n`1002', "'1001\n'1002", 'code\n1001.0\n1002.0', "1001\n'1002"]) {
+for (const content of ['券码\n`1001\n`1002', "'1001\n'1002", 'code\n1001.0\n1002.0', "1001\n'1002", '"1,001"\n"1,002"']) {
   assert.deepEqual(texts((await columnIn(content)).codes), ['1001', '1002']);
 }
 const filtered = await columnIn(read('filtered.xlsx'));
@@ -58,6 +58,10 @@ assert.deepEqual(await othersIn('012345000'), ["'012345000", '`012345000', '1234
 assert.ok(!(await othersIn('01234\n1234')).includes('1234'));
 assert.ok(spellingsOf(withPartner(cards.codes, cards.partner, false).cells)[0].others.includes('88001 / 4001'));
 assert.equal((await columnIn('券码,核销时间\nA1001,2026-06-04\nA1002,')).statuses[0].heading, '核销时间');
+const dated = await columnIn('券码,有效期\nA1001,2020/1/5\nA1002,2020-01-01至2099-01-01');
+assert.deepEqual(dated.codes.map((cell) => statusOf(dated, cell)), ['expired', 'valid']);
+assert.deepEqual(texts((await columnIn('卡号,密码\n88001,4001\n88002,402\n88003,4003')).unusual), ['88002']);
+assert.ok((await columnIn('88001,4001\n88002,4002')).partner.isGuess);
 
 const list = join(process.argv[2], 'list.xlsx');
 writeWorkbook(list, [['batch', 'record'], hiddenRow(['b', '0']), ['b', '1']]);

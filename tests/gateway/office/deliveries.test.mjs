@@ -207,9 +207,9 @@ describe('deliveries in the office', () => {
 
   test('a file with other modes of travel is held', async () => {
     const [ann] = await riders(1);
-    for (const [modes, expected] of [[['地铁', '出租车'], 'held mode_ignored'], [['taxi'], 'held mode_ignored'], [['地铁'], 'live null']]) {
+    for (const [modes, expected, heading = '出行方式'] of [[['地铁', '出租车'], 'held mode_ignored'], [['出租'], 'held mode_ignored', '行业'], [['bus'], 'held mode_ignored'], [['地铁'], 'live null']]) {
       const rows = modes.map((mode, n) => gateRide(ann, `1${n}`, 10).map((row) => `${row},${mode}`));
-      await readFile(gateFile(...rows).replace('station', 'station,出行方式'));
+      await readFile(gateFile(...rows).replace('station', `station,${heading}`));
       const { delivery, state, reason } = await lastDelivery();
       assert.equal(`${state} ${reason}`, expected);
       await metro.ok(`/v1/deliveries/${delivery}/withdraw`, {});

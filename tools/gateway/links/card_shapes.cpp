@@ -104,8 +104,9 @@ void store_file_shapes(
         );
     }
     db.run(
-        "DELETE FROM card_shapes WHERE scene = $1 AND delivery NOT IN (SELECT DISTINCT delivery"
-        " FROM card_shapes WHERE scene = $1 ORDER BY delivery DESC LIMIT 100)",
+        "DELETE FROM card_shapes WHERE scene = $1 AND delivery < (SELECT DISTINCT delivery FROM"
+        " card_shapes s WHERE scene = $1 AND (SELECT state FROM deliveries WHERE id = s.delivery)"
+        " = 'live' ORDER BY delivery DESC LIMIT 1 OFFSET 99)",
         {scene}
     );
 }

@@ -115,8 +115,9 @@ Amount great_circle_metres(const GeoPoint& from, const GeoPoint& to) {
 
 bool is_station_name(std::string_view text) {
     static const table::Words& placeholders = table::words("no station");
-    const std::string name = table::ordinary(table::trimmed(text));
-    return name.find_first_not_of("-_/\\.?*#~() ") != std::string::npos &&
+    std::string name = table::ordinary(table::trimmed(text));
+    std::erase_if(name, [](char c) { return std::string_view("()[]<>").contains(c); });
+    return name.find_first_not_of("-_/\\.?*#~ ") != std::string::npos &&
            !table::is_uninformative(name) &&
            std::ranges::count(placeholders, table::name_key(name), &table::Word::key) == 0;
 }

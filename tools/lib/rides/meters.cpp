@@ -653,7 +653,9 @@ std::optional<Amount> MeterDays::mean_before(const std::string& meter, Day day, 
 
 Message find_ignored_ratio(const table::Table& table, const TableMap& map) {
     for (std::size_t i = 0; map.meter && !map.meter->ratio && i < table.columns().size(); ++i) {
-        const table::RowsPtr rows = table.columns()[i].contains("倍率") ? table.rows() : nullptr;
+        const std::string& name = table.columns()[i];
+        const table::RowsPtr rows =
+            name.contains("倍率") || name.contains("变比") ? table.rows() : nullptr;
         for (table::Row row; rows && rows->next(row);) {
             if (i < row.cells.size() &&
                 parse_decimal(table::trimmed(row.cells[i]), 0).value_or(1) > 1) {

@@ -145,6 +145,14 @@ void RowSelector::select_row(const Row& row, bool is_dated) {
         std::ranges::count(statuses_, status) == 0) {
         statuses_.emplace_back(status);
     }
+    static const table::Words& cars = table::words("car rides");
+    const bool has_one_mode = is_journey(map_.kind) && map_.keys.empty();
+    for (std::size_t i = 0; has_one_mode && i < row.cells.size(); ++i) {
+        if (std::ranges::count(cars, row.cells[i], &table::Word::text) > 0 &&
+            std::ranges::count(filters_, ColumnIndex(i), &Filter::column_index) == 0) {
+            modes_.try_emplace(i);
+        }
+    }
     for (auto& [column_index, modes] : modes_) {
         if (is_dated && modes.size() < statuses_shown && !cell(column_index, row).empty()) {
             modes.insert(table::folded(cell(column_index, row)));

@@ -40,7 +40,11 @@ function columnOf(sheet: string, all: TableRow[], index: number): ListColumn {
   const body = heading ? rows.slice(firstText + 1) : rows;
   const entries = body.map(({ cells }) => entryOf(cells[index]));
   return {
-    title: [sheet, heading || say(`第 ${index + 1} 列`, `Column ${index + 1}`)]
+    title: [
+      sheet,
+      heading || say(`第 ${index + 1} 列`, `Column ${index + 1}`),
+      all[0]?.hidesColumn?.(index) && say('已隐藏', 'hidden'),
+    ]
       .filter(Boolean)
       .join(' · '),
     entries,

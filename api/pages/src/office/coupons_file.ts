@@ -3,6 +3,7 @@ import { utf8 } from '../../../js/src/bytes.js';
 import { linesText, sheetsOf } from '../parts/table_file.js';
 import type { TableRow } from '../parts/workbook.js';
 import { say } from '../text.js';
+import { localTime } from '../zone.js';
 
 export interface Cell {
   line: number;
@@ -14,6 +15,8 @@ export interface Cell {
 export interface CodeColumn {
   /** The column's letter, after the sheet's name if the workbook has several. */
   place: string;
+  sheet: string;
+  isHidden: boolean;
   heading: string | null;
   codes: Cell[];
   /** Cells that look unlike the others: titles, totals, or codes without their leading zeros. */
@@ -22,7 +25,7 @@ export interface CodeColumn {
   /** The columns that say whether a code is still valid. */
   statuses: SideColumn[];
   /** The other half of a card number and its PIN. */
-  partner?: SideColumn & { isPin: boolean };
+  partner?: SideColumn & { isPin: boolean; isGuess?: boolean };
 }
 
 interface SideColumn {
@@ -39,6 +42,8 @@ const statusHeading =
   /^.{0,6}状态$|^是否.{1,4}$|^(使用|核销)情况$|^(\w+[ _-])?(status|state|used|redeemed)$/i;
 const useTimeHeading =
   /^(使用|核销|兑换|领取)(时间|日期)$|^(used|redeemed)[ _-]?(at|on|date|time)$/i;
+const expiryHeading =
+  /^.{0,4}(有效期|到期|过期|失效|截止).{0,4}$|^(expir|valid[ _-]?(until|to|thr))/i;
 const spentStatus = /^已(使用|核销|兑换|过期|作废|失效)$|^(expired|void)$/i;
 export const unusedStatus =
   /^([未待](使用|核销|兑换|领取)|可用|有效|正常|unused|available|active|valid)$/i;
@@ -54,7 +59,7 @@ function usualLength(cells: Cell[]): number | null {
 
 /**
  * A column's filled cells. Exports guard numbers against rounding with an apostrophe or a backtick, or append `.0`.
- * These marks are removed from numbers, and from other cells if most have them.
+ * These marks are removed from numbers, and from other cells if most have them. So are thousands separators.
  */
 function cellsOf(rows: TableRow[], index: number): Cell[] {
   const all = rows.flatMap(({ line, cells, stored = cells }) => {
@@ -66,6 +71,8 @@ function cellsOf(rows: TableRow[], index: number): Cell[] {
   for (const cell of all)
     if (areMarked || /^['`]?[\d.]+$/.test(cell.text))
       cell.text = cell.text.replace(exportMark, '$1$2');
+  for (const cell of all)
+    if (/^\d{1,3}(,\d{3})+$/.test(cell.text)) cell.text = cell.text.replace(/,/g, '');
   return all.filter(({ text }) => text);
 }
 
@@ -104,16 +111,35 @@ function partnerOf(own: Cell[], others: Cell[][]): CodeColumn['partner'] {
   const isPin = headingAt(own, pinHeading) < 0;
   const pattern = isPin ? pinHeading : cardHeading;
   const cells = others.find((each) => headingAt(each, pattern) >= 0);
-  return cells && { ...sideColumn(cells, pattern), isPin };
+  if (cells) return { ...sideColumn(cells, pattern), isPin };
+  // Without headings, any second column of distinct codes may be the PINs.
+  const guess = others.find(
+    (each) =>
+      each.every(({ text }) => /^\w{4,}$/.test(text)) &&
+      /\d/.test(each[0]?.text ?? '') &&
+      new Set(each.map(({ text }) => text)).size > own.length / 2,
+  );
+  return guess && { ...sideColumn(guess), isPin: true, isGuess: true };
+}
+
+/** Whether the last date in the text is before today. */
+function isPast(text: string): boolean {
+  const [, year, month = '', day = ''] =
+    [...text.matchAll(/(20\d\d)[-/.年]?(\d\d?)[-/.月]?(\d\d?)/g)].pop() ?? [];
+  const date = `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
+  return year !== undefined && date < localTime(Date.now()).slice(0, 10);
 }
 
 const isStatusColumn = (cells: Cell[]): boolean =>
   headingAt(cells, statusHeading, useTimeHeading) >= 0 ||
+  (headingAt(cells, expiryHeading) >= 0 && cells.some(({ text }) => isPast(text))) ||
   cells.some(({ text }) => spentStatus.test(text));
 
 function statusIn({ heading, byLine }: SideColumn, line: number): string {
   const text = byLine.get(line)?.text;
   if (!text) return say('（空）', '(empty)');
+  if (expiryHeading.test(heading) && /20\d\d/.test(text))
+    return isPast(text) ? say('已过期', 'expired') : say('有效', 'valid');
   return useTimeHeading.test(heading) && /\d/.test(text) ? say('（有日期）', '(a date)') : text;
 }
 
@@ -149,27 +175,37 @@ export function withPartner(
   return { cells, fault };
 }
 
-function columnOf(place: string, all: Cell[], others: Cell[][], hiddenRows: number): CodeColumn {
+function columnOf(
+  where: Pick<CodeColumn, 'place' | 'sheet' | 'isHidden' | 'hiddenRows'>,
+  all: Cell[],
+  others: Cell[][],
+): CodeColumn {
   const at = headingAt(all, codeHeading, cardHeading);
   const cells = all.slice(at + 1);
   const length = usualLength(cells.filter(mayBeCode));
   const hasDigit = ({ text }: Cell): boolean => /\d/.test(text);
   const haveDigits = cells.filter(hasDigit).length > cells.length / 2;
+  const partner = partnerOf(all, others);
+  const halfOf = ({ line }: Cell): Cell[] => {
+    const half = partner?.byLine.get(line);
+    return half && !partner?.isGuess ? [half] : [];
+  };
+  const halfLength = usualLength(cells.flatMap(halfOf)) ?? 0;
   const isUsual = (cell: Cell, n: number): boolean =>
     mayBeCode(cell) &&
+    halfOf(cell).every(({ text }) => text.length >= halfLength) &&
     !exportMark.test(cell.text) &&
     (length === null || cell.text.length === length) &&
     (n > 0 || at >= 0 || !haveDigits || hasDigit(cell)); // a first cell without digits is probably a heading
   return {
-    place,
+    ...where,
     heading: all[at]?.text ?? null,
     codes: cells.filter(isUsual),
     unusual: cells.filter((cell, n) => !isUsual(cell, n)),
-    hiddenRows,
     statuses: others
       .filter(isStatusColumn)
-      .map((each) => sideColumn(each, statusHeading, useTimeHeading)),
-    partner: partnerOf(all, others),
+      .map((each) => sideColumn(each, statusHeading, useTimeHeading, expiryHeading)),
+    partner,
   };
 }
 
@@ -186,7 +222,9 @@ export async function columnsIn(file: Blob): Promise<CodeColumn[]> {
       const letter = String.fromCharCode(65 + n);
       const others = table.filter((each) => each !== cells);
       const place = sheets.length > 1 ? `${sheet.name} ${letter}` : letter;
-      if (cells.length) columns.push(columnOf(place, cells, others, rows.length - shown.length));
+      const isHidden = rows[0]?.hidesColumn?.(n) ?? false;
+      const where = { place, sheet: sheet.name, isHidden, hiddenRows: rows.length - shown.length };
+      if (cells.length) columns.push(columnOf(where, cells, others));
     }
   }
   const distinct = ({ codes }: CodeColumn): number => new Set(codes.map(({ text }) => text)).size;
@@ -194,7 +232,7 @@ export async function columnsIn(file: Blob): Promise<CodeColumn[]> {
     codeHeading.test(column.heading ?? '')
       ? 1e12
       : distinct(column) * (column.codes[0]?.text.length ?? 0);
-  return columns.sort((a, b) => weight(b) - weight(a));
+  return columns.sort((a, b) => Number(a.isHidden) - Number(b.isHidden) || weight(b) - weight(a));
 }
 
 /**

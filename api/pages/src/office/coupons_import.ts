@@ -182,10 +182,12 @@ function Column({ column, ...props }: ImportProps & { column: CodeColumn }): Vie
   const { codes, unusual, hiddenRows, statuses, partner } = column;
   const all = [...codes, ...unusual];
   const [takesAll, setTakesAll] = useState(false);
-  const [joins, setJoins] = useState(!column.heading || Boolean(partner?.isPin));
+  const [joins, setJoins] = useState(
+    !partner?.isGuess && (!column.heading || Boolean(partner?.isPin)),
+  );
   const [accepted, accept] = useState(
     [...new Set(all.map((cell) => statusOf(column, cell)))].filter((each) =>
-      unusedStatus.test(each),
+      each.split(' / ').every((status) => unusedStatus.test(status)),
     ),
   );
   const candidates = takesAll ? all : codes;
@@ -199,8 +201,8 @@ function Column({ column, ...props }: ImportProps & { column: CodeColumn }): Vie
   return html`
     ${unusual.length > 0 && html`<div class="note">
       ${say(
-        `有 ${count(unusual.length)} 行不像其他券码，可能是标题，或丢了开头的 0：`,
-        `Lines that look unlike the other codes, such as titles or codes without their leading zeros (${count(unusual.length)}): `,
+        `有 ${count(unusual.length)} 行不像其他券码，可能是标题，或券码、密码丢了开头的 0：`,
+        `Lines that look unlike the other codes, such as titles, or codes or PINs without their leading zeros (${count(unusual.length)}): `,
       )}
       ${examples}
       ${further && say(`；以及第 ${further} 行`, `; and line ${further}`)}
@@ -223,12 +225,29 @@ function Column({ column, ...props }: ImportProps & { column: CodeColumn }): Vie
   `;
 }
 
+function otherSheetsNote(columns: CodeColumn[], chosen: CodeColumn): View {
+  const others = columns.filter(({ sheet, codes }) => sheet !== chosen.sheet && codes.length);
+  const names = [...new Set(others.map(({ sheet }) => sheet))].join(say('、', ', '));
+  if (!names) return null;
+  return html`<p class="note">
+    ${say(
+      `本次不导入其他工作表（${names}）。如其中也有券码，请再次选择该文件，并选中相应的列。`,
+      `Other sheets are left out: ${names}. If they have codes too, choose the file again, and then their column.`,
+    )}
+  </p>`;
+}
+
 function Source({ file, ...props }: ImportProps & { file: Blob }): View {
   const loaded = useLoaded('columns', () => columnsIn(file));
   const [chosen, choose] = useState(0);
-  const option = ({ place, heading, codes, unusual }: CodeColumn, n: number): View => {
+  const option = ({ place, isHidden, heading, codes, unusual }: CodeColumn, n: number): View => {
     const first = codes[0] ?? unusual[0];
-    const words = [say(`${place} 列`, `Column ${place}`), heading, first && cellText(first)];
+    const words = [
+      say(`${place} 列`, `Column ${place}`),
+      isHidden && say('已隐藏', 'hidden'),
+      heading,
+      first && cellText(first),
+    ];
     return html`<option value=${n}>${words.filter(Boolean).join(' · ')}</option>`;
   };
   return whenLoaded(loaded, (columns) =>
@@ -246,6 +265,7 @@ function Source({ file, ...props }: ImportProps & { file: Blob }): View {
               ${columns.map(option)}
             </select>
           </label>
+          ${otherSheetsNote(columns, columns[chosen])}
           <${Column} key=${chosen} ...${props} column=${columns[chosen]} />
         `
       : html`<p class="failure" role="alert">${say('其中没有券码。', 'This has no codes.')}</p>`,

@@ -10,6 +10,7 @@ export interface TableRow {
   isHidden?: boolean;
   /** By column, what a workbook has stored, before any format. */
   stored?: string[];
+  hidesColumn?: (index: number) => boolean;
 }
 
 export interface Sheet {
@@ -94,6 +95,8 @@ const wordsIn = (xml: string): string =>
 const patterns: { [name: string]: RegExp } = {};
 const attribute = (xml: string, name: string): string =>
   plain((patterns[name] ??= RegExp(`^[^>]*?[\\s:]${name}=(["'])(.*?)\\1`)).exec(xml)?.[2] ?? '');
+
+const isHiddenElement = (xml: string): boolean => /1|true/.test(attribute(xml, 'hidden'));
 
 /** `AB12` is column 27, counted from 0. */
 const columnOf = (place: string): number =>
@@ -213,14 +216,19 @@ async function* sheetRows(
     if (type === 'n') return (style?.prefix ?? '') + numberText(text, style?.mask);
     return text && style?.isText ? style.prefix + text : text;
   };
+  const hiddenRanges: [first: number, last: number][] = []; // of columns, from 1
+  const hidesColumn = (index: number): boolean =>
+    hiddenRanges.some(([first, last]) => index + 1 >= first && index < last);
   let [line, seen] = [0, 0];
-  for await (const row of elementsOf(archive, part, 'row|mergeCell')) {
+  for await (const row of elementsOf(archive, part, 'col|row|mergeCell')) {
     if (++seen > 2 ** 21) throw damaged(); // a sheet has 2 ** 20 rows
+    if (row.startsWith('col') && isHiddenElement(row))
+      hiddenRanges.push([Number(attribute(row, 'min')), Number(attribute(row, 'max'))]);
     if (row.startsWith('row')) line = Number(attribute(row, 'r')) || line + 1;
     if (!/<(v|is)\b/.test(row) || !isWanted(line, row)) continue;
     rows.push({
       line,
-      isHidden: /1|true/.test(attribute(row, 'hidden')),
+      isHidden: isHiddenElement(row),
       cells: row
         .split(/<c(?=[\s/>])/)
         .slice(1)
@@ -237,7 +245,7 @@ async function* sheetRows(
       stored[cell.column] = text;
       cells[cell.column] = shownAs(text, cell);
     }
-    yield { ...row, stored, cells: Array.from(cells, (text) => text ?? '') };
+    yield { ...row, stored, hidesColumn, cells: Array.from(cells, (text) => text ?? '') };
   }
 }
 

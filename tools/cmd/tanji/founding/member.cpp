@@ -313,9 +313,6 @@ struct Machine {
     // A table that an earlier run copied only gets a warning, so that a founding can go on.
     void check_table(const BetweenStations& way) const try {
         const DistanceTable loaded(way.file, way.to.empty());
-        if (!loaded.warning().empty()) {
-            tool.log_info(tr("warning: {}", loaded.warning()));
-        }
     } catch (const table::ReadError& error) {
         if (std::ranges::any_of(options.copies, [&](const fs::path& file) {
                 return file.filename() == fs::path(way.file).filename();
