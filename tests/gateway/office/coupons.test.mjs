@@ -171,7 +171,10 @@ describe('coupons', () => {
     assert.deepEqual(await data.ok(path, { codes: corrected }), { added: 3, repeated: 0, known: 1, respelled: 0 });
     await shop.runJobs('coupons');
     assert.equal((await stockOf(offer)).remaining, '3');
-    assert.equal(codeIn(await buy(), box), codes[2]);
+    for (const withdrawn of [1, 0]) assert.deepEqual(await data.ok(`${path}/withdraw`, { codes: codes.slice(0, 3) }), { withdrawn });
+    for (const code of corrected.slice(2)) assert.equal(codeIn(await buy(), box), code);
+    const code = `${codes[0]} / 4001`;
+    assert.equal((await data.ok(path, { codes: [code], spellings: [{ code, others: [codes[0]] }] })).respelled, 1);
   });
 
   test('a file that was imported in other spellings sells no code twice, and is withdrawn alone', { skip }, async (test) => {

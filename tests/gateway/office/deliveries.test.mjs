@@ -222,7 +222,7 @@ describe('deliveries in the office', () => {
     fs.appendFileSync(`${metro.folder}/metro-distances.csv`, '/,罗湖,0\n');
     test.after(() => writeStations());
     await readFile(fs.readFileSync(`${metro.folder}/hidden.xlsx`), 'hidden.xlsx');
-    for (const words of ['hidden rows count too (1)', 'is read as stored', 'rows without two stations']) {
+    for (const words of ['hidden rows count too (1)', 'card_no is read as stored', 'rows without two stations: line 5']) {
       await until(() => chat.of('metro').some((line) => line.includes(words)), words);
     }
   });

@@ -179,10 +179,9 @@ DistanceTable::DistanceTable(const std::string& path, bool has_fares) : has_fare
         known = std::min(known, metres);
     }
     if (!skipped.empty()) {
-        warning_ =
-            tr("{} has rows without two stations, which are skipped: line {}",
-               path,
-               fmt::join(skipped, ", "));
+        // As a value of tr(), the lines would be redacted in alarms.
+        warning_ = tr("the table of distances skips rows without two stations: line ") +
+                   Message(fmt::format("{}", fmt::join(skipped, ", ")));
     }
     for (std::size_t first = 0; first < ways_.size(); ++first) {
         for (const auto& [second, metres] : ways_[first]) {

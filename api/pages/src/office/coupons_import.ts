@@ -182,9 +182,7 @@ function Column({ column, ...props }: ImportProps & { column: CodeColumn }): Vie
   const { codes, unusual, hiddenRows, statuses, partner } = column;
   const all = [...codes, ...unusual];
   const [takesAll, setTakesAll] = useState(false);
-  const [joins, setJoins] = useState(
-    !partner?.isGuess && (!column.heading || Boolean(partner?.isPin)),
-  );
+  const [joins, setJoins] = useState(!partner?.isGuess);
   const [accepted, accept] = useState(
     [...new Set(all.map((cell) => statusOf(column, cell)))].filter((each) =>
       each.split(' / ').every((status) => unusedStatus.test(status)),
