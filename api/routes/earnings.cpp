@@ -90,10 +90,11 @@ private:
                     continue;
                 }
                 const UserId account = batch.records.account_at(n);
-                if (!query.is_wanted(account) || batch.records.at(n).is_erased() ||
-                    !seen.insert(account).second) {
+                if (seen.contains(account) || !query.is_wanted(account) ||
+                    batch.records.at(n).is_erased()) {
                     continue;
                 }
+                seen.insert(account);
                 // An account with a lower position was on an earlier page.
                 const auto earned = earnings_of(account);
                 if (earned && earned->position == position && !query.visit(*earned)) {

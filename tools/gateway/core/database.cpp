@@ -63,6 +63,8 @@ class SqliteConnection final : public SqlConnection {
 public:
     explicit SqliteConnection(const std::string& file) {
         constexpr int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
+        // SQLite's memory statistics take a global mutex for each allocation.
+        [[maybe_unused]] static const int configured = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
         sqlite3* opened = nullptr;
         const int status = sqlite3_open_v2(file.c_str(), &opened, flags, nullptr);
         db_.reset(opened);
@@ -70,7 +72,7 @@ public:
         sqlite3_busy_timeout(opened, 30'000);
         script(
             "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA secure_delete=ON;"
-            "PRAGMA temp_store=MEMORY; PRAGMA journal_size_limit=67108864"
+            "PRAGMA temp_store=MEMORY; PRAGMA journal_size_limit=67108864; PRAGMA cache_size=-16384"
         );
     }
 
@@ -291,7 +293,7 @@ std::int64_t lock_number(std::string_view name) {
 }  // namespace
 
 struct Database::Pool {
-    // SQLite's open transaction, in which each caller has a savepoint.
+    // SQLite's open transaction, in which each caller but the first has a savepoint.
     struct Group {
         std::promise<void> committed;
         std::shared_future<void> outcome = committed.get_future();
@@ -375,10 +377,12 @@ struct Database::Pool {
         ++waiting_writers;
         std::unique_lock turn(writer_mutex);
         --waiting_writers;
-        if (!group) {
+        // A savepoint copies each page that changes. The first caller can roll back everything.
+        const bool is_first = !group;
+        if (is_first) {
             if (!writer) {
                 writer = connect();
-                writer->script("PRAGMA cache_size=-65536");
+                writer->script("PRAGMA cache_size=-65536; PRAGMA wal_autocheckpoint=10000");
             }
             writer->query("BEGIN IMMEDIATE", {});
             group = std::make_unique<Group>();
@@ -386,14 +390,18 @@ struct Database::Pool {
         const std::shared_future<void> outcome = group->outcome;
         std::exception_ptr failure;
         try {
-            writer->query("SAVEPOINT work", {});
+            if (!is_first) {
+                writer->query("SAVEPOINT work", {});
+            }
             try {
                 run_in_transaction(*writer, work);
             } catch (...) {
                 failure = std::current_exception();
-                writer->query("ROLLBACK TO work", {});
+                writer->script(is_first ? "ROLLBACK; BEGIN IMMEDIATE" : "ROLLBACK TO work");
             }
-            writer->query("RELEASE work", {});
+            if (!is_first) {
+                writer->query("RELEASE work", {});
+            }
             if (waiting_writers == 0 || ++group->size == group_commit_max) {
                 commit(*writer);
                 group->committed.set_value();

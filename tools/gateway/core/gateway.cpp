@@ -7,6 +7,7 @@
 #include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/core/registry.h"
+#include "tools/gateway/core/word_mac.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/present_members.h"
 
@@ -31,15 +32,6 @@ CREATE INDEX counters_public ON counters (day) WHERE is_public = 1)",
 CREATE INDEX nonces_by_expiry ON nonces (expires))",
     };
     return steps;
-}
-
-std::string mac_of_words(const Bytes& key, std::initializer_list<std::string_view> words) {
-    Bytes message;
-    for (const std::string_view word : words) {
-        append_u64(message, word.size());
-        message += word;
-    }
-    return hmac_sha256(key, message).hex();
 }
 
 void check_part(const Part& part, const NodeClient& node, const JsonValue& member) {
@@ -315,8 +307,8 @@ std::map<std::string, std::int64_t> Gateway::take_unreported_counts() {
 
 void Gateway::delete_counters_before(Day day) {
     delete_in_pages(
-        "DELETE FROM counters WHERE (day, name) IN"
-        " (SELECT day, name FROM counters WHERE day < $1 LIMIT 2000)",
+        "DELETE FROM counters WHERE day = (SELECT MIN(day) FROM counters WHERE day < $1)"
+        " AND name IN (SELECT name FROM counters WHERE day < $1 ORDER BY day, name LIMIT 2000)",
         day
     );
 }

@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace tanji::gateway {
 namespace {
@@ -17,16 +16,7 @@ using facts::Fact;
 constexpr std::uint64_t unfiltered_rows_max = 10'000;
 constexpr std::size_t collected_max = 1'100'000;
 constexpr std::size_t removals_max = 100'000;
-constexpr std::size_t intake_page = 10'000;
-constexpr std::size_t filter_digits = 7;  // 32 MiB
-
-// Digests are uniform, so their first digits serve as the filter's only hash.
-std::size_t filter_bit(std::string_view hex) {
-    std::size_t bit = 0;
-    const std::string_view digits = hex.substr(0, filter_digits);
-    std::from_chars(digits.data(), digits.data() + digits.size(), bit, 16);
-    return bit;
-}
+constexpr std::size_t intake_page = 2'000;  // stays in the processor's cache
 
 // Only the reader's messages are redacted, because they could quote a card.
 auto redacted(const RideRules& rules, const auto& read) {
@@ -57,7 +47,7 @@ bool FileIntake::may_be_linked(const std::string& card) {
         last_card_ = card;
         last_digest_ = card_digest(gateway_, card, rules_->is_of_meters());
     }
-    return filter_.empty() || filter_[filter_bit(last_digest_)];
+    return !filter_ || filter_->may_have(last_digest_);
 }
 
 bool FileIntake::may_be_known(const Fact& fact) {
@@ -71,11 +61,11 @@ bool FileIntake::may_be_known(const Fact& fact) {
         for (const Row& ride : gateway_.db().all(
                  "SELECT tag FROM rides WHERE ended >= $1 AND ended < $2", {from, from + slice_s}
              )) {
-            filter_[filter_bit(ride.text("tag"))] = true;
+            filter_->add(ride.text("tag"));
             known->second = true;
         }
     }
-    return known->second && filter_[filter_bit(fact.tag)];
+    return known->second && filter_->may_have(fact.tag);
 }
 
 bool FileIntake::store(
@@ -87,15 +77,17 @@ bool FileIntake::store(
     is_repeated_ = is_repeated;
     namesake_ = namesake;
     if (summary().rows > unfiltered_rows_max) {
-        filter_.resize(1UZ << (4 * filter_digits));
+        const auto links = gateway_.db().one("SELECT COUNT(*) AS n FROM links")->integer("n");
+        const bool needs_tags = !rows_.is_card_in_number();
+        filter_.emplace(needs_tags ? DigestFilter::keys_max : static_cast<std::size_t>(links));
     }
-    for (auto after = filter_.empty() ? std::nullopt : std::optional<std::string>(""); after;) {
+    for (auto after = filter_ ? std::optional<std::string>("") : std::nullopt; after;) {
         for (const Row& link : gateway_.db().all(
                  "SELECT card FROM links WHERE card > $1 AND (ended IS NULL OR ended >= $2)"
                  " ORDER BY card LIMIT 10000",
                  {*std::exchange(after, std::nullopt), rules_->kept_since()}
              )) {
-            filter_[filter_bit(after.emplace(link.text("card")))] = true;
+            filter_->add(after.emplace(link.text("card")));
         }
     }
     tools::RegionGrids grids(rules_->import);

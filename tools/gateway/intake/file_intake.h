@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "tools/gateway/intake/digest_filter.h"
 #include "tools/gateway/intake/intake.h"
 #include "tools/gateway/links/card_shapes.h"
 
@@ -80,7 +81,8 @@ private:
     bool is_inherited_ = false;
     bool keeps_late_rows_ = false;
 
-    std::vector<bool> filter_;  // of links' cards, and the known tags of `days_`; empty: all pass
+    // Of links' cards, and the known tags of `days_`. Without it, all pass.
+    std::optional<DigestFilter> filter_;
     std::map<Day, bool> days_;  // whether the day has known rides
     std::string last_card_;
     std::string last_digest_;

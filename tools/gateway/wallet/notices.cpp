@@ -41,12 +41,17 @@ std::string recounted_up_to(Gateway& gateway) {
 void add_grams(Gateway& gateway, const std::string& account, const JsonValue& part) {
     Database& db = gateway.db();
     const std::string month = (text_of(part, "month") + text_of(part, "day")).substr(0, 7);
-    const auto sum = db.one(
+    const Amount change = required_amount(part, "grams");
+    db.run(
         "INSERT INTO earned (account, month, grams) VALUES ($1, $2, $3) "
-        "ON CONFLICT (account, month) DO UPDATE SET grams=earned.grams+excluded.grams "
-        "RETURNING grams",
-        {account, month, required_amount(part, "grams")}
+        "ON CONFLICT (account, month) DO UPDATE SET grams=earned.grams+excluded.grams",
+        {account, month, change}
     );
+    if (change > 0) {
+        return;
+    }
+    const auto sum =
+        db.one("SELECT grams FROM earned WHERE account=$1 AND month=$2", {account, month});
     if (const std::int64_t grams = sum->integer("grams"); grams <= 0) {
         db.run("DELETE FROM earned WHERE account=$1 AND month=$2", {account, month});
         lower_kept_grams(db, account, -grams);
@@ -133,9 +138,9 @@ void delete_leftovers(Gateway& gateway) {
 // Release 0.4.0 deletes a user without this, and a link can come back from its provider later.
 void forget_closed_accounts(Gateway& gateway) {
     for (const Row& row : gateway.db().all(
-             "SELECT DISTINCT account FROM user_links WHERE COALESCE(erased, 0) < ended "
-             "AND NOT EXISTS (SELECT 1 FROM users WHERE users.account = user_links.account) LIMIT "
-             "1000"
+             "SELECT DISTINCT account FROM (SELECT account FROM user_links WHERE ended > 0"
+             " AND COALESCE(erased, 0) < ended AND NOT EXISTS (SELECT 1 FROM users"
+             " WHERE users.account = user_links.account) LIMIT 1000) AS orphans"
          )) {
         const auto view = read_account(gateway, row.text("account"));
         if (view && view->state == "closed") {
@@ -161,6 +166,9 @@ void apply_notice(Gateway& gateway, const JsonValue& notice, const std::string& 
     Database& db = gateway.db();
     const std::string account = required_text(notice, "account");
     const std::string kind = required_text(notice, "kind");
+    if ((kind == "points" || kind == "expiry") && !gateway.outbox().wants("notice." + kind)) {
+        return;
+    }
     const auto row = db.one("SELECT * FROM users WHERE account=$1", {account});
     if (!row) {
         if (kind == "erased") {  // of a closed account, whose ended links are still known

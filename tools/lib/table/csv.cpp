@@ -3,6 +3,7 @@
 #include "ledger/base/text.h"
 
 #include <algorithm>
+#include <bit>
 #include <cstring>
 #include <span>
 
@@ -11,6 +12,19 @@ namespace tanji::table {
 namespace {
 
 constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
+
+// Tests eight bytes at once (SWAR). The lowest set bit is in the first byte that is the separator,
+// or a quote or below.
+std::uint64_t mark_cell_ends(const char* text, char separator) {
+    constexpr std::uint64_t ones = 0x0101'0101'0101'0101;
+    const auto below = [](std::uint64_t bytes, unsigned limit) {
+        return (bytes - ones * limit) & ~bytes & (ones << 7U);
+    };
+    std::uint64_t word = 0;
+    std::memcpy(&word, text, sizeof word);
+    word = std::endian::native == std::endian::little ? word : std::byteswap(word);
+    return below(word, '"' + 1) | below(word ^ (ones * static_cast<unsigned char>(separator)), 1);
+}
 
 // Reads the cells of one row from the front of a text. Removes the doubling of quotes inside of it.
 class CsvCells {
@@ -117,6 +131,12 @@ private:
 
     // Moves to the next character that may end a cell. False at the end.
     bool skip_text() {
+        for (; at_ + sizeof(std::uint64_t) <= text_.size(); at_ += sizeof(std::uint64_t)) {
+            if (const auto marks = mark_cell_ends(&text_[at_], dialect_.separator); marks != 0) {
+                at_ += static_cast<std::size_t>(std::countr_zero(marks)) / 8;
+                return true;
+            }
+        }
         const char* const found = std::find_if(
             text_.data() + at_,
             text_.data() + text_.size(),
