@@ -15,6 +15,9 @@
 #include "ledger/carbon/points/programme.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/state/store/horizon_row.h"
+#include "ledger/state/store/schema.h"
+
+#include <set>
 
 namespace tanji::api {
 namespace {
@@ -22,13 +25,18 @@ namespace {
 Response list_offers(const Request& request, const ledger::View& view) {
     Page page(request, view);
     const auto open = flag_parameter(request, "open");
-    const auto wanted = [&](const std::string&, const ledger::Offer& offer) {
-        return admits(request, "merchant", offer.merchant) &&
-               admits(request, "programme", offer.programme) &&
-               (!open || *open == is_open(view, offer));
+    // An offer's ID begins with its merchant. Later merchants' offers only end the scan.
+    const std::string* merchant = request.parameter("merchant");
+    const std::string prefix = merchant != nullptr ? *merchant + "." : "";
+    const auto wanted = [&](const std::string& id, const ledger::Offer& offer) {
+        return !id.starts_with(prefix) || (admits(request, "programme", offer.programme) &&
+                                           (!open || *open == is_open(view, offer)));
     };
-    for (const auto& [id, offer] : find_offers(view, page.after(), page.limit(), wanted)) {
-        page.add(offer_json(view, id, offer), id);
+    const Bytes& after = std::max(page.after(), prefix);
+    for (const auto& [id, offer] : find_offers(view, after, page.limit(), wanted)) {
+        if (id.starts_with(prefix)) {
+            page.add(offer_json(view, id, offer), id);
+        }
     }
     return compressed(request, page.reply(open ? Walk::changing : Walk::stable));
 }
@@ -227,6 +235,31 @@ std::optional<ledger::RedemptionState> state_filter(const Request& request) {
     return state;
 }
 
+// Reads the ledger's open holds instead of all of the merchant's sales, because gateways poll this.
+ledger::Redemptions reservations_of_merchant(
+    const ledger::View& view,
+    const std::string& merchant,
+    const std::optional<CommandId>& after,
+    std::size_t limit
+) {
+    namespace schema = ledger::schema;
+    std::set<CommandId> held;
+    const Bytes holds = schema::all_due(schema::Due::hold);
+    view.scan(holds, schema::end_of(holds), [&](ByteView key, ByteView) {
+        held.insert(*CommandId::from(schema::due_object(key)));
+        return true;
+    });
+    ledger::Redemptions found;
+    for (auto id = after ? held.upper_bound(*after) : held.begin();
+         id != held.end() && found.size() < limit;
+         ++id) {
+        if (view.get(schema::merchant_redemption(merchant, *id))) {
+            found.emplace_back(*id, *find_redemption(view, *id));
+        }
+    }
+    return found;
+}
+
 Response list_redemptions(const Request& request, const ledger::View& view) {
     Page page(request, view);
     page.set_pruned_until(horizon_of(view).time);
@@ -240,6 +273,8 @@ Response list_redemptions(const Request& request, const ledger::View& view) {
     const auto after = CommandId::from(page.after());
     const auto found = account != nullptr
                            ? redemptions_of_account(view, *account, after, page.limit(), wanted)
+                       : state == ledger::RedemptionState::reserved
+                           ? reservations_of_merchant(view, *merchant, after, page.limit())
                            : redemptions_of_merchant(view, *merchant, after, page.limit(), wanted);
     for (const auto& [id, redemption] : found) {
         const RedemptionFor reader = account != nullptr

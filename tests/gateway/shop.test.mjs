@@ -47,6 +47,26 @@ describe('shop', () => {
     for (const name of ['sales', 'refunds']) assert.match(counted, new RegExp(`tanji_gateway_today\\{\\w+="${name}"`));
   });
 
+  test("the node's lists of one merchant's offers and reservations equal its whole lists, filtered", async () => {
+    const list = async (path, cursor) => {
+      const { data, next } = await city.get(`/v1/${path}${cursor ? `&cursor=${cursor}` : ''}`, 'shop');
+      return next ? [...data, ...(await list(path, next))] : data;
+    };
+    const offer = await publish({ price: 1 });
+    await sell(offer);
+    const orders = [await buyer.buy(offer), await buyer.buy(offer), await buyer.buy(offer)];
+    const reserved = (await list('redemptions?merchant=shop&limit=500')).filter(({ state }) => state === 'reserved');
+    assert.ok(reserved.length >= orders.length);
+    assert.deepEqual(await list('redemptions?merchant=shop&state=reserved&limit=2'), reserved);
+    assert.deepEqual((await city.get('/v1/redemptions?merchant=wallet&state=reserved', 'wallet')).data.filter((each) => each.offer === offer), []);
+    for (const { code } of orders) await confirm({ code });
+
+    const offers = await list('offers?limit=500');
+    for (const merchant of ['a', 'sho', 'shop', 'shop.coffee', 'z']) {
+      assert.deepEqual(await list(`offers?merchant=${merchant}&limit=1`), offers.filter((each) => each.merchant === merchant));
+    }
+  });
+
   test('a node builds no receipt for a sale, and one that still does changes no answer', async () => {
     const sent = () => shop.node.seen.findLast(({ path }) => path === '/v1/commands?until=certified').answer;
     const terms = ({ state, points, offer, quantity, ...rest }) => [state, points, offer, quantity, Object.keys(rest)];

@@ -17,7 +17,7 @@
 namespace tanji::gateway {
 namespace {
 
-constexpr TimeS runs_between_comparisons = 5;  // the node reads all batches to list a member's
+constexpr TimeS runs_between_comparisons = 5;  // a 0.4.0 node reads all batches for each
 constexpr std::size_t probed_grants_max = 100;
 constexpr std::ptrdiff_t alarm_ranges_max = 100;  // the command must fit into a chat message
 

@@ -157,7 +157,8 @@ void remove_delivery_day(Database& db, facts::DeliveryId id, const facts::Accoun
 
 std::int64_t remove_page_of_delivery_days(Database& db, facts::DeliveryId id, Day before) {
     return db.run(
-        "DELETE FROM delivery_days WHERE delivery = $1 AND (day, account) IN (SELECT day, account"
+        "DELETE FROM delivery_days WHERE delivery = $1 AND day = (SELECT MIN(day)"
+        " FROM delivery_days WHERE delivery = $1 AND day < $2) AND account IN (SELECT account"
         " FROM delivery_days WHERE delivery = $1 AND day < $2 ORDER BY day, account LIMIT 10000)",
         {id, before}
     );

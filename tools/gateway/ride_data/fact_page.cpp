@@ -571,9 +571,11 @@ void delete_old_facts(Gateway& gateway, Day day) {
         }
         rejects.save(db);
     });
+    // For `(day, account) IN`, SQLite would scan the whole day for each page.
     in_pages([&] {
         return db.run(
-            "DELETE FROM fact_days WHERE (day, account) IN (SELECT day, account FROM fact_days"
+            "DELETE FROM fact_days WHERE day = (SELECT MIN(day) FROM fact_days WHERE day < $1)"
+            " AND account IN (SELECT account FROM fact_days"
             " WHERE day < $1 ORDER BY day, account LIMIT 10000)",
             {day}
         );

@@ -40,11 +40,13 @@ Json count_outcomes_of_day(Database& db, Day day) {
          )) {
         counts[row.text("state")] = row.integer("n");
     }
+    // Without the subquery, SQLite would read all of the day's rows.
     for (const Attention attention : {Attention::lone_tap, Attention::rejected}) {
         for (std::optional after = Blob(); after;) {
             for (const Row& row : db.all(
-                     "SELECT * FROM fact_days WHERE attention > 0 AND attention = $1"
-                     " AND day = $2 AND account > $3 ORDER BY account LIMIT 5000",
+                     "SELECT * FROM fact_days WHERE day = $2 AND account IN (SELECT account"
+                     " FROM fact_days WHERE attention > 0 AND attention = $1 AND day = $2"
+                     " AND account > $3 ORDER BY account LIMIT 5000) ORDER BY account",
                      {std::to_underlying(attention), day, std::exchange(after, std::nullopt)}
                  )) {
                 after = Blob{row.text("account")};

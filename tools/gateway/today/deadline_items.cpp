@@ -47,7 +47,9 @@ std::vector<Deadline> gateway_deadlines(Gateway& gateway) {
 
 std::vector<Deadline> near_deadlines(Gateway& gateway) {
     const JsonValue about = gateway.node().read("/v1/ledger");
-    tools::DeadlineReader reader{.member = gateway.member()};
+    tools::DeadlineReader reader{
+        .member = gateway.member(), .wants_all_offers = oversees_city(gateway)
+    };
     std::vector<Deadline> found = gateway_deadlines(gateway);
     gateway.state<SummaryParts>().deadlines(found, reader);
     std::erase_if(found, [](const Deadline& each) { return !each.is_near(clock_ms()); });

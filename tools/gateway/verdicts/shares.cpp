@@ -144,8 +144,9 @@ void read_shares_again(Gateway& gateway, const client::Batch& batch, const std::
 void delete_old_shares(Gateway& gateway) {
     Database& db = gateway.db();
     db.run("DELETE FROM verdict_parts WHERE day < $1", {today() - shares_kept_days});
+    // `||` avoids the index of states, which has every batch that was ever issued.
     for (const Row& row : db.all("SELECT id, provider, scene, submitted, erased FROM "
-                                 "verdict_batches WHERE state = 'issued' "
+                                 "verdict_batches WHERE state || '' = 'issued' "
                                  "AND id IN (SELECT batch FROM verdict_parts)")) {
         if (gateway.is_stopping()) {
             return;

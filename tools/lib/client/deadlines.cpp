@@ -294,7 +294,8 @@ private:
 
     // Only the reader's offers have titles, because a shop's words do not belong in others' chats.
     void add_offers() {
-        for (const JsonValue& offer : remote_.get_list("/v1/offers?open=true")) {
+        const std::string filter = reader_.wants_all_offers ? "" : "&merchant=" + reader_.member;
+        for (const JsonValue& offer : remote_.get_list("/v1/offers?open=true" + filter)) {
             const std::string merchant = text_of(offer, "merchant");
             const JsonValue* title = merchant == reader_.member ? offer.find("title") : nullptr;
             const Message name = title != nullptr

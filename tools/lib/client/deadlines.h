@@ -31,6 +31,7 @@ struct DeadlineReader {
     std::string member;  // only its own declarations and inventories are read
     // The methodologies and factor sets whose next versions it cannot use.
     std::set<std::string> pinned = {};
+    bool wants_all_offers = true;  // or only its own
 };
 
 // The near deadlines of active members, and their debts that already block. `about` is the answer
