@@ -14,7 +14,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { root, stopAll } from './machine.mjs';
 import * as world from './recovery/world.mjs';
 
-const { DAY, advance, cafe, certco, city, dayOf, fresh, gateways, memberKey, metro, now, ok, send, sha256, wallet } = world;
+const { DAY, advance, cafe, certco, city, dayOf, fresh, gateways, memberKey, now, ok, send, sha256, wallet } = world;
 const batchesADay = Number(process.argv[2] ?? 30);
 assert.ok(Number.isInteger(batchesADay) && batchesADay > 0, 'usage: timers.mjs [BATCHES_A_DAY]');
 const [clients, rounds, idleSeconds] = [12, 3, 10];
@@ -106,12 +106,16 @@ async function catchUp() {
 
 // --- measuring ---
 
+/** @type {Set<string>} */
+const absentJobs = new Set();
+
 /** @type {(costs: Costs, name: string, gateway: Gateway, work: () => Promise<{status: number} | void>) => Promise<void>} */
 async function keepLowestCost(costs, name, gateway, work) {
+  if (absentJobs.has(name)) return;
   const servers = [gateway.instances[0].process, city.node];
   const before = await Promise.all(servers.map(cpuMs));
   const reply = await work();
-  if (reply?.body.code === 'job_unknown') return;
+  if (reply?.body.code === 'job_unknown') return void absentJobs.add(name);
   if (reply) assert.deepEqual(ok(reply).failed ?? [], []);
   const after = await Promise.all(servers.map(cpuMs));
   costs.set(name, after.map((ms, n) => Math.min(ms - before[n], costs.get(name)?.[n] ?? Infinity)));
@@ -160,6 +164,7 @@ async function measure() {
   for (let round = 0; round < rounds; round += 1) {
     await advance(DAY);
     await measureJobs(new Map(), false); // gateways reconcile after the clock's jump
+    await world.report(world.ride(me, 10, now() - 60_000));
     await measureJobs(costs, true);
     await advance(301_000); // the longest pause within a job
     await me.reserve(1, { offer: `cafe.${coupon}`, points: '1', pickup: null, box: randomBytes(32).toString('base64') });
