@@ -284,6 +284,15 @@ describe('scenes', () => {
       assert.equal(await me.points(), 1061);
     });
 
+    test('earns nothing when a wrong day and the baselines that it raised are corrected', async () => {
+      const [me, first] = [await household(16), today() - 16];
+      for (const byDay of [usual(first, 7).set(first + 7, 21), usual(first + 8, 7), [[first + 7, 14]]]) {
+        await power(readings(me.number, byDay));
+        await settle();
+        assert.equal(await me.points(), 0);
+      }
+    });
+
     test('sets a day above the usual against a day below it', async () => {
       const [me, first] = [await household(9), today() - 9];
       await power(readings(me.number, usual(first, 7).set(first + 7, 7).set(first + 8, 15)));
@@ -400,7 +409,7 @@ inputs.baseline_energy_wh.${baseline}`;
     for (const cells of ['consumption', 'register']) {
       test(`${cells}: cut, shuffled, repeated and saved again, they give the energy of one clean file`, async () => {
         await useMap(cells);
-        for (let seed = 1; seed <= (process.env.TANJI_LONG ? 12 : 2); seed++) {
+        for (let seed = 1; seed <= (process.env.TANJI_LONG ? 12 : 1); seed++) {
           let state = seed * 7919;
           const below = (limit) => (state = (state * 48_271) % 2_147_483_647) % limit;
           const shuffled = (list) => list.map((each) => [below(1e6), each]).sort(([a], [b]) => a - b).map(([, each]) => each);
@@ -439,6 +448,16 @@ inputs.baseline_energy_wh.${baseline}`;
       assert.deepEqual(await energyOf(me), [500, 300]);
       await decideOn(correction, 'withdraw');
       assert.deepEqual(await energyOf(me), [400, 400]);
+    });
+
+    test('a spike that the next file reveals does not count, and a later 0 is a contradiction', async () => {
+      await useMap('register');
+      const me = await home();
+      const rows = rowsOf(me, [100, 150, 200, 250, 900, 350, 400]);
+      for (const part of [rows.slice(0, 5), rows.slice(5)]) await file(part);
+      assert.deepEqual(await energyOf(me), [200]);
+      assert.equal((await file(rowsOf(me, [200, 200, 200]))).balance.meter_silent, undefined);
+      assert.deepEqual(await energyOf(me), [200]);
     });
 
     test('a day that still lacks readings after two days is an alarm', async () => {

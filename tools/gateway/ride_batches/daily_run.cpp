@@ -70,6 +70,9 @@ DueRides take_batch(
 
 // What the rides of one command have in common.
 struct RideGroup {
+    // Meters' batches are corrected newest first. A deficit only carries forward, so the savings
+    // that a wrong baseline gave must go before the loss of the wrong day does.
+    std::uint64_t age_rank = 0;
     std::string old_batch;  // that it corrects or revokes
     std::string region;     // empty for a revocation
     Date month;
@@ -201,7 +204,10 @@ void RideRun::plan_page(const std::vector<Row>& page) {
         DueRide ride{row.text("tag"), row.text("wanted"), row.integer("n")};
         ride.ledger_tag = row.text("ledger_tag");
         const bool is_counted = !row.is_null("counted");
-        RideGroup group{is_counted ? row.text("batch") : "", {}, {}};
+        RideGroup group{0, is_counted ? row.text("batch") : "", {}, {}};
+        if (is_counted && rules_->is_of_meters()) {
+            group.age_rank = ~read_u64(from_hex(group.old_batch).value());  // IDs begin with a time
+        }
         if (row.integer("ended") <= row.integer("erased")) {
             drop_forbidden(row);
             continue;
@@ -432,7 +438,7 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
     };
     bool has_searched = false;
     while (!rides.empty() && !gateway_.is_stopping()) {
-        const std::string id = tools::new_id(now() * ms_per_s).hex();
+        const std::string id = tools::new_id(clock_ms()).hex();  // verifiers attest in this order
         std::string body = signed_batch(id, records, group, header);
         const Answer dry_run = gateway_.node().dry_run(target, body);
         need_reconciled(gateway_, "rides");  // the reply may have shown that this machine slept

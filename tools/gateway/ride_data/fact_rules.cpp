@@ -238,8 +238,8 @@ const facts::KnownRide* FactPage::known(const std::string& tag) {
 std::vector<Fact*> FactPage::earlier_meter_days(std::span<Fact* const> facts) {
     std::set<facts::AccountDay> days;
     for (const Fact* const fact : facts) {
-        // A saving also depends on whether the next day is silent.
-        for (Day back = fact->days_before() > 1 ? -1 : 1; back <= fact->days_before(); ++back) {
+        // A day also depends on whether the next one is silent, or its count falls.
+        for (Day back = fact->days_before() > 0 ? -1 : 1; back <= fact->days_before(); ++back) {
             days.insert({fact->account, day_of(fact->end) - back});
         }
     }

@@ -36,8 +36,8 @@ void MeterHistory::add(const Fact& fact) {
             day.readings.fill_from(older->readings);
         }
         day.energy = day.readings.energy();
-        // Only the sum of a whole day is kept, so a part cannot correct it.
-        if (day.energy.state == EnergyState::open && older != nullptr &&
+        // Only the sum of a whole day is kept, so a part cannot correct it. Nor can a 0.
+        if ((day.energy.state == EnergyState::open || day.is_silent()) && older != nullptr &&
             !day.readings.only_closes() && find(fact, 0)->energy.thousandths > 0) {
             day.energy.state = EnergyState::broken;
         }
@@ -69,6 +69,17 @@ std::string_view MeterHistory::fault_of(const Joined& day) const {
     }
     if (day.is_silent()) {
         return "meter_silent";  // a missing reading is often sent as 0
+    }
+    // A count that falls back to within this day's counts may follow a spike at its end.
+    if (const Joined* const next = day.fact->has_readings() ? find(*day.fact, -1) : nullptr;
+        next != nullptr && next->energy.state == EnergyState::reset) {
+        Int128 net = day.energy.thousandths;
+        for (const auto& [name, counts] : next->readings.registers) {
+            net += counts.empty() ? 0 : counts.rbegin()->thousandths - counts.begin()->thousandths;
+        }
+        if (net >= 0 && net < day.energy.thousandths) {
+            return "day_incomplete";
+        }
     }
     const Joined* const before = day.fact->has_readings() ? find(*day.fact, 1) : nullptr;
     if (before == nullptr) {

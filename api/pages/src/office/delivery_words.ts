@@ -59,7 +59,11 @@ const outcomes = (): Record<string, [Group, string, string] | undefined> => ({
   ],
   readings_missing: ['lost', '当天的读数不全', 'Readings of this day are missing'],
   meter_silent: ['lost', '当天电量为零', 'The meter counted nothing'],
-  day_incomplete: ['lost', '读数中断、矛盾或回退', 'Readings have a gap, disagree or fall'],
+  day_incomplete: [
+    'lost',
+    '读数中断、矛盾、回退或不在零点',
+    'Readings have a gap, disagree, fall or miss midnight',
+  ],
   distance_unknown: ['lost', '里程表中没有该站或该区间', 'No distance for these stations'],
   same_station: ['lost', '同站进出', 'Entry and exit at one station'],
   too_fast: ['lost', '速度不合常理', 'Impossibly fast'],
