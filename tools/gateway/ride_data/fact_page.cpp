@@ -277,7 +277,7 @@ void FactPage::prefetch() {
 }
 
 // Loads the days with which a loaded one can pair or overlap, those whose baseline it is, and the
-// day before a meter's silence.
+// day before a meter's silence or reset.
 void FactPage::load_adjacent() {
     // Each day of a meter touches the next, which would load its whole history.
     const auto can_meet = [](const Fact& fact) { return fact.kind != Fact::Kind::meter_day; };
@@ -303,8 +303,8 @@ void FactPage::load_adjacent() {
                 }
             }
             for (const auto& [key, fact] : days_[day].facts) {
-                const bool may_be_silent = fact.days_before() > 1 && fact.thousandths == 0;
-                for (Day later = may_be_silent ? -1 : 1;
+                const bool looks_back = fact.days_before() > 0 && fact.thousandths == 0;
+                for (Day later = looks_back ? -1 : 1;
                      !days_[day].is_follower && later <= fact.days_before();
                      ++later) {
                     StoredDay& follower = days_[shifted(later)];
