@@ -17,7 +17,7 @@ from figures import NO_NEWS, Line, Measured, Work
 from gateway_sales import Json, Key, request, send
 from node_cost import Cluster, cpu_seconds
 from page_city import GATEWAYS, LOGIN, OFFERS, PageCity, copy_city, start_gateways
-from place import Failed, Missing, Place
+from place import Failed, Missing, Place, get, until
 from programs import HERE, ROOT
 from simulated_city import workspace
 from tanji import Version
@@ -27,22 +27,19 @@ HOURS = {"": 11, NO_NEWS: 22}  # from the last check-in until each visit
 
 
 class Servers:
-    """Those of a saved city, which `place` has a copy of."""
+    """Those of a saved city, which `place` has a copy of, so many hours later."""
 
-    def __init__(self, place: Place, programs: pathlib.Path) -> None:
+    def __init__(self, place: Place, programs: pathlib.Path, hours: float) -> None:
         self.place, self.city = place, json.loads((place.folder / "city.json").read_text())
         self.port = self.city["port"]
         self.urls = [f"http://127.0.0.1:{self.port + each}" for each in (0, GATEWAYS["wallet"])]
-        self.set_clock(0.1)
+        self.offset_s = self.city["time"] + 3_600 * hours - time.time()
+        (place.folder / "clock").write_bytes(int(self.offset_s * 1e9).to_bytes(8, sys.byteorder, signed=True))
         environment = ["env", "LD_PRELOAD=./clock.so", "TANJI_TEST_CLOCK=clock", "TANJI_TEST_TIME_PASSES=1"]
         self.node = Cluster(place, programs, [place.folder / "city/metro/node.toml"], self.port, 0, environment,
                             ["storage.cache_mb=64", f"api.gateways.wallet={self.urls[1]}"])
         self.gateways = start_gateways(place, programs, self.port, environment)
-
-    def set_clock(self, hours: float) -> None:
-        self.offset_s = self.city["time"] + 3_600 * hours - time.time()
-        with open(self.place.folder / "clock", "r+b") as file:  # running programs have mapped it
-            file.write(int(self.offset_s * 1e9).to_bytes(8, sys.byteorder, signed=True))
+        until(lambda: bool(get(self.port, "/log/savings/2")), "the node does not sign the public sums")
 
     def fill_cache(self, batches: int) -> None:
         """With the newest batches, as the city's other wallets would."""
@@ -103,23 +100,22 @@ class PageVisits:
                 (saved.folder / "city").rename(self.folder)
 
     @contextlib.contextmanager
-    def running(self, state: str, version: Version) -> Iterator[Servers]:
+    def running(self, state: str, version: Version, hours: float) -> Iterator[Servers]:
         with workspace(self.folder) as place:
             copy_city(self.folder / state, place.folder)
-            yield Servers(place, version.programs)
+            yield Servers(place, version.programs, hours)
 
     def first_visits(self, version: Version) -> list[Json]:
-        with self.running("before", version) as servers:
+        with self.running("before", version, 0.1) as servers:
             wallets = [{"seed": seed_of(n).hex(), "account": account, "ledger": "", "outbox": []}
                        for n, account in enumerate(servers.city["accounts"])]
             return servers.record([{"storage": {"tanji.wallet": json.dumps(each)}} for each in wallets])
 
     def measure(self, version: Version) -> Measured:
         phones = self.recorded.get(version.name) or self.first_visits(version)
-        with self.running("after", version) as servers:
-            for variant, hours in HOURS.items():
+        for variant, hours in HOURS.items():
+            with self.running("after", version, hours) as servers:
                 name = version.name + variant
-                servers.set_clock(hours)
                 phones = self.recorded[name] = self.recorded.get(name) or servers.record(phones)
                 servers.fill_cache(2 * self.sizes.batches)
                 setup = (f"{len(servers.city['batches'])} batches of {self.sizes.riders:,} rides, {OFFERS} offers, "
