@@ -17,6 +17,7 @@
 #include "ledger/state/store/horizon_row.h"
 #include "ledger/state/store/schema.h"
 
+#include <mutex>
 #include <set>
 
 namespace tanji::api {
@@ -235,32 +236,57 @@ std::optional<ledger::RedemptionState> state_filter(const Request& request) {
     return state;
 }
 
+// Finds the open holds. Each ended hold leaves a tombstone in their index, so a scan begins at the
+// earliest deadline that an older view had, or at its time. Thread-safe.
+class OpenHolds {
+public:
+    std::set<CommandId> of(const ledger::View& view) {
+        namespace schema = ledger::schema;
+        const std::scoped_lock lock(mutex_);
+        const bool is_newest = view.head().block >= block_;
+        TimeMs earliest = view.head().time;
+        std::set<CommandId> held;
+        const Bytes first = schema::due(schema::Due::hold, is_newest ? earliest_ : 0, {});
+        const Bytes end = schema::end_of(schema::all_due(schema::Due::hold));
+        view.scan(first, end, [&](ByteView key, ByteView) {
+            earliest = std::min(earliest, schema::due_time(key));
+            held.insert(*CommandId::from(schema::due_object(key)));
+            return true;
+        });
+        if (is_newest) {
+            block_ = view.head().block;
+            earliest_ = earliest;
+        }
+        return held;
+    }
+
+private:
+    std::mutex mutex_;
+    BlockIndex block_ = 0;
+    TimeMs earliest_ = 0;  // from that block on, no hold ends before it
+};
+
 // Reads the ledger's open holds instead of all of the merchant's sales, because gateways poll this.
 ledger::Redemptions reservations_of_merchant(
+    OpenHolds& holds,
     const ledger::View& view,
     const std::string& merchant,
     const std::optional<CommandId>& after,
     std::size_t limit
 ) {
-    namespace schema = ledger::schema;
-    std::set<CommandId> held;
-    const Bytes holds = schema::all_due(schema::Due::hold);
-    view.scan(holds, schema::end_of(holds), [&](ByteView key, ByteView) {
-        held.insert(*CommandId::from(schema::due_object(key)));
-        return true;
-    });
+    const std::set<CommandId> held = holds.of(view);
     ledger::Redemptions found;
     for (auto id = after ? held.upper_bound(*after) : held.begin();
          id != held.end() && found.size() < limit;
          ++id) {
-        if (view.get(schema::merchant_redemption(merchant, *id))) {
+        if (view.get(ledger::schema::merchant_redemption(merchant, *id))) {
             found.emplace_back(*id, *find_redemption(view, *id));
         }
     }
     return found;
 }
 
-Response list_redemptions(const Request& request, const ledger::View& view) {
+Response list_redemptions(OpenHolds& holds, const Request& request, const ledger::View& view) {
     Page page(request, view);
     page.set_pruned_until(horizon_of(view).time);
     const auto state = state_filter(request);
@@ -274,7 +300,7 @@ Response list_redemptions(const Request& request, const ledger::View& view) {
     const auto found = account != nullptr
                            ? redemptions_of_account(view, *account, after, page.limit(), wanted)
                        : state == ledger::RedemptionState::reserved
-                           ? reservations_of_merchant(view, *merchant, after, page.limit())
+                           ? reservations_of_merchant(holds, view, *merchant, after, page.limit())
                            : redemptions_of_merchant(view, *merchant, after, page.limit(), wanted);
     for (const auto& [id, redemption] : found) {
         const RedemptionFor reader = account != nullptr
@@ -336,7 +362,12 @@ void add_redemption_routes(Router& router, Context& context) {
     Routes routes(router, context);
     Routes own(router, context, Access::holder);
     own.list(
-        "listRedemptions", "/v1/redemptions", {"account", "merchant", "state"}, list_redemptions
+        "listRedemptions",
+        "/v1/redemptions",
+        {"account", "merchant", "state"},
+        [holds = std::make_shared<OpenHolds>()](const Request& request, const ledger::View& view) {
+            return list_redemptions(*holds, request, view);
+        }
     );
     own.show("getRedemption", "/v1/redemptions/{id}", {}, show_redemption);
     own.list("listAskedVouchers", "/v1/vouchers", {"merchant"}, list_voucher_requests);
