@@ -60,6 +60,7 @@ async function startPostgres(bin) {
   await run(`${bin}/initdb`, ['-D', data, '-U', 'tanji', '-A', 'trust', '-E', 'UTF8', '--no-sync'], options);
   const settings = ['listen_addresses=127.0.0.1', 'unix_socket_directories=', 'max_connections=400', 'shared_buffers=32MB'];
   if (!process.env.TANJI_FSYNC) settings.push('fsync=off');
+  settings.push(...(process.env.TANJI_POSTGRESQL_SETTINGS?.split(' ') ?? []));
   const words = ['-D', data, '-p', at, ...settings.flatMap((each) => ['-c', each])];
   const server = launch(`${bin}/postgres`, words, { ...options, log: `${folder}/postgresql.log`, lastSignal: 'SIGQUIT' });
   await until(() => {

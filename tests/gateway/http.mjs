@@ -33,14 +33,19 @@ function replyOf(status, headers, bytes) {
   return Object.defineProperty(reply, 'bytes', { value: bytes });
 }
 
-/** Resolves to {status, headers, body, text}. Each request has its own connection, so none is stale. */
-export function request(url, { method, headers = {}, body, signal } = {}) {
+/** In tests, each request is sent once, and has its own connection, so none is stale. */
+export const client = { agent: false, timeout: patienceMs, attempt: (send) => send() };
+
+/** Resolves to {status, headers, body, text}. */
+export const request = (url, options) => client.attempt(() => requestOnce(url, options), url);
+
+export function requestOnce(url, { method, headers = {}, body, signal } = {}) {
   const [, origin, path] = /^(\w+:\/\/[^/]+)(.*)$/.exec(url);
   const all = { ...(body !== undefined && { 'content-type': 'application/json' }), ...headers };
   const options = { method: method ?? (body === undefined ? 'GET' : 'POST'), path: path || '/', headers: all, signal };
   return new Promise((resolve) => {
     const broken = () => resolve(replyOf(0, {}, Buffer.alloc(0)));
-    const sent = http.request(origin, { ...options, agent: false, timeout: patienceMs }, (response) => {
+    const sent = http.request(origin, { ...options, agent: client.agent, timeout: client.timeout }, (response) => {
       response.toArray().then((parts) => resolve(replyOf(response.statusCode, response.headers, Buffer.concat(parts))), broken);
     });
     sent.on('error', broken).on('timeout', () => sent.destroy());

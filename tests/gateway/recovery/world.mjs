@@ -20,7 +20,7 @@ const member = (slug, roles, ...more) =>
   `${slug} = { name_en = "${slug}", name_zh = "${slug}", roles = ${JSON.stringify(roles)}, ${[`port = ${ports[slug]}`, ...more].join(', ')} }`;
 // The café grants points only so that founding gives it a gateway.
 const budget = 'grant_yuan_day = 500, grant_yuan_month = 5000';
-const plan = `name_en = "Trial"
+export const plan = `name_en = "Trial"
 name_zh = "试点"
 origin = "log.example/trial"
 city = "深圳市"
@@ -36,7 +36,7 @@ ${member('certco', ['verifier'])}
 ${member('cafe', ['merchant'], budget)}
 `;
 
-function addGateScene() {
+export function addGateScene() {
   write('metro/gateway/metro-distances.csv', `from,to,km\n${stations.slice(1).map((name, n) => `${stations[n]},${name},10\n`).join('')}`);
   metro.edit((text) => `${text}\n[[rides.scene]]\nname = "gates"\nmap = "metro-gates"\nmethodology = "metro-shenzhen@2"\nregion = "440300"\n`);
 }
