@@ -36,8 +36,10 @@ ${member('certco', ['verifier'])}
 ${member('cafe', ['merchant'], budget)}
 `;
 
-export function addGateScene() {
-  write('metro/gateway/metro-distances.csv', `from,to,km\n${stations.slice(1).map((name, n) => `${stations[n]},${name},10\n`).join('')}`);
+export const distances = `from,to,km\n${stations.slice(1).map((name, n) => `${stations[n]},${name},10\n`).join('')}`;
+
+function addGateScene() {
+  write('metro/gateway/metro-distances.csv', distances);
   metro.edit((text) => `${text}\n[[rides.scene]]\nname = "gates"\nmap = "metro-gates"\nmethodology = "metro-shenzhen@2"\nregion = "440300"\n`);
 }
 

@@ -9,7 +9,7 @@ import { isAlive, port, run } from '../machine.mjs';
 import * as world from '../recovery/world.mjs';
 import { meter } from './meters.mjs';
 
-const { DAY, cafe, dayOf, gateways, metro, now, ok, wallet } = world;
+const { DAY, cafe, dayOf, gateways, now, ok, wallet } = world;
 const [stallMs, giveUpMs] = [120_000, 1_200_000];
 export const checkInPoints = 5;
 /** @type {Set<string>} */
@@ -81,9 +81,11 @@ export async function backUp() {
 export async function foundCity({ riders, days, offers }) {
   const others = nodes.slice(1).map(({ member, api }) =>
     `${member} = { name_en = "${member}", name_zh = "${member}", roles = ["merchant"], port = ${api}, node = "127.0.0.1:${api + 1}" }\n`);
-  write('plan.toml', `correction_days = 550\ngrant_correction_days = 90\nhistory_days = 0\n${world.plan}${others.join('')}`);
+  const plan = world.plan.replace('carrier = "SZMC"', 'map = "metro-gates"');
+  write('plan.toml', `correction_days = 550\ngrant_correction_days = 90\nhistory_days = 0\n${plan}${others.join('')}`);
   const founders = [...new Set([...world.members, ...nodes.map(({ member }) => member)])];
-  await approvePlan(founders);
+  write('metro-distances.csv', world.distances);
+  await approvePlan(founders, { metro: 'metro-distances.csv' });
   const limits = (...names) => names.map((name) => `\n${name} = ${2 * riders}`).join('');
   for (const gateway of gateways) {
     gateway.instances.length = 1;
@@ -92,7 +94,6 @@ export async function foundCity({ riders, days, offers }) {
     gateway.edit((text) => text.replace(/\nsignups_an_address.*/, limits('signups_a_day', 'signups_an_address')));
     gateway.edit((text) => text + limits('users_a_day', 'tickets_a_day')); // the API key is the last table
   }
-  world.addGateScene();
   nodes.forEach(startNode);
   await Promise.all(nodes.map(isReady));
   world.city.ledger = ok(await world.request(`${world.node}/v1/ledger`)).ledger;
@@ -105,5 +106,4 @@ export async function foundCity({ riders, days, offers }) {
   const campaign = { name: 'Check in', trigger: 'check-in', points: checkInPoints, budget: riders * days * checkInPoints, ...period };
   const [finance, manager] = [await world.hire(wallet, 'finance'), await world.hire(wallet, 'manager')];
   await manager.approve(ok(await finance.call('/v1/campaigns', campaign)));
-  await runJobs(metro);
 }

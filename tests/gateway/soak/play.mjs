@@ -117,7 +117,8 @@ console.log(`Columns: ${Object.keys(cpuSeconds()).join(', ')}, all servers. The 
 const token = await addToken('city', 'read');
 const policy = (await request(`${node}/log/policy`)).text;
 let riders = Array.from({ length: sizes.riders }, (_, n) => new Rider(n, n < sizes.wallets ? 'sdk' : n % 10 ? 'counter' : 'phone'));
-await measure('sign-up', async () => (riders = await forEach(riders, (rider) => rider.signUp())));
+await measure('sign-up', async () => (riders = await forEach(riders, (rider) => rider.signUp(), 64)));
+await measure('linking', async () => (riders = await forEach(riders, (rider) => rider.linkCard())));
 await at(4.1);
 const days = [];
 for (let day = 1; day <= sizes.days; day += 1) {

@@ -30,13 +30,14 @@ export class Rider extends world.Citizen {
   }
 
   async signUp() {
-    if (this.kind !== 'counter') {
-      ok(await this.open());
-      ok(await this.link(this.card));
-      return;
-    }
-    const user = `rider-${this.number}`;
-    this.account = ok(await wallet.call('/v1/users', { user, over_14: true, policy: sha256(read('city/gateway/privacy-policy.txt')) })).account;
+    if (this.kind !== 'counter') return ok(await this.open());
+    const policy = sha256(read('city/gateway/privacy-policy.txt'));
+    this.account = ok(await wallet.call('/v1/users', { user: this.openid, over_14: true, policy })).account;
+  }
+
+  async linkCard() {
+    if (this.kind !== 'counter') return ok(await this.link(this.card));
+    const user = this.openid;
     const { ticket } = ok(await metro.call('/v1/link-tickets', { card: this.card }));
     consentForm ??= ok(await wallet.call(`/v1/users/${user}/links/preview`, { ticket }));
     const { terms, first_day } = consentForm;

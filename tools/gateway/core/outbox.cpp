@@ -6,6 +6,9 @@
 
 #include <atomic>
 #include <future>
+#include <memory>
+#include <mutex>
+#include <set>
 
 namespace tanji::gateway {
 namespace {
@@ -23,6 +26,30 @@ constexpr std::size_t chat_bytes_max = 2'000;  // WeCom accepts 2,048
 
 struct ChatPace {
     std::int64_t lines_a_minute = 0;
+};
+
+// The rows that this instance is delivering. A request sends its own peer message, and under load
+// the background would otherwise send most of them again.
+class RowsInFlight {
+public:
+    // The row is in flight while the result lives.
+    [[nodiscard]] auto add(const std::string& id) {
+        const std::scoped_lock guard(mutex_);
+        const auto remove = [at = ids_.insert(id)](RowsInFlight* rows) {
+            const std::scoped_lock held(rows->mutex_);
+            rows->ids_.erase(at);
+        };
+        return std::unique_ptr<RowsInFlight, decltype(remove)>(this, remove);
+    }
+
+    void remove_from(std::vector<Row>& rows) {
+        const std::scoped_lock guard(mutex_);
+        std::erase_if(rows, [&](const Row& row) { return ids_.contains(row.text("id")); });
+    }
+
+private:
+    std::mutex mutex_;
+    std::multiset<std::string> ids_;
 };
 
 // A robot that gets more than 20 lines in a minute refuses all for ten minutes.
@@ -121,6 +148,7 @@ struct Outbox::Entry {
 };
 
 Outbox::Outbox(Gateway& gateway, FieldReader& settings) : gateway_(gateway) {
+    gateway.state<RowsInFlight>();
     FieldReader peers = settings.object("peers");
     for (const std::string& member : peers.names()) {
         const std::string url = gateway.url(peers, member);
@@ -526,6 +554,7 @@ std::optional<Answer> Outbox::send_message(const Row& row) {
 }
 
 Answer Outbox::deliver(const std::string& id) {
+    const auto in_flight = gateway_.state<RowsInFlight>().add(id);
     Database& db = gateway_.db();
     const auto row = db.one("SELECT * FROM outbox WHERE id = $1", {id});
     if (!row) {  // it has just expired or was refused, and a retry starts afresh
@@ -610,7 +639,13 @@ void Outbox::send_due(const std::string& kind, bool is_forced) {
     // Disputes go last, and few at a time, so that they do not delay endings and erasures.
     const auto due_rows = [&] {
         std::vector<Row> rows = oldest("AND id NOT LIKE 'dispute %'", outbox_page_rows);
-        return rows.empty() && kind == "peer" ? oldest("", outbox_senders_max) : rows;
+        if (kind == "peer" && rows.empty()) {
+            rows = oldest("", outbox_senders_max);
+        }
+        if (kind == "peer" && !is_forced) {
+            gateway_.state<RowsInFlight>().remove_from(rows);
+        }
+        return rows;
     };
     // Whether another page is worth sending.
     const auto send_page = [&] {

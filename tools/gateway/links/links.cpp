@@ -135,6 +135,22 @@ bool lacks_link(Gateway& gateway, LinkSide side, const std::string& id) {
     return !gateway.db().one(in_table(side, "SELECT id FROM {0} WHERE id = $1"), {id});
 }
 
+// Those of a peer's live links that this side has.
+std::set<std::string> known_live_links(Database& db, LinkSide side, const JsonValue& page) {
+    std::vector<SqlValues> ids;
+    for (const JsonValue& live : list_of(page, "live")) {
+        if (const std::string id = text_of(live, "link"); from_hex(id)) {
+            ids.push_back({id});
+        }
+    }
+    std::set<std::string> known;
+    const std::string sql = in_table(side, "SELECT id FROM {0} WHERE id IN ({{}})");
+    for (const Row& row : run_in_bulk(db, sql, {}, ids)) {
+        known.insert(row.text("id"));
+    }
+    return known;
+}
+
 // A link that is older than this database shows that the member had another one. Only a peer's
 // first report counts, so that no peer can open a recovery at will.
 void report_replaced_database(Gateway& gateway, const std::string& peer) {
@@ -187,9 +203,11 @@ std::vector<std::string> take_endings(
                 lost.push_back(id);
             }
         }
+        const std::set<std::string> known = known_live_links(gateway.db(), side, page);
         for (const JsonValue& live : list_of(page, "live")) {
-            if (end_if_lost(gateway, side, peer, live) && is_operator) {
-                lost.push_back(text_of(live, "link"));
+            const std::string id = text_of(live, "link");
+            if (!known.contains(id) && end_if_lost(gateway, side, peer, live) && is_operator) {
+                lost.push_back(id);
             }
         }
     });
