@@ -413,6 +413,20 @@ describe('links', () => {
     });
   }
 
+  test('an instance does not repeat a consent whose answer it awaits', async () => {
+    await wang.link('metro');
+    let sent = 0;
+    metro.front.intercept = async (asked, forward) => {
+      if (verbOf(asked) === 'link' && ++sent === 1) {
+        await wang.ask(`/links/${wang.links.metro}/end`, {});
+        await reasonAt(metro, wang.links.metro); // the background has sent a later message
+      }
+      return forward();
+    };
+    assert.equal((await li.link('metro')).status, 200);
+    assert.ok(sent <= wallet.instances.length, `sent ${sent} times`);
+  });
+
   test('comparing links ends none that is in the making, and none for a database that is newer', async () => {
     const compare = async () => {
       for (const each of [metro, wallet]) assert.deepEqual(await each.runJobs('endings'), []);

@@ -102,7 +102,7 @@ export async function foundCity({ riders, days, offers }) {
   for (let n = 0; n < offers; n += 1) {
     ok(await cafe.call('/v1/offers', { offer: `coffee${n || ''}`, title: { zh: '咖啡', en: 'Coffee' }, price: world.coffeePrice + n }));
   }
-  const period = { first_day: dayOf(now()), last_day: dayOf(now() + (days + 1) * DAY) };
+  const period = { first_day: dayOf(now()), last_day: dayOf(now() + (days + 40) * DAY) };
   const campaign = { name: 'Check in', trigger: 'check-in', points: checkInPoints, budget: riders * days * checkInPoints, ...period };
   const [finance, manager] = [await world.hire(wallet, 'finance'), await world.hire(wallet, 'manager')];
   await manager.approve(ok(await finance.call('/v1/campaigns', campaign)));

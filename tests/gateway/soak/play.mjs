@@ -2,7 +2,7 @@
 import { parseArgs } from 'node:util';
 import { sum } from '../books.mjs';
 import { shiftClock, stopAll } from '../machine.mjs';
-import { DAY, addToken, at, certco, cafe, dayOf, drop, folder, gateways, metro, node, now, ok, request, sha256, wallet } from '../recovery/world.mjs';
+import { DAY, addToken, advance, at, certco, cafe, dayOf, drop, folder, gateways, metro, node, now, ok, request, sha256, wallet } from '../recovery/world.mjs';
 import { assertNodesRun, backUp, foundCity, killLeader, persist, runJobs, stalls } from './city.mjs';
 import { cpuSeconds, diskMb, peakMib, saveStatements } from './meters.mjs';
 import { Rider } from './rider.mjs';
@@ -82,7 +82,7 @@ async function playDay(day) {
   await forEach(withKeys.slice(0, sizes.sales), (rider, n) => Promise.all([rider.buyCoffee(), n === killedAtSale && killLeader()]));
   await forEach(withKeys.slice(sizes.wallets).reverse().slice(0, sizes.erasures), (rider) => rider.erase());
   await settle();
-  if (date.endsWith('-05')) {
+  if (date.endsWith('-02')) {
     const month = dayOf(now() - 10 * DAY).slice(0, 7);
     ok(await certco.call(`/v1/samples/${month}`, { wrong: [], unchecked: [], report: sha256(month) }));
   }
@@ -114,12 +114,14 @@ Each day ${sizes.riding} ride twice, ${sizes.wallets} open wallets, ${sizes.chec
 await foundCity(sizes);
 await at(0.1);
 console.log(`Columns: ${Object.keys(cpuSeconds()).join(', ')}, all servers. The gateways are the operator's, provider's, verifier's and shop's.`);
-const token = await addToken('city', 'read');
 const policy = (await request(`${node}/log/policy`)).text;
 let riders = Array.from({ length: sizes.riders }, (_, n) => new Rider(n, n < sizes.wallets ? 'sdk' : n % 10 ? 'counter' : 'phone'));
 await measure('sign-up', async () => (riders = await forEach(riders, (rider) => rider.signUp(), 64)));
 await measure('linking', async () => (riders = await forEach(riders, (rider) => rider.linkCard())));
+// Gateways compare each new link nightly for 30 days. That would make the early days costly, and so hide growth.
+await advance(31 * DAY);
 await at(4.1);
+const token = await addToken('city', 'read');
 const days = [];
 for (let day = 1; day <= sizes.days; day += 1) {
   days.push(await measure(`day ${day}`, () => playDay(day)));
