@@ -2,6 +2,7 @@
 
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/intake/derivation.h"
+#include "tools/gateway/ride_data/fact_rows.h"
 #include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/rides/day_readings.h"
@@ -31,12 +32,7 @@ bool is_shifted(Database& db, const DeliveryRow& older, const DeliveryRow& newer
         std::map<std::string, std::set<TimeS>> ends;
         for (Day day = delivery.first_day.value_or(1); day <= delivery.last_day.value_or(0);
              ++day) {
-            for (const Row& row : run_in_bulk(
-                     db,
-                     "SELECT day, account, facts FROM fact_days WHERE day = $1 AND account IN ({})",
-                     {day},
-                     accounts
-                 )) {
+            for (const Row& row : read_fact_rows(db, day, accounts)) {
                 for (Fact& fact : facts_in(row)) {
                     if (fact.kind != Fact::Kind::meter_day &&
                         std::ranges::count(
@@ -95,14 +91,10 @@ public:
                 accounts[each.day].push_back({blob_of(each.account)});
             }
             for (const auto& [day, of_day] : accounts) {
-                for (const Row& row : run_in_bulk(
-                         db_,
-                         "SELECT day, account, facts FROM fact_days WHERE day IN ($1, $2) AND "
-                         "account IN ({})",
-                         {day - 1, day},
-                         of_day
-                     )) {
-                    compare_all(facts_in(row));
+                for (const Day each : {day - 1, day}) {
+                    for (const Row& row : read_fact_rows(db_, each, of_day)) {
+                        compare_all(facts_in(row));
+                    }
                 }
             }
         }
