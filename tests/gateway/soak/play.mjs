@@ -1,4 +1,5 @@
 // The days and the report of tools/soak. Every day has the same work, and backups are measured between days.
+import { loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
 import { sum } from '../books.mjs';
 import { shiftClock, stopAll } from '../machine.mjs';
@@ -44,7 +45,7 @@ async function measure(name, work) {
   const used = Object.fromEntries(Object.entries(cpuSeconds()).map(([each, seconds]) => [each, seconds - before[each]]));
   used.servers = sum(Object.values(used)) - used.driver;
   const seconds = columns([(performance.now() - start) / 1000]);
-  console.log(`${name.padEnd(7)} ${seconds} s | CPU s ${columns(used, 1)} | peak MiB ${columns(peakMib())} | disk MB ${columns(await diskMb())}`);
+  console.log(`${name.padEnd(7)} ${seconds} s, load ${loadavg()[0].toFixed()} | CPU s ${columns(used, 1)} | peak MiB ${columns(peakMib())} | disk MB ${columns(await diskMb())}`);
   await saveStatements(`statements-${name.replace(' ', '-')}.txt`);
   return used;
 }
@@ -136,9 +137,9 @@ await measure('books', compareBalances);
 const peaks = Object.entries(peakMib()).filter(([name]) => name.startsWith('node ')).map(([, mib]) => mib);
 judge(Math.max(...peaks) < memoryGoalMib, `peak memory of the nodes: ${columns(peaks)} MiB, goal below ${memoryGoalMib}`);
 for (const gateway of gateways) {
-  const hasOffice = (await gateway.sql("SELECT 1 FROM pg_tables WHERE tablename = 'cases'")).length;
-  const open = hasOffice ? await gateway.sql("SELECT kind FROM cases WHERE closed IS NULL AND topic LIKE 'alarm %'") : [];
-  if (hasOffice) judge(!open.length, `open alarms of ${gateway.member}: ${open.map(({ kind }) => kind).join(', ') || 'none'}`);
+  const open = (await gateway.sql("SELECT kind FROM cases WHERE closed IS NULL AND topic LIKE 'alarm %'")).map(({ kind }) => kind);
+  // A jump of the clock can look like a paused machine.
+  judge(open.every((kind) => kind === 'gateway_was_away'), `open alarms of ${gateway.member}: ${open.join(', ') || 'none'}`);
 }
 judge(!failedActions && !stalls.size, `${failedActions} failed actions, ${stalls.size} stalls`);
 console.log(`${(sum(Object.values(cpuSeconds())) / 60).toFixed(1)} CPU-minutes in ${(process.uptime() / 60).toFixed(1)} minutes`);
