@@ -2,6 +2,7 @@
 
 #include "ledger/base/crypto.h"
 #include "tools/gateway/ride_data/deliveries.h"
+#include "tools/gateway/ride_data/fact_rows.h"
 #include "tools/gateway/ride_data/ride_holds.h"
 #include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/base/format.h"
@@ -160,12 +161,7 @@ void FactPage::read_days(std::vector<AccountDay> days) {
         return next != nullptr ? next->id : fact.link;
     };
     for (const auto& [day, of_day] : accounts) {
-        for (const Row& row : run_in_bulk(
-                 db_,
-                 "SELECT day, account, facts FROM fact_days WHERE day = $1 AND account IN ({})",
-                 {day},
-                 of_day
-             )) {
+        for (const Row& row : read_fact_rows(db_, day, of_day)) {
             StoredDay& stored = days_[account_day_of(row)];
             stored.bytes = row.text("facts");
             for (Fact& fact : facts_in(row)) {
