@@ -4,7 +4,6 @@
 #include "tools/cmd/gateway/commands.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/gateway/backup/backups.h"
-#include "tools/gateway/links/card_shapes.h"
 #include "tools/lib/version/version.h"
 
 #include <csignal>

@@ -55,6 +55,7 @@ Part reserve_part();  // POST /v1/redemptions, where the settings have [wallet]
 Part offer_details_part();
 Part wallet_part();
 Part links_part();
+Part card_shapes_part();
 Part rides_part();
 Part verdicts_part();
 Part grants_part();

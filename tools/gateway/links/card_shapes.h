@@ -16,8 +16,6 @@ namespace tanji::gateway {
 using CardShape = std::int64_t;
 using CardsByShape = std::map<CardShape, std::set<std::string>>;  // a sample of each
 
-Part card_shapes_part();
-
 CardShape shape_of_card(std::string_view card);
 void sample_card(CardsByShape& shapes, const std::string& card);
 
