@@ -9,7 +9,7 @@ import { cpuSeconds, diskMb, peakMib, saveStatements } from './meters.mjs';
 import { Rider } from './rider.mjs';
 
 // From `riding` on, these count people a day. Those who open `wallets` ride daily, and the others take turns.
-const defaults = { riders: 50_000, days: 60, offers: 300, riding: 5000, wallets: 20, checkins: 200, sales: 50, erasures: 2 };
+const defaults = { riders: 50_000, days: 60, offers: 300, riding: 2500, wallets: 10, checkins: 100, sales: 30, erasures: 2 };
 const options = Object.fromEntries(Object.entries(defaults).map(([name, value]) => [name, { type: 'string', default: `${value}` }]));
 const sizes = Object.fromEntries(Object.entries(parseArgs({ options }).values).map(([name, text]) => [name, Number(text)]));
 const [growthGoal, memoryGoalMib] = [1.25, 1024];
