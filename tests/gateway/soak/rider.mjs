@@ -71,8 +71,9 @@ export class Rider extends world.Citizen {
     const store = { get: () => this.stored, set: (text) => void (this.stored = text) };
     const phone = await sdk.open({ nodes: [node], policy, request: overHttp, random: randomBytes, store });
     const app = sdk.openApp(phone, sdk.openGateway(phone, { url: wallet.url, request: overHttp }));
-    const overview = await app.overview();
-    const [{ months }] = await Promise.all([app.verifyMonth(), app.lastRides(), app.featured(), app.unsent(), app.unread(overview)]);
+    const overview = await app.opening();
+    const featured = app.featured({ storedDetails: true });
+    const [{ months }] = await Promise.all([app.verifyMonth(), app.lastRides(), featured, app.unsent(), app.unread(overview)]);
     assert.deepEqual([overview.totalGrams, overview.points[0].available, months[0].state], [this.grams, this.purse.available(), 'verified']);
   }
 
