@@ -1,4 +1,4 @@
-// The days and the report of tools/soak. Every day has the same work, and backups are measured between days.
+// The days and the report of tools/soak. Days differ only in erasures, and backups are measured between days.
 import { loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
 import { sum } from '../books.mjs';
@@ -13,6 +13,8 @@ const defaults = { riders: 50_000, days: 60, offers: 300, riding: 2500, wallets:
 const options = Object.fromEntries(Object.entries(defaults).map(([name, value]) => [name, { type: 'string', default: `${value}` }]));
 const sizes = Object.fromEntries(Object.entries(parseArgs({ options }).values).map(([name, text]) => [name, Number(text)]));
 const [growthGoal, memoryGoalMib] = [1.25, 1024];
+// After an erasure, each node rewrites its whole state. Two periods without any show how the other costs grow.
+const hasErasures = (day) => !(day >= 13 && day <= 18) && !(day >= 47 && day <= 52);
 const wasKept = process.env.TANJI_KEEP ?? '';
 process.env.TANJI_KEEP = '1';
 let failedActions = 0;
@@ -81,7 +83,7 @@ async function playDay(day) {
   await forEach(withKeys.slice(0, sizes.checkins), (rider) => rider.checkIn());
   const killedAtSale = day === Math.ceil(sizes.days / 2) && Math.floor(sizes.sales / 2);
   await forEach(withKeys.slice(0, sizes.sales), (rider, n) => Promise.all([rider.buyCoffee(), n === killedAtSale && killLeader()]));
-  await forEach(withKeys.slice(sizes.wallets).reverse().slice(0, sizes.erasures), (rider) => rider.erase());
+  await forEach(withKeys.slice(sizes.wallets).reverse().slice(0, hasErasures(day) ? sizes.erasures : 0), (rider) => rider.erase());
   await settle();
   if (date.endsWith('-02')) {
     const month = dayOf(now() - 10 * DAY).slice(0, 7);
@@ -133,6 +135,7 @@ if (sizes.days >= 12) {
   compareDays([sizes.days, sizes.days], [10, 10]);
   compareDays([sizes.days - 4, sizes.days], [8, 12]);
 }
+if (sizes.days >= 52) compareDays([51, 52], [17, 18]);
 await measure('books', compareBalances);
 const peaks = Object.entries(peakMib()).filter(([name]) => name.startsWith('node ')).map(([, mib]) => mib);
 judge(Math.max(...peaks) < memoryGoalMib, `peak memory of the nodes: ${columns(peaks)} MiB, goal below ${memoryGoalMib}`);
