@@ -332,6 +332,7 @@ CREATE TABLE stations (scene TEXT, name TEXT, neighbours TEXT NOT NULL, PRIMARY 
 CREATE TABLE ride_refusals (scene TEXT, day BIGINT, reason TEXT, n BIGINT NOT NULL,
     PRIMARY KEY (scene, day, reason)))",
         "ALTER TABLE deliveries ADD COLUMN reports TEXT",
+        "CREATE INDEX rides_uncounted ON rides (link) WHERE wanted IS NOT NULL AND counted IS NULL",
     };
 }
 
@@ -976,11 +977,9 @@ void move_rides(Database& db, const std::string& link, const std::string& succes
 LinkRides rides_of_link(Database& db, const std::string& link) {
     LinkRides found;
     for (const Row& row : db.all(
-             for_rides_of_link(
-                 "SELECT state, COUNT(*) AS rides, SUM(micrograms) AS micrograms FROM rides",
-                 "AND state IN ('new', 'sent') AND wanted IS NOT NULL AND counted IS NULL"
-                 " GROUP BY state"
-             ),
+             "SELECT state, COUNT(*) AS rides, SUM(micrograms) AS micrograms FROM rides"
+             " WHERE link = $1 AND wanted IS NOT NULL AND counted IS NULL"
+             " AND state IN ('new', 'sent') GROUP BY state",
              {link}
          )) {
         const auto rides = static_cast<std::uint64_t>(row.integer("rides"));
