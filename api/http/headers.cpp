@@ -63,6 +63,8 @@ unsigned wait_ms(const Request& request) {
 // A smaller body fits TCP's initial congestion window, so compression would save no round trip.
 constexpr std::size_t uncompressed_bytes_max = 8'192;
 constexpr int gzip_level = 6;
+// Up to this size, the fastest level costs at most about one more packet.
+constexpr std::size_t quick_gzip_bytes_max = 32'768;
 constexpr int window_bits = 15;
 constexpr int memory_level = 8;
 
@@ -78,7 +80,8 @@ void append_little_endian(std::string& out, std::uint32_t value) {
 std::string gzip(std::string_view bytes) {
     namespace zlib = boost::beast::zlib;
     zlib::deflate_stream stream;
-    stream.reset(gzip_level, window_bits, memory_level, zlib::Strategy::normal);
+    const int level = bytes.size() <= quick_gzip_bytes_max ? 1 : gzip_level;
+    stream.reset(level, window_bits, memory_level, zlib::Strategy::normal);
     std::string out(gzip_head);
     out.resize(gzip_head.size() + stream.upper_bound(bytes.size()));
     zlib::z_params at;
