@@ -126,6 +126,11 @@ private:
         return std::move(response.body);
     }
 
+    // The index alone is not enough, because a restored ledger reuses it.
+    std::string version_of(LeafIndex leaf) const {
+        return fmt::format("{} {}", leaf, view_.leaf_text(leaf).value_or(""));
+    }
+
     // Leaves the value out if the caller has its tag. REQUIRES: `version` changes with the value.
     std::string tagged(const std::string& version, const std::function<std::string()>& value)
         const {
@@ -198,10 +203,13 @@ private:
             .member("methodology", batch.methodology);
         Titles(view_).write_member(out, "provider_name", batch.provider);
         // Each correction or revocation adds a leaf to the batch.
-        return tagged(fmt::format("{} {} {}", account_, batch.leaves.back(), out.text()), [&] {
-            out.name("page").raw(ask("listAccountRecords", {{"batch", id.hex()}}));
-            return out.close_object().take();
-        });
+        return tagged(
+            fmt::format("{} {} {}", account_, version_of(batch.leaves.back()), out.text()),
+            [&] {
+                out.name("page").raw(ask("listAccountRecords", {{"batch", id.hex()}}));
+                return out.close_object().take();
+            }
+        );
     }
 
     std::string newest_line() const {
@@ -210,7 +218,11 @@ private:
         const auto erasure = find_erasure(view_, account_);
         const std::string batches = leaf == last_issue_ ? "0" : "1";
         const std::string version = fmt::format(
-            "{} {} {} {}", account_, leaf.value_or(0), erasure ? erasure->leaf : 0, batches
+            "{} {} {} {}",
+            account_,
+            leaf ? version_of(*leaf) : "",
+            erasure ? erasure->leaf : 0,
+            batches
         );
         return tagged(version, [&] {
             return ask("listHistory", {{"expand", "source"}, {"limit", "1"}, {"batches", batches}});
