@@ -494,6 +494,9 @@ Json links_of(Gateway& gateway, std::string_view account) {
 }
 
 Json rides_by_link(Gateway& gateway, const User& user) {
+    // Providers that hang must not add up their timeouts. The wallet asks for a missing link
+    // itself.
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(2);
     Json all = json_object({});
     for (Row& link : gateway.db().all(
              "SELECT * FROM user_links WHERE account = $1 AND since IS NOT NULL AND (ended IS NULL "
@@ -502,6 +505,9 @@ Json rides_by_link(Gateway& gateway, const User& user) {
          )) {
         const Json rides = ask_rides_of_link(gateway, user, link, false);
         all.add(link.text("id"), rides);
+        if (std::chrono::steady_clock::now() > deadline) {
+            break;
+        }
     }
     return all;
 }
