@@ -8,6 +8,7 @@
 #include "api/routes/batches.h"
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
+#include "api/routes/receipts.h"
 #include "api/routes/revocations.h"
 #include "api/titles.h"
 #include "ledger/base/json.h"
@@ -43,7 +44,7 @@ public:
 
 private:
     bool may_load(const CommandId& id, const ledger::BatchRow& batch);
-    void write_batch(JsonWriter& out, const CommandId& id, const ledger::BatchRow& batch);
+    void write_batch(JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch);
     void write_grant(
         JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch, Amount points
     );
@@ -153,7 +154,7 @@ void LineSources::write(JsonWriter& out, const ledger::Leaf& leaf, const ledger:
     }
     out.name("source").open_object().member("kind", kind);
     if (batch) {
-        write_batch(out, leaf.effects.batch->id, *batch);
+        write_batch(out, leaf, *batch);
     } else if (kind == "offer" || kind == "refund") {
         write_redemption(out, leaf);
     } else if (kind == "certificate") {
@@ -166,11 +167,16 @@ void LineSources::write(JsonWriter& out, const ledger::Leaf& leaf, const ledger:
     out.close_object();
 }
 
-void LineSources::write_batch(JsonWriter& out, const CommandId& id, const ledger::BatchRow& batch) {
-    if (!may_load(id, batch)) {
+void LineSources::write_batch(
+    JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch
+) {
+    const CommandId& id = leaf.effects.batch->id;
+    // Corrections and revocations are rare, and the holder must learn which day they concern.
+    const bool is_issue = kind_of(leaf) == "ride";
+    if (is_issue ? !may_load(id, batch) : batches_max_ == 0U) {
         write_rides(out, titles_, id, batch, nullptr);
-        if (const auto allocation = find_allocation(view_, account_, id)) {
-            out.amount_member("grams", allocation->grams);
+        if (const auto grams = allocated_grams(view_, batch.leaves.at(1), leaf, account_)) {
+            out.amount_member("grams", *grams);
         }
         return;
     }

@@ -256,6 +256,16 @@ std::optional<std::size_t> search_allocations(
     return std::nullopt;
 }
 
+// Lines are sorted by account within each kind, and most accounts have one of each kind.
+std::size_t allocation_hint(const ledger::View& view, LeafIndex leaf, const std::string& account) {
+    std::size_t hint = 0;
+    scan_line_numbers(view, leaf, account, [&](std::uint32_t n) {
+        hint = n;
+        return false;
+    });
+    return hint;
+}
+
 void add_allocation_of(
     ledger::Receipt& receipt,
     PieceRoots& pieces,
@@ -405,18 +415,27 @@ std::optional<ReceiptPart> allocation_part(
     const ledger::CountRoot& tree,
     const std::string& account
 ) {
-    // Lines are sorted by account within each kind, and most accounts have one of each kind.
-    std::size_t hint = 0;
-    scan_line_numbers(view, leaf, account, [&](std::uint32_t n) {
-        hint = n;
-        return false;
-    });
     ledger::EntryList allocations(view, ledger::schema::allocations(leaf));
-    const auto n = search_allocations(allocations, tree.count, account, hint);
+    const auto n =
+        search_allocations(allocations, tree.count, account, allocation_hint(view, leaf, account));
     if (!n) {
         return std::nullopt;
     }
     return stored_part(pieces, ReceiptPart::Kind::allocation, allocations, tree, *n);
+}
+
+std::optional<Amount> allocated_grams(
+    const ledger::View& view, LeafIndex index, const ledger::Leaf& leaf, const std::string& account
+) {
+    const auto& tree = leaf.effects.allocations;
+    if (!tree || !has_allocations(view, index, *tree)) {
+        return std::nullopt;
+    }
+    ledger::EntryList allocations(view, ledger::schema::allocations(index));
+    const auto n = search_allocations(
+        allocations, tree->count, account, allocation_hint(view, index, account)
+    );
+    return n ? std::optional(ledger::read_allocation(allocations.at(*n))->grams) : std::nullopt;
 }
 
 Result<ledger::Receipt> allocation_receipt(

@@ -70,6 +70,11 @@ std::optional<ledger::ReceiptPart> allocation_part(
     const std::string& account
 );
 
+// What the leaf allocated to the account, whatever was corrected later.
+std::optional<Amount> allocated_grams(
+    const ledger::View& view, LeafIndex index, const ledger::Leaf& leaf, const std::string& account
+);
+
 // The receipt under the newest certified checkpoint, with the account's allocation as its only
 // part. REQUIRES: the view has the leaf, and the caller may read the account's history.
 Result<ledger::Receipt> allocation_receipt(

@@ -137,6 +137,8 @@ describe('the opening of a wallet', () => {
     await publish('shop.last', 20, '1');
     assert.equal(await visit('/home'), '6000; 1307; shop.last 20');
     await city.apply('activity.revoke', { batch, records: null, reason: 'other', free: false, evidence: null }, city.key('metro'));
+    const sourcesOf = async (batches) => (await (await start(me)).alone.history({ batches })).data.map(({ source }) => source);
+    assert.equal((await sourcesOf(0)).find(({ kind }) => kind === 'ride').grams, '280', 'what was issued then');
     await me.buy('shop.last');
     assert.equal(await visit(), '10000; 1027; shop.tea 50');
     await city.apply('offer.revise', termsOf('shop.tea', 300), city.key('shop'), 2);

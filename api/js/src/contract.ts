@@ -2812,8 +2812,8 @@ export interface LineSource {
     reasons: string[];
   };
   /**
-   * Only there if `batches` left `day`, `records` and `ug` null: what the account has from this
-   * batch, after corrections
+   * Only there if `batches` left `day`, `records` and `ug` null: what this leaf allocated to
+   * the account
    */
   grams?: Amount;
 }

@@ -58,20 +58,25 @@ export function Rides(shown: Shown): View {
     )}
     end=${html`<b>${signedGrams(ride.grams)}</b>`}
   />`;
-  const group = ({ day, grams, rides }: RideDay): View => html`<div>
+  const group = ({ day, grams, rides }: RideDay, isWhole: boolean): View => html`<div>
     ${head(
       day === overview.today ? say('今天', 'Today') : dayName(day),
-      html`<small>${say(`已核证 ${gramsText(grams)}`, `${gramsText(grams)} verified`)}</small>`,
+      isWhole
+        ? html`<small>${say(`已核证 ${gramsText(grams)}`, `${gramsText(grams)} verified`)}</small>`
+        : null,
     )}
     ${rides.map(row)}
   </div>`;
+  // The last day may continue on the next page.
+  const groups = (days: RideDay[], hasMore: boolean): View[] =>
+    joinDays([], days).map((day, n, all) => group(day, !hasMore || n < all.length - 1));
   return html`
     <${WaitingRides} ...${shown} />
     <${Lines}
       name="wallet rides"
       read=${app.rides}
       version=${version}
-      rows=${(days: RideDay[]) => joinDays([], days).map(group)}
+      rows=${groups}
       empty=${say('暂无已核证的记录', 'No verified records yet')}
     />
   `;
