@@ -98,7 +98,9 @@ Status write_node(
     init.settings.admin.listen = place.admin;
     if (loopback) {
         init.settings.peers.listen = place.peers;
-        init.settings.storage.cache_mb = 64;  // several nodes share one machine
+        if (alliance.nodes.size() > 1) {
+            init.settings.storage.cache_mb = 64;  // several nodes share one machine
+        }
         init.settings.storage.min_free_mb = 64;
     } else {
         init.settings.peers.listen = listen_for(place.peers);
