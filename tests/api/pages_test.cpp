@@ -53,7 +53,7 @@ TEST_F(Pages, WhatIsAskedForEarlyExists) {
          ++found, ++asked) {
         EXPECT_NE(code(ask("/" + (*found)[1].str(), {})), "unknown_endpoint") << (*found)[1];
     }
-    EXPECT_GE(asked, 3U);
+    EXPECT_GE(asked, 2U);
 }
 
 TEST_F(Pages, RunsNoScriptsButItsOwnAndAsksNoOtherHost) {

@@ -199,11 +199,14 @@ TEST_F(ReadCaches, WaitingBatchesAreThoseOfEachViewInAnyOrder) {
 
 TEST_F(ReadCaches, ListsOfRecentAndWaitingBatchesArePagedById) {
     TimeMs from = 0;
+    days_ago_ = 1;
     for (int n = 1'000; n < 1'040; ++n) {
         node_.pass(1'000);
-        ASSERT_EQ(
-            upload_container(batch(2'500 - n, {{.account = bob, .serial = ++serial_}})).status, 201
-        );
+        const Ride ride = {
+            .account = riders_.at(serial_ % 100), .metres = 1'000, .serial = ++serial_
+        };
+        const Response reply = upload_container(batch(2'500 - n, {ride}));
+        ASSERT_EQ(reply.status, 201) << reply.body;
         from = n == 1'020 ? node_.local()->head().time : from;
     }
     EXPECT_LT(find_batches_since(*node_.local(), from)->size(), 40U);
