@@ -17,7 +17,11 @@ function stepsOn(page, kind) {
   }
   async function tap(text) {
     if (kind === 'mini') await page.waitForFunction('!pageNow().data.busy || document.querySelector("dialog")');
-    await page.locator(`text="${text}"`).filter({ visible: true }).last().click();
+    const target = page.locator(`text="${text}"`).filter({ visible: true }).last();
+    if (kind === 'mini') return target.click();
+    // A row that loads between the mouse's press and release would move the target.
+    await target.click({ trial: true });
+    await target.dispatchEvent('click');
   }
   return async function does(...steps) {
     for (const step of steps.flat()) {
