@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <deque>
 #include <optional>
+#include <ranges>
 #include <tuple>
 
 namespace tanji::facts {
@@ -301,7 +302,7 @@ private:
             }
         }
         std::erase(days, nullptr);
-        std::sort(days.rbegin(), days.rend(), is_newer);
+        std::ranges::sort(std::views::reverse(days), is_newer);
         for (const LiveFact* const day : days) {
             meters_.add(*day->fact);
         }
