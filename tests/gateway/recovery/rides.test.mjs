@@ -10,7 +10,8 @@ await found();
 const node = await metro.proxy();
 
 const pointsOf = (all) => Promise.all(all.map((each) => each.points()));
-const file = (...rows) => deliver(`${fresh().replace(/\d/g, '')}x.csv`, rows);
+// A name that resembles a card would be masked.
+const file = (...rows) => deliver(`${fresh().replace(/.{3}/g, '$&x')}.csv`, rows);
 const decide = ({ delivery }, verb, body = {}) => metro.call(`/v1/deliveries/${delivery}/${verb}`, body);
 const replace = async (old, delivery) => ok(await decide(delivery, 'accept', { replaces: old.delivery })).preview;
 const recordReads = () => node.seen.filter(({ path }) => path.includes('/records')).length;
