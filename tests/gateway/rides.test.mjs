@@ -453,7 +453,7 @@ describe('rides', () => {
     await hears(/"headless.csv" is in .* unreadable .*: there is no column card/);
     await hears(/"20270610-\D*\*\*\*.csv" is in .* unreadable .*: 4 rows gave no ride; 4 × \w+, first in line 2/);
     await hears(/"cut.xlsx" is in .* unreadable .*: the file is cut off/);
-    await hears(/"\\xb5\\xd8.csv" is in .* unreadable .*: the file is empty/);
+    await hears(/"地.csv" is in .* unreadable .*: the file is empty/);
     await hears(/"mostly.csv": 2 rows gave no ride; 1 × input_out_of_range, first in line 8; 1 × \w+, first in line 7/);
 
     const aside = () => fs.readdirSync(`${inbox}/unreadable`, 'buffer');
