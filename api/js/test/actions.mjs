@@ -23,7 +23,7 @@ for (const [kind, name] of Object.entries({ methodologies: 'methodology', factor
   }
   replies[`/v1/${kind}`] = { data, next: null };
 }
-const internal = { call: async (path) => replies[path.split('?')[0]], stored: () => ({ account: '', utcOffsetMinutes: 480 }) };
+const internal = { policy: '', call: async (path) => replies[path.split('?')[0]], stored: () => ({ account: '', utcOffsetMinutes: 480 }) };
 const actions = await openService({ internal, account: () => '', now: () => now }).actions();
 const savings = new Map(actions.map(({ methodology, saving }) => [methodology, saving.en]));
 

@@ -11,11 +11,11 @@ import type { Stored } from './context.js';
 export type PartName = Exclude<keyof HomeParts, 'refused'>;
 export type TaggedParts = { [name: string]: { tag: string; value?: unknown } };
 
-interface News {
+export interface News {
   rides: { [link: string]: LinkStatus['rides'] };
   message: number;
 }
-type MeWithNews = Me & { news?: News };
+export type MeWithNews = Me & { news?: News };
 
 interface Opening {
   account: string;
