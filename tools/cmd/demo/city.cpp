@@ -64,7 +64,7 @@ constexpr std::array<DemoGateway, 5> demo_gateways = {{
               "This account is for the demo only. No personal data is collected.\n"},
     {.member = "metro",
      .signs = {"activity.revoke", "activity.submit"},
-     .scopes = R"("links", "rides")",
+     .scopes = R"("links", "rides", "deliveries")",
      .part = rides_part,
      .methodology = "metro-shenzhen@1",
      .terms = "我同意演示地铁将此乘车码的乘车时间和里程提供给碳账本成员，用于核算减排量、"
@@ -74,7 +74,7 @@ constexpr std::array<DemoGateway, 5> demo_gateways = {{
               "have them erased. I can unlink the card at any time.\n"},
     {.member = "ev",
      .signs = {"activity.revoke", "activity.submit"},
-     .scopes = R"("links", "rides")",
+     .scopes = R"("links", "rides", "deliveries")",
      .part = rides_part,
      .methodology = "bike-demo@1",
      .terms = "我同意演示充电将我的骑行时间和里程提供给碳账本成员，用于核算减排量、发放积分。"
