@@ -87,15 +87,14 @@ set(with_elections alarms away backup chain chain_contradiction chain_move clust
     kill_rounds membership mixed newer_rules_in_use operate poison proxies race records rewritten rules_4 snapshot
     large_state stopped timestamps trust two_away two_tills wrong_time)
 # These run in `tools/test`. All others have the label `full`, and run in `tools/test --full`.
-set(essential audit corrections crowds forget gateway_shop importing kill_rounds quickstart race readme receipts reference
-    snapshot timestamps tutorial wallet)
+set(essential audit corrections crowds forget importing kill_rounds manual race reference snapshot timestamps wallet)
 # Each has its own ports, below those that Linux gives to clients.
 list(LENGTH stories story_count)
 math(EXPR ports_of_a_story "12000 / ${story_count}")
 set(first_port 20000)
 foreach(path ${stories})
     cmake_path(GET path STEM story)
-    file(STRINGS ${path} replays_a_page REGEX "/replay")
+    file(STRINGS ${path} replays_a_page REGEX "/replay|/manual")
     if(replays_a_page)  # it needs a whole hundred
         math(EXPR first_port "(${first_port} + 99) / 100 * 100")
     endif()

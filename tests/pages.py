@@ -12,6 +12,7 @@ manual, only links are checked.
 - The index lists every page, both languages have the same pages, and no guide names a release or a rules version.
 - Each line in a code block of a Chinese page also stands in one of an English page, except for words in Chinese.
 - A Chinese page links to no English page, except in its language switch and to references marked （英文）.
+- A test plays every console example, unless examples.py gives a reason, and no page starts a demo of its own.
 - The fields of each command in docs/rules.md are those of the contract, which has the layout of format_openapi.py.
 - Each refusal is described once, and in the words that docs/contributing.md asks for (refusals.py, wording.py).
 """
@@ -192,6 +193,7 @@ def faults_of_guides() -> Iterator[str]:
 
 def check_code(pages: list[Path]) -> Iterator[str]:
     import command_fields  # these read the contract and the code, which a manual alone does not have
+    import examples
     import format_openapi
     import refusals
     import wording
@@ -211,6 +213,7 @@ def check_code(pages: list[Path]) -> Iterator[str]:
     yield from unlisted_pages(Path("docs/zh/README.md"), {*chinese})
     yield from faults_of_guides()
     yield from lost_addresses()
+    yield from examples.faults()
     yield from format_openapi.differences()
     yield from command_fields.differences()
     yield from refusals.differences()

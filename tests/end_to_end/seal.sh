@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A mirror publishes SM2 seals. Receipts carry them, a library other than OpenSSL verifies one, and the audit
 # recomputes them. Wrong signers publish nothing, and wrong receipts and logs are refused. A synthetic log of
-# several tiles is then sealed in steps, across a kill and damaged files. The manual's example runs last.
+# several tiles is then sealed in steps, across a kill and damaged files.
 #
 #     tests/end_to_end/seal.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
@@ -197,5 +197,4 @@ for _ in 1 2; do seal 0 source steps --all; done
 kept=(steps/log/sm3/seals/*1001-*)
 [ ${#kept[@]} = 4 ] || fail "a seal has replaced another of the same second"
 
-"$root/tests/end_to_end/replay" "$programs" docs/seal.md
 echo "seal: ok"

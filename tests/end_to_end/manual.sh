@@ -1,0 +1,68 @@
+#!/usr/bin/env bash
+# The manual's examples all run on the README's one city, in any order, and leave files only where git ignores them.
+#
+#     tests/end_to_end/manual.sh FOLDER_OF_THE_PROGRAMS [en|zh [PAGE…]]
+#
+# Without PAGE, tests/examples.py chooses the pages and their order. Each page gets a new shell.
+set -euo pipefail
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+programs=$(realpath -m "${1:?usage: manual.sh FOLDER_OF_THE_PROGRAMS [en|zh [PAGE…]]}")
+"$root/tests/needs" "$programs"/{tanji,tanjid,tanji-gateway}
+python3 -c 'import cryptography' 2>/dev/null || PATH=/usr/bin:$PATH # Debian's package is for Debian's Python
+pages=${*:3}
+[ -n "$pages" ] || pages=$(python3 "$root/tests/examples.py" "${2:-en}")
+
+fail() {
+    echo "manual: $1"
+    exit 1
+}
+
+# A missing tool skips only the page that needs it.
+can_use() {
+    local status=0
+    "$root/tests/needs" "$@" || status=$?
+    [ "$status" = 0 ] || [ "$status" = 77 ] || exit "$status"
+    return "$status"
+}
+
+chain=()
+if can_use anvil; then
+    chain=(--chain "$root/tests/chain/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil")
+fi
+
+TANJI_CITY=$(mktemp -d)
+export TANJI_CITY TANJI_TEST_PORTS=${TANJI_TEST_PORTS:-$((20000 + RANDOM % 100 * 100))-}
+port=$(((${TANJI_TEST_PORTS%-*} + 99) / 100 * 100 + 60))
+mkdir "$TANJI_CITY"/{folder,home}
+cd "$TANJI_CITY/folder"
+mkfifo ../keyboard
+touch ../screen
+
+# The demo has a terminal, because it reads keys.
+start=("$programs/tanjid" demo --city --keep demo --port "$port" "${chain[@]}")
+HOME=$TANJI_CITY/home SHELL=$BASH NO_COLOR=1 LC_ALL=C.UTF-8 \
+    script -qfc "exec ${start[*]@Q}" /dev/null <../keyboard >../screen 2>&1 &
+city=$!
+stop() {
+    kill "$city" 2>/dev/null || true
+    wait "$city" || true
+    rm -rf "$TANJI_CITY"
+}
+trap stop EXIT
+exec 4>../keyboard
+until grep -qF '[q] quit' ../screen; do
+    kill -0 "$city" 2>/dev/null || fail "the city does not start: $(cat ../screen)"
+    sleep 0.2
+done
+
+grep -qxF /demo/ "$root/.gitignore" || fail "git does not ignore the city's folder"
+for page in $pages; do
+    case $page in
+        README.md | docs/zh/README.md) [ "${#chain[@]}" != 0 ] || continue ;;
+        */quickstart.md) can_use cryptography javac || continue ;;
+    esac
+    timeout --foreground 600 "$root/tests/end_to_end/replay" "$programs" "$page" </dev/null || fail "$page fails or hangs"
+    stray=$(find . -mindepth 1 -maxdepth 1 ! -name demo ! -name packs)
+    [ -z "$stray" ] || fail "$page leaves files outside demo/: $stray"
+done
+echo "manual: ok"
