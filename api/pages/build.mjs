@@ -48,10 +48,14 @@ const earlyForAll = ['log/policy', 'v1'];
 const earlyExceptInWallet = ['log/savings/2', 'v1/leaves/0/receipt', 'v1/factors?limit=500'];
 const early = [...earlyForAll, ...earlyExceptInWallet];
 
-/** An HTML file that loads these styles and this script. `more` stands before both. */
-function pageWith(styles, script, more = '') {
-  const links = more + styles.map((name) => `<link rel="stylesheet" href="pages/${name}">`).join('');
-  const page = put(read('src/index.html'), '<!-- style -->', links);
+const styleLink = (name, more = '') => `<link rel="stylesheet" href="pages/${name}"${more}>`;
+
+/** The attributes by which src/staff_style.ts switches between two style sheets. */
+const switched = [' id="public-style"', ' id="staff-style" media="not all"'];
+
+/** An HTML file with these links, which loads this script. */
+function pageWith(links, script) {
+  const page = put(read('src/index.html'), '<!-- style -->', links.join(''));
   return put(page, '<!-- script -->', `<script type="module" src="pages/${script}"></script>`);
 }
 
@@ -102,7 +106,7 @@ async function buildPages() {
   const made = await build({
     ...options,
     plugins: [oneFirstChunk],
-    entryPoints: ['src/main.ts', 'src/style.css'],
+    entryPoints: ['src/main.ts', 'src/style.css', 'src/staff.css'],
     format: 'esm',
     splitting: true,
     entryNames: '[name]-[hash]',
@@ -112,7 +116,8 @@ async function buildPages() {
   const preloader = preloaderOf(made.metafile);
   const files = [...named(made), preloader];
   const links = `<script async fetchpriority="high" src="pages/${preloader[0]}"></script>` + linksOfFirstPage(made.metafile);
-  const page = pageWith([nameOf(files, 'style', '.css')], nameOf(files, 'main', '.js'), links);
+  const onDemand = `<link rel="stylesheet" data-href="pages/${nameOf(files, 'staff', '.css')}"${switched[1]}>`;
+  const page = pageWith([links, styleLink(nameOf(files, 'style', '.css'), switched[0]), onDemand], nameOf(files, 'main', '.js'));
   return { files: [...files, ['index.html', page]], inputs: Object.keys(made.metafile.inputs) };
 }
 
@@ -137,7 +142,7 @@ async function buildOperatorPage(style) {
     define: { SAVED: 'false', EARLY: '[]' },
   });
   const files = named(made);
-  const page = pageWith([style, nameOf(files, 'operator', '.css')], nameOf(files, 'operator', '.js'));
+  const page = pageWith([styleLink(style), styleLink(nameOf(files, 'operator', '.css'))], nameOf(files, 'operator', '.js'));
   return { files: [...files, ['operator.html', page]], inputs: Object.keys(made.metafile.inputs) };
 }
 
@@ -150,16 +155,18 @@ async function buildReference() {
   return [style, footer, ['api.html', referencePage(JSON.parse(read('../openapi.json')), style[0], footer[0])]];
 }
 
-/** One file. Its policy allows exactly this script and this style, and requests to `servers`. */
-async function buildWhole(script, style, servers, define) {
-  const made = await build({ ...options, entryPoints: [script, style], format: 'iife', define });
-  const textOf = (end) => made.outputFiles.find(({ path }) => path.endsWith(end)).text;
-  const [code, look] = [textOf('.js'), textOf('.css')];
+/** One file. Its policy allows exactly this script and these styles, and requests to `servers`. */
+async function buildWhole(script, styles, servers, define) {
+  const made = await build({ ...options, entryPoints: [script, ...styles], format: 'iife', define });
+  const textsOf = (end) => made.outputFiles.filter(({ path }) => path.endsWith(end)).map(({ text }) => text);
+  const [[code], sheets] = [textsOf('.js'), textsOf('.css')];
+  const allowed = (text) => `'sha256-${digest(text, 'base64')}'`;
   const policy =
-    `default-src 'none'; script-src 'sha256-${digest(code, 'base64')}'; ` +
-    `style-src 'sha256-${digest(look, 'base64')}'; img-src data: blob:; connect-src ${servers}; ` +
+    `default-src 'none'; script-src ${allowed(code)}; ` +
+    `style-src ${sheets.map(allowed).join(' ')}; img-src data: blob:; connect-src ${servers}; ` +
     `base-uri 'none'; form-action 'none'`;
-  const head = `<meta http-equiv="Content-Security-Policy" content="${policy}"><style>${look}</style>`;
+  const elements = sheets.map((sheet, n) => `<style${sheets.length > 1 ? switched[n] : ''}>${sheet}</style>`);
+  const head = `<meta http-equiv="Content-Security-Policy" content="${policy}">${elements.join('')}`;
   const page = put(read('src/index.html'), '<!-- style -->', head);
   const text = put(page, '<!-- script -->', '').replace('</body>', () => `<script>${code}</script></body>`);
   return { text, inputs: Object.keys(made.metafile.inputs) };
@@ -188,11 +195,11 @@ function marked(name, text) {
 const { files, inputs } = await buildPages();
 const worker = await buildWorker(files.map(([name]) => name).filter((name) => name !== 'index.html'));
 const operatorPage = await buildOperatorPage(nameOf(files, 'style', '.css'));
-const { text: saved } = await buildWhole('src/main.ts', 'src/style.css', 'http: https:', { SAVED: 'true', EARLY: '[]' });
-const importPage = await buildWhole('src/import/main.ts', 'src/import.css', "'self'", { SAVED: 'false', EARLY: '[]' });
+const { text: saved } = await buildWhole('src/main.ts', ['src/style.css', 'src/staff.css'], 'http: https:', { SAVED: 'true', EARLY: '[]' });
+const importPage = await buildWhole('src/import/main.ts', ['src/import.css'], "'self'", { SAVED: 'false', EARLY: '[]' });
 // It reads from a node that its gateway names, like a saved page. The gateway's own policy allows only that node.
-const office = await buildWhole('src/office/main.ts', 'src/office.css', 'http: https:', { SAVED: 'true', EARLY: '[]' });
-const verifier = await buildWhole('src/console/main.ts', 'src/style.css', 'http: https:', { SAVED: 'true', EARLY: '[]' });
+const office = await buildWhole('src/office/main.ts', ['src/office.css'], 'http: https:', { SAVED: 'true', EARLY: '[]' });
+const verifier = await buildWhole('src/console/main.ts', ['src/staff.css'], 'http: https:', { SAVED: 'true', EARLY: '[]' });
 const reference = await buildReference();
 rmSync(folder, { recursive: true, force: true });
 for (const name of ['import', 'office']) mkdirSync(join(folder, name), { recursive: true });

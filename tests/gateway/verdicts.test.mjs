@@ -531,7 +531,7 @@ describe('verdicts', () => {
       await page.fill('[name=records]', `${wrong.index}`);
       await page.selectOption('[name=reason]', 'false_data');
       await page.check('[name=free]');
-      await page.click('[data-take-back] .buttons button:not(.quiet)');
+      await page.click('[data-take-back] .buttons .primary');
       await page.fill('[name=confirm]', '1');
       await page.click('[data-revoke]');
       await page.locator('[data-revoked]').waitFor();

@@ -1,24 +1,27 @@
-// The frame around every page: the ledger's name, the language, the menu, and who signed.
+// The frame around the public pages: the ledger's name, the language, the menu, and who signed.
 import './polyfills/functions.js';
 import type { FooterLink } from '../../js/src/contract.js';
 import { Newcomer } from './first/newcomer.js';
 import { askJson, askRoot, isSaved, nodeAddress } from './node.js';
 import { Menu, Questions, titleOfPage } from './menu.js';
+import { languageButton, skipLink, useEvents } from './office/window.js';
 import { AskForNode } from './parts/ask_node.js';
 import { Guarded } from './parts/guarded.js';
 import { Problems, Waiting } from './parts/marks.js';
-import { siteLinks } from './parts/site_links.js';
+import { pageSource, siteLinks } from './parts/site_links.js';
 import { TrustAlarm, TrustBar } from './parts/trust_bar.js';
 import { laterPages, readyPages } from './pages.js';
 import { type Route, routeOf, to } from './route.js';
-import { type Bilingual, languageNow, say, setLanguage, titleOf } from './text.js';
+import { type Bilingual, languageNow, say, titleOf } from './text.js';
 import { type View, html, useAnswer, useEffect, useLayoutEffect, useState } from './view.js';
 
 // From here, so that it is in the first chunk (see build.mjs).
 export { withPolyfills } from './polyfills/elements.js';
 
-/** Pages for work, where questions of citizens would be in the way. */
-const desks = ['shop', 'verifier'];
+/** Such a page also keeps its state while the rest of the address changes. */
+const hasOwnFrame = ({ name, rest }: Route): boolean =>
+  ['wall', 'wallet', 'shop', 'verifier'].includes(name) ||
+  (name === 'proposals' && Boolean(rest[0]));
 
 interface Root {
   name: Bilingual;
@@ -32,7 +35,6 @@ interface HeadProps {
   root: Root | null;
   isOpen: boolean;
   toggle: () => void;
-  redraw: () => void;
 }
 
 /** The ledger's name. What stands in brackets, such as "(synthetic data)", is smaller. */
@@ -42,16 +44,10 @@ function Name({ root }: { root: Root | null }): View {
   return html`<a class="brand" href=${to('')}>${name}${more && html` <small>${more}</small>`}</a>`;
 }
 
-function Head({ root, isOpen, toggle, redraw }: HeadProps): View {
-  const change = (): void => {
-    setLanguage(languageNow() === 'zh' ? 'en' : 'zh');
-    redraw();
-  };
+function Head({ root, isOpen, toggle }: HeadProps): View {
   return html`<header>
     <${Name} root=${root} />
-    <button class="plain" lang=${languageNow() === 'zh' ? 'en' : 'zh'} onClick=${change}>
-      ${languageNow() === 'zh' ? 'English' : '中文'}
-    </button>
+    ${languageButton()}
     <button
       id="open-menu"
       class="plain"
@@ -83,15 +79,15 @@ function Opened({ route }: { route: Route }): View {
     `;
   const page = ready ?? value;
   if (!page) return Waiting();
-  // With a key, the state of a page ends with it. The wallet's screens share theirs.
-  const key = route.name === 'wallet' ? route.name : [route.name, ...route.rest].join('/');
+  // With a key, the state of a page ends with it.
+  const key = hasOwnFrame(route) ? route.name : [route.name, ...route.rest].join('/');
   return html`<${Guarded} key=${key}><${page} ...${route} /><//>`;
 }
 
 function Foot({ root, page }: { root: Root | null; page: string }): View {
   return html`<footer>
     ${page !== '' && html`<${Guarded}><${TrustBar} /><//>`}
-    ${!desks.includes(page) && html`<${Questions} />`}
+    <${Questions} />
     <p>
       <small>
         ${say(
@@ -99,11 +95,7 @@ function Foot({ root, page }: { root: Root | null; page: string }): View {
           "Your browser verified the ticked items against the members' signatures. Other items are unverified.",
         )}
         ${' '}
-        ${isSaved
-          ? html`${say('节点', 'Node')} ${nodeAddress()}`
-          : html`<a href="pages/tanji.html">
-              ${say('下载离线版', 'Download the offline version')}
-            </a>`}
+        ${pageSource()}
         ${' · '}
         <a href="${nodeAddress()}pages/api.html">API</a>
         ${' · '}Tanji ${String(root?.version ?? '').replace(/~.*/, '')}
@@ -151,6 +143,7 @@ export function App(): View {
 
 function Frame(): View {
   const route = useRoute();
+  useEvents('languagechange');
   const [, setDrawn] = useState(0);
   const [isOpen, setOpen] = useState(false);
   const redraw = (): void => setDrawn((n) => n + 1);
@@ -160,17 +153,16 @@ function Frame(): View {
   };
   const { value: root } = useAnswer('root', askRoot<Root>);
   const title = titleOfPage(route.name);
-  const hasOwnFrame = route.name === 'wall' || route.name === 'wallet';
   const canSignUp = !isSaved && Boolean(root?.gateways?.wallet);
   const isFirst = route.name === ''; // says itself who signed
   useEffect(() => {
     document.documentElement.lang = languageNow();
     document.title = `${title}${title && ' · '}${titleOf(root?.name, 'Tanji')}`;
   });
-  if (hasOwnFrame) return html`<${Opened} route=${route} />`;
+  if (hasOwnFrame(route)) return html`<${Opened} route=${route} />`;
   return html`<div class="frame">
-    <a class="skip" href="#page" onClick=${skip}>${say('跳到内容', 'Skip to the content')}</a>
-    <${Head} root=${root} isOpen=${isOpen} toggle=${() => setOpen(!isOpen)} redraw=${redraw} />
+    ${skipLink()}
+    <${Head} root=${root} isOpen=${isOpen} toggle=${() => setOpen(!isOpen)} />
     ${isOpen && html`<${Menu} route=${route} redraw=${redraw} close=${close} />`}
     <main id="page" tabindex="-1">
       ${!isFirst && html`<${TrustAlarm} />`}
@@ -180,9 +172,4 @@ function Frame(): View {
     </main>
     <${Foot} root=${root} page=${route.name} />
   </div>`;
-}
-
-function skip(event: Event): void {
-  event.preventDefault();
-  document.getElementById('page')?.focus();
 }

@@ -2,6 +2,7 @@
 // pages_later.ts if it is large.
 import overview from './pages/overview.js';
 import type { PageView } from './route.js';
+import { loadStaffStyle } from './staff_style.js';
 
 type Read = typeof import('./pages_read.js');
 type Later = Omit<typeof import('./pages_later.js'), 'DemoRole'>;
@@ -10,6 +11,8 @@ const read = (name: keyof Read) => async (): Promise<PageView> =>
   (await import('./pages_read.js'))[name];
 const later = (name: keyof Later) => async (): Promise<PageView> =>
   (await import('./pages_later.js'))[name];
+const forStaff = (name: keyof Later) => async (): Promise<PageView> =>
+  (await Promise.all([later(name)(), loadStaffStyle()]))[0];
 
 export const readyPages = new Map<string, PageView>([['', overview]]);
 
@@ -33,10 +36,10 @@ export const laterPages = new Map<string, () => Promise<PageView>>([
   ['declarations', later('declarations')],
   ['inventories', later('inventories')],
   ['inventory', later('inventory')],
-  ['proposals', later('proposals')],
+  ['proposals', forStaff('proposals')],
   ['report', later('report')],
-  ['shop', later('shop')],
-  ['verifier', later('verifier')],
+  ['shop', forStaff('shop')],
+  ['verifier', forStaff('verifier')],
   ['verify', later('verify')],
   ['wall', later('wall')],
   ['wallet', async () => (await import('./pages/wallet.js')).default],

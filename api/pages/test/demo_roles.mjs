@@ -20,7 +20,7 @@ async function reloadUntil(page, selector, hasText) {
 /** Each does its task, calls `see` on its first screen and `follow` at the end, and checks the effect. */
 export const tasks = {
   async cashier(page, see, follow) {
-    await shows(page, 'h1', 'Demo shop');
+    await shows(page, '.brand', 'Demo shop');
     await see();
     await page.click('[data-demo-scan]');
     await page.click('[data-sell]');

@@ -285,8 +285,8 @@ async function twoProgrammes({ page }) {
   const none = { count: 0, points: '0', value: '0' };
   const day = (programme, value) => ({ programme, currency: 'CNY', sold: { count: 1, points: '100', value }, refunded: none, unpaid: none });
   await page.route('**/v1/sales/days?*', (route) => route.fulfill({ json: { data: [day('a', '1000000'), day('b', '2000000')], next: null } }));
-  await page.click('.rooms a[href="#/shop/sales"]');
-  await page.click('.rooms a[href="#/shop"]');
+  await page.click('nav a[href="#/shop/sales"]');
+  await page.click('nav a[href="#/shop"]');
   await page.getByText('Today 2 sold · ¥3.00', { exact: true }).waitFor();
 }
 
@@ -298,7 +298,7 @@ async function refund(till) {
     await page.locator('[data-sale=sale]').nth(row).getByRole('button').click();
     await page.fill('.refund input[name=points]', points);
     if (row === 0) await look(till, 'refund');
-    await page.click('.refund .key:not(.quiet)');
+    await page.click('.refund .key.primary');
     const text = await answered(till, outcome);
     must(outcome === 'good' || text.includes('15'), `the refusal does not name the limit: ${text}`);
     if (outcome === 'good') await refundIsNoSale(till, text);
@@ -319,7 +319,7 @@ async function refundOnce(till) {
   for (let times = 0; times < 2; times += 1) {
     await page.locator('[data-sale=sale]').first().getByRole('button').click();
     await page.fill('.refund input[name=points]', '2');
-    await page.click('.refund .key:not(.quiet)');
+    await page.click('.refund .key.primary');
     await page.waitForSelector('[data-ticket=wait]');
     await next(till);
   }

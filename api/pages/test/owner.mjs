@@ -42,12 +42,12 @@ async function open(browser, room, member, options = {}) {
   if (!member) return window;
   await window.page.setInputFiles('input[name=file]', shop.keyFile(member));
   await window.page.click('.key-file .key');
-  await window.page.waitForSelector('.rooms');
+  await window.page.waitForSelector('nav a');
   return window;
 }
 
 async function go({ page }, room) {
-  await page.click(`.rooms a[href$="${room}"]`);
+  await page.click(`nav a[href$="${room}"]`);
 }
 
 /** Signs what stands there in words, and says whether they were `expected`. */

@@ -140,7 +140,7 @@ const scenes = {
     return capture(page);
   },
   async vote({ url, open }) {
-    const page = await open(`${url}/?demo=official`);
+    const page = await open(`${url}/?demo=official`, { ...desktop, height: 920 });
     await shows(page, '[data-signer] button');
     return capture(page);
   },
@@ -164,7 +164,7 @@ const scenes = {
     return capture(page);
   },
   async verifier({ url, open, press }) {
-    const page = await open(`${url}/?demo=verifier`);
+    const page = await open(`${url}/?demo=verifier`, { ...desktop, height: 920 });
     await page.locator('.due li a').first().click();
     await press(page, '全部展开', 'Expand all');
     return capture(page);

@@ -119,7 +119,7 @@ async function openRefund(till, code) {
 }
 
 async function submit(till) {
-  await till.page.click('.refund .key:not(.quiet)');
+  await till.page.click('.refund .key.primary');
   const { look: outcome, text } = await outcomeAt(till);
   assert.equal(outcome, 'good', text);
   return text;
@@ -166,7 +166,7 @@ async function tillAndUnknownOutcome(till) {
     posts += 1;
     return route.fulfill({ status: 410, json: { status: 410, code: 'command_too_old', retryable: false } });
   });
-  await till.page.click('.refund .key:not(.quiet)');
+  await till.page.click('.refund .key.primary');
   await outcomeAt(till);
   await till.page.reload();
   const { text } = await outcomeAt(till);

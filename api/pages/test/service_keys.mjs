@@ -87,7 +87,7 @@ async function tillRefund(browser) {
   await till.page.fill('.refund [name=points]', '20');
   await till.page.waitForFunction(() => document.querySelector('.refund [name=units]').value === '2');
   await till.page.fill('.refund [name=units]', '1');
-  await till.page.click('.refund .key:not(.quiet)');
+  await till.page.click('.refund .key.primary');
   const { look, text } = await outcomeAt(till);
   assert.equal(look, 'good', text);
   assert.equal(await stockOf('mug'), 6);

@@ -212,8 +212,9 @@ describe('decisions in the browser', { skip }, () => {
     assert.match(await flat(office, '[data-open]'), /\d in favour so far; this proposal needs \d of the \d governing members/);
     await follow(office, node, () => press(office, 'Vote'));
     await chooseKey(node);
-    assert.match(await flat(node), /electric bus 26\.9 g per km → 25\.05 g per km, from 1 Jan .* No gap.* keep a factor\. unverified.* With your approval, the proposal passes/);
-    assert.match(await flat(node), /Proposed by [^·]+ unverified ·/);
+    assert.match(await flat(node), /electric bus 26\.9 g per km → 25\.05 g per km, from 1 Jan .* No gap.* keep a factor\.\*.* With your approval, the proposal passes/);
+    assert.match(await flat(node), /Proposed by [^·]+\* ·/);
+    assert.deepEqual((await flat(node)).match(/Reported by this node|unverified/g), ['Reported by this node']);
     assert.equal(await node.page.locator('[data-raw]').count(), 0);
     await look(node, 'decisions-vote');
     await press(node, 'Approve and sign');
@@ -311,7 +312,7 @@ describe('decisions in the browser', { skip }, () => {
     assert.match(await flat(node), /Wait before points can be spent 0 days → 9 days/);
     assert.doesNotMatch(await flat(node), /It also sets/);
     assert.deepEqual(await shownWith('programmes/green-points', (told) => ({ ...told, version: told.version - 1 })), [[], 1]);
-    assert.match(await flat(node), new RegExp(`unverified .* The node does not show version ${terms.version} as published.* It also sets.* Life of points.* Budget for bonus points`));
+    assert.match(await flat(node), new RegExp(`published version \\d+\\* .* The node does not show version ${terms.version} as published.* It also sets.* Life of points.* Budget for bonus points`));
     await look(node, 'decisions-withheld');
 
     await sign(node, 'Vote against');

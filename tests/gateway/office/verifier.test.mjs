@@ -122,7 +122,7 @@ describe("the console in a verifier's office", () => {
     await page.locator('[name=which]').first().check();
     await page.fill('[name=records]', '0');
     await page.selectOption('[name=reason]', 'false_data');
-    await page.click('[data-take-back] .buttons button:not(.quiet)');
+    await page.click('[data-take-back] .buttons .primary');
     await page.fill('[name=confirm]', '1');
     await page.click('[data-revoke]');
     await page.waitForSelector('[data-revoked]');

@@ -1,14 +1,14 @@
-// The frame of the console in the back office: the login, the way back, and links to the node's pages.
+// The console in the back office: the login, and links to the node's pages.
 import { nodeAddress } from '../node.js';
 import { type GatewayInfo, hasToken, sessionChanged } from '../office/api.js';
 import { Login } from '../office/login.js';
 import { withLanguage } from '../office/node_link.js';
-import { languageButton, useEvents } from '../office/window.js';
+import { useEvents } from '../office/window.js';
+import { Entrance } from '../office/workplace.js';
 import Page from '../pages/verifier.js';
-import { Guarded } from '../parts/guarded.js';
-import { TrustAlarm } from '../parts/trust_bar.js';
+import { useMembers } from '../parts/names.js';
 import { routeOf } from '../route.js';
-import { languageNow, say } from '../text.js';
+import { languageNow, say, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
 import { officeOf } from './requests.js';
 
@@ -27,22 +27,11 @@ export function Console({ about }: { about: GatewayInfo }): View {
   useEvents(sessionChanged);
   document.documentElement.lang = languageNow();
   document.title = say('核查台', 'Verifier console');
-  const route = routeOf(location.hash);
-  return html`<div class="frame">
-    <header>
-      <a class="brand" href="./">← ${say('运营后台', 'Back office')}</a>
-      ${languageButton()}
-    </header>
-    <main onClick=${openAtNode}>
-      ${!hasToken() && html`<div class="verifier">
-        <div class="fields"><${Login} about=${about} /></div>
-      </div>`}
-      <div hidden=${!hasToken()}>
-        <${TrustAlarm} />
-        <${Guarded} key=${route.rest.join('/')}>
-          <${Page} ...${route} office=${officeOf(about.member)} />
-        <//>
-      </div>
-    </main>
-  </div>`;
+  const owner = titleOf(useMembers().get(about.member), about.member);
+  return html`
+    ${!hasToken() && html`<${Entrance} owner=${owner}><${Login} about=${about} /><//>`}
+    <div hidden=${!hasToken()} onClick=${openAtNode}>
+      <${Page} ...${routeOf(location.hash)} office=${officeOf(about.member)} />
+    </div>
+  `;
 }

@@ -22,19 +22,7 @@ import { withLanguage } from './node_link.js';
 import { type OfficeContext, rolesText, staffName, whenLoaded } from './parts.js';
 import { type Section, sections } from './sections.js';
 import { languageButton, useEvents } from './window.js';
-
-const logo = html`<svg width="30" height="30" viewBox="0 0 30 30" aria-hidden="true">
-  <rect width="30" height="30" rx="7" fill="#1a2a21" />
-  <path d="M8 7h6v7H8zM16 7h6v7h-6zM8 16h6v7H8z" fill="#ffc53d" />
-  <path d="M16 16h6v7h-6z" fill="#5c7065" />
-</svg>`;
-
-const officeName = (): string => say('碳迹运营后台', 'Tanji back office');
-
-const brand = (name: string): View => html`<div class="brand">
-  ${logo}
-  <div><b>${name}</b><small>${officeName()}</small></div>
-</div>`;
+import { Entrance, Workplace, brand, menuLink, officeName } from './workplace.js';
 
 async function logOut(): Promise<void> {
   await post('v1/session/end').catch(() => null);
@@ -70,22 +58,15 @@ function Menu({
   current?: Section;
 }): View {
   const { about, me } = context;
-  const entry = (section: Section): View => html`<a
-    href="#/${section.name}"
-    aria-current=${section === current ? 'page' : undefined}
-  >
-    <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d=${section.icon} /></svg>
-    ${section.title}
-  </a>`;
-  return html`<nav>
-    ${brand(context.memberName(about.member))}
-    ${offered.map(entry)}
+  return html`
+    ${brand(context.memberName(about.member), officeName())}
+    ${offered.map((section) => menuLink(`#/${section.name}`, section, section === current))}
     <hr />
     ${about.parts.includes('verdicts') && context.may('data', 'manager') && html`<a
       class="outside"
       href="verifier#/verifier"
     >
-      ${say('核查工作台', 'Verifier console')}
+      ${say('核查台', 'Verifier console')}
     </a>`}
     ${nodeLinks(context)}
     <div class="me">
@@ -103,7 +84,7 @@ function Menu({
         )}
       </p>`}
     </div>
-  </nav>`;
+  `;
 }
 
 function Layout({
@@ -120,13 +101,10 @@ function Layout({
       context.may(...roles) && (parts?.some((part) => context.about.parts.includes(part)) ?? true),
   );
   const current = offered.find((each) => each.name === name) ?? offered[0];
-  return html`<div class="workplace">
-    <${Menu} context=${context} offered=${offered} current=${current} />
-    <div class="workspace">
-      <main class=${current?.name}>${current && html`<${current.Screen} ...${context} />`}</main>
-      ${foot && html`<footer>${foot}</footer>`}
-    </div>
-  </div>`;
+  const menu = html`<${Menu} context=${context} offered=${offered} current=${current} />`;
+  return html`<${Workplace} menu=${menu} name=${current?.name} foot=${foot}>
+    ${current && html`<${current.Screen} ...${context} />`}
+  <//>`;
 }
 
 function SessionGate({ about }: { about: GatewayInfo }): View {
@@ -146,13 +124,12 @@ function SessionGate({ about }: { about: GatewayInfo }): View {
     const context = { ...place, about, me, may, memberName, sections: sections() };
     return html`<${Layout} context=${context} name=${name} foot=${foot} />`;
   }
-  return html`<main class="entrance">
-    <div class="row apart">${brand(memberName(about.member))}${languageButton()}</div>
+  return html`<${Entrance} owner=${memberName(about.member)}>
     ${name === 'enrol'
       ? html`<${Enrol} about=${about} query=${place.query} />`
       : whenLoaded(session, () => html`<${Login} about=${about} />`)}
     ${foot}
-  </main>`;
+  <//>`;
 }
 
 export function Office(): View {

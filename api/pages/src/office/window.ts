@@ -1,4 +1,4 @@
-// What the frames of the office and of its verifier console share.
+// What the frames of the public pages and of the screens for staff share.
 import { languageNow, say, setLanguage } from '../text.js';
 import { type View, html, useLayoutEffect, useState } from '../view.js';
 
@@ -13,6 +13,15 @@ export function useEvents(name: string): number {
   }, []);
   return count;
 }
+
+function skip(event: Event): void {
+  event.preventDefault();
+  document.getElementById('page')?.focus();
+}
+
+export const skipLink = (): View => html`<a class="skip" href="#page" onClick=${skip}>
+  ${say('跳到内容', 'Skip to the content')}
+</a>`;
 
 function switchLanguage(): void {
   setLanguage(languageNow() === 'zh' ? 'en' : 'zh');

@@ -1,9 +1,11 @@
 // The proposals of the members, and the pages on which they are signed.
 import type { Proposal } from '../../../js/src/contract.js';
 import { listPath } from '../node.js';
+import { menuLink } from '../office/workplace.js';
 import { Filters } from '../parts/filters.js';
 import { useMembers } from '../parts/names.js';
 import { agreed, proposalTitle, stateText, states } from '../parts/proposal_words.js';
+import { StaffFrame } from '../parts/staff_frame.js';
 import { type Field, List, useList } from '../parts/tables.js';
 import { fieldsOf } from '../parts/work.js';
 import { Closure, Erasure } from '../proposals/closure.js';
@@ -82,7 +84,7 @@ function Proposals({ query }: Place): View {
   </article>`;
 }
 
-export default function Page(place: Place): View {
+function SigningPage(place: Place): View {
   const [id] = place.rest;
   const [actions, account] = ['actions', 'account'].map((name) => place.query.get(name) ?? '');
   // The keys drop a chosen key file when the address changes.
@@ -95,5 +97,23 @@ export default function Page(place: Place): View {
       account=${account}
       credits=${place.query.getAll('credit')}
     />`;
-  return id ? html`<${OneProposal} id=${id} />` : html`<${Proposals} ...${place} />`;
+  return html`<${OneProposal} id=${id} />`;
+}
+
+export default function Page(place: Place): View {
+  if (!place.rest[0]) return html`<${Proposals} ...${place} />`;
+  const signing = { title: say('审阅并签名', 'Review and sign'), icon: 'M4 20v-5L16 3l5 5L9 20z' };
+  const links = html`
+    ${menuLink(location.hash, signing, true)}
+    <hr />
+    <a class="outside" href=${to('proposals')}>${say('联盟决议', 'All decisions')}</a>
+  `;
+  return html`<${StaffFrame}
+    name="desk"
+    product=${say('碳迹签名页', 'Tanji signing page')}
+    links=${links}
+    path=${place.rest}
+  >
+    <${SigningPage} ...${place} />
+  <//>`;
 }

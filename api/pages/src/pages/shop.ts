@@ -1,7 +1,9 @@
 // A shop: its counter for everybody who sells, and for its owner offers, weekly sales, tills and settlement.
 import { useLive } from '../live.js';
+import { type MenuItem, menuLink } from '../office/workplace.js';
 import { demoKey } from '../parts/demo_key.js';
 import { Problems, Waiting } from '../parts/marks.js';
+import { StaffFrame } from '../parts/staff_frame.js';
 import { type Place, to } from '../route.js';
 import { Counter } from '../shop/counter.js';
 import { Join } from '../shop/join.js';
@@ -19,28 +21,22 @@ import { nameOf } from '../shop/words.js';
 import { say } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 
-const rooms = (): [name: string, title: string][] => [
-  ['', say('核销', 'Sell')],
-  ['offers', say('权益', 'Offers')],
-  ['sales', say('统计', 'Sales')],
-  ['tills', say('设备管理', 'Devices')],
-  ['month', say('对账结算', 'Payouts')],
+const rooms = (): (MenuItem & { name: string })[] => [
+  { name: '', title: say('核销', 'Sell'), icon: 'M4 4h16v16H4zM8 8v8M12 8v8M16 8v8' },
+  { name: 'offers', title: say('权益', 'Offers'), icon: 'M4 4h8l9 9-8 8-9-9zM8 8.5h1' },
+  { name: 'sales', title: say('统计', 'Sales'), icon: 'M3 20v-8h6V4h6v5h6v11zM9 12v8M15 9v11' },
+  { name: 'tills', title: say('设备管理', 'Devices'), icon: 'M6 3h12v18H6zM11 17h2' },
+  { name: 'month', title: say('对账结算', 'Payouts'), icon: 'M3 5h18v14H3zM3 10h18M7 15h4' },
 ];
 
 /** Who only sells has no other rooms. */
-function Rooms({ till, open }: { till: Till; open: string }): View {
-  if (!till.seesAll) return null;
-  const shown = rooms().filter(([name]) => till.mayManage || ['', 'sales', 'month'].includes(name));
-  return html`<p class="rooms">
-    ${shown.map(
-      ([name, title]) => html`<a
-        href=${name ? to('shop', name) : to('shop')}
-        aria-current=${name === open ? 'page' : null}
-      >
-        ${title}
-      </a>`,
-    )}
-  </p>`;
+function roomLinks(till: Till, open: string): View[] {
+  const readable = till.seesAll ? ['', 'sales', 'month'] : [];
+  return rooms()
+    .filter(({ name }) => till.mayManage || readable.includes(name))
+    .map((room) =>
+      menuLink(room.name ? to('shop', room.name) : to('shop'), room, room.name === open),
+    );
 }
 
 interface Closed {
@@ -54,7 +50,7 @@ const ClosedTill = ({ detail, close }: Closed): View => html`<${Screen}
 >
   <p>${detail}</p>
   <${Unsold} />
-  <button class="key" onClick=${close}>${say('移除本机密钥', 'Remove this key')}</button>
+  <button class="key primary" onClick=${close}>${say('移除本机密钥', 'Remove this key')}</button>
 <//>`;
 
 const lookAgainMs = 30_000;
@@ -86,8 +82,7 @@ function Desk({ till, kept, room, close }: Open): View {
   if (end) return html`<${ClosedTill} detail=${end} close=${close} />`;
   const shown = { till, version, done };
   return html`<div>
-    <h1>${nameOf(till)}</h1>
-    <${Rooms} till=${till} open=${room} />
+    <h1>${rooms().find(({ name }) => name === room)?.title}</h1>
     ${room === 'offers' && html`<${Offers} ...${shown} />`}
     ${room === 'sales' && html`<${Weeks} till=${till} />`}
     ${room === 'tills' && html`<${Tills} ...${shown} />`}
@@ -99,7 +94,7 @@ function Desk({ till, kept, room, close }: Open): View {
         <${Today} till=${till} version=${version} sent=${sent} />
         <${OnTrust} till=${till} />
         ${!till.mayManage && html`<${Offers} till=${till} version=${version} done=${null} />`}
-        <button class="quiet" onClick=${close}>
+        <button class="actions" onClick=${close}>
           ${say('退出并移除本机密钥', 'Sign out and remove the key')}
         </button>
       </div>`}
@@ -132,26 +127,33 @@ export default function Page(place: Place): View {
   };
   const joined = (): void => {
     location.hash = to('shop');
+    again();
   };
-  if (room === 'join' && shop)
-    return html`<div class="desk"><${Join} shop=${shop} opened=${joined} /></div>`;
-  if (value?.till) {
-    const known = rooms().some(([name]) => name === room) ? room : '';
-    return html`<div class="desk">
-      <${Desk} till=${value.till} kept=${kept} room=${known} close=${close} />
-    </div>`;
-  }
+  const isJoining = room === 'join' && shop;
+  const till = isJoining ? null : value?.till;
+  const known = rooms().some(({ name }) => name === room) ? room : '';
+  const framed = (screen: View): View => html`<${StaffFrame}
+    name="desk shop"
+    product=${say('碳迹收银台', 'Tanji till')}
+    owner=${till && nameOf(till)}
+    links=${till && roomLinks(till, known)}
+    path=${place.rest}
+  >
+    ${screen}
+  <//>`;
+  if (isJoining) return framed(html`<${Join} shop=${shop} opened=${joined} />`);
+  if (till) return framed(html`<${Desk} till=${till} kept=${kept} room=${known} close=${close} />`);
   if (problem?.code === 'closed')
-    return html`<div class="desk"><${ClosedTill} detail=${problem.detail} close=${close} /></div>`;
-  return html`<div class="desk">
+    return framed(html`<${ClosedTill} detail=${problem.detail} close=${close} />`);
+  return framed(html`<div>
     <h1>${say('商户收银台', 'Merchant till')}</h1>
     <${Counter} till=${null} kept=${kept} />
     ${(value ?? problem) && html`<${Unsold} />`}
     ${value && html`<${AskForKey} opened=${again} />`}
     ${problem && html`
       <${Problems} problem=${problem} />
-      <button onClick=${again}>${say('重试', 'Try again')}</button>
+      <button class="primary" onClick=${again}>${say('重试', 'Try again')}</button>
     `}
     ${!value && !problem && Waiting()}
-  </div>`;
+  </div>`);
 }

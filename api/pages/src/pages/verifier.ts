@@ -1,13 +1,15 @@
-// The verifier's desk: the batches that wait, and the work on one of them.
+// The verifier console: the batches that wait, and the work on one of them.
 import { useLive } from '../live.js';
+import { menuLink } from '../office/workplace.js';
 import { Problems, Waiting } from '../parts/marks.js';
-import type { Place } from '../route.js';
+import { StaffFrame } from '../parts/staff_frame.js';
+import { type Place, to } from '../route.js';
 import { say, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import type { Office } from '../verifier/access.js';
 import { VerifierBatch } from '../verifier/batch.js';
 import { FindBatch } from '../verifier/find_batch.js';
-import { MonthLink, MonthlySample } from '../verifier/month.js';
+import { MonthLink, MonthlySample, useGateway } from '../verifier/month.js';
 import { Open } from '../verifier/open.js';
 import { OpenHanded } from '../verifier/second.js';
 import { type Verifier, closeDesk, verifierNow } from '../verifier/session.js';
@@ -22,17 +24,32 @@ const closeText = (office?: Office): string =>
 function Home({ verifier, close }: { verifier: Verifier; close: () => void }): View {
   const { version } = useLive();
   return html`<div>
-    <h1>${say('核查台', 'Verifier console')} · ${titleOf(verifier.name, verifier.member)}</h1>
+    <h1>${say('核查台', 'Verifier console')}</h1>
     <${WaitingList} verifier=${verifier} version=${version} />
     <${MonthLink} verifier=${verifier} />
     <${OpenHanded} verifier=${verifier} />
     <${FindBatch} verifier=${verifier} />
     <${Signed} verifier=${verifier} version=${version} />
-    <button class="quiet" onClick=${close}>${closeText(verifier.office)}</button>
+    <button class="actions" onClick=${close}>${closeText(verifier.office)}</button>
   </div>`;
 }
 
-export default function Page({ rest: [id, month], office }: Place & { office?: Office }): View {
+function Links({ isSample, office }: { isSample: boolean; office?: Office }): View {
+  const hasSamples = useGateway() ?? office;
+  const batches = { title: say('批次', 'Batches'), icon: 'M5 3h14v18H5zM9 8h6M9 12h6M9 16h3' };
+  const sample = {
+    title: say('月度抽样', 'Monthly sample'),
+    icon: 'M4 5h16v15H4zM4 10h16M8 3v4M16 3v4',
+  };
+  return html`
+    ${menuLink(to('verifier'), batches, !isSample)}
+    ${hasSamples && menuLink(to('verifier', 'samples'), sample, isSample)}
+    ${office && html`<hr /><a class="outside" href="./">${say('运营后台', 'Back office')}</a>`}
+  `;
+}
+
+export default function Page({ rest, office }: Place & { office?: Office }): View {
+  const [id, month] = rest;
   const [version, setVersion] = useState(0);
   const again = (): void => setVersion((now) => now + 1);
   const { value, problem } = useAnswer('verifier', () => verifierNow(office), version);
@@ -41,7 +58,13 @@ export default function Page({ rest: [id, month], office }: Place & { office?: O
     again();
   };
   const verifier = value?.verifier;
-  return html`<div class="verifier">
+  return html`<${StaffFrame}
+    name="verifier"
+    product=${say('碳迹核查台', 'Verifier console')}
+    owner=${verifier && titleOf(verifier.name, verifier.member)}
+    links=${html`<${Links} isSample=${id === 'samples'} office=${office} />`}
+    path=${rest}
+  >
     ${verifier && id === 'samples' && html`<${MonthlySample} verifier=${verifier} name=${month} />`}
     ${verifier &&
       id !== 'samples' &&
@@ -52,10 +75,10 @@ export default function Page({ rest: [id, month], office }: Place & { office?: O
     ${problem && html`
       <${Problems} problem=${problem} />
       <p class="buttons">
-        <button onClick=${again}>${say('重试', 'Try again')}</button>
-        <button class="quiet" onClick=${close}>${closeText(office)}</button>
+        <button class="primary" onClick=${again}>${say('重试', 'Try again')}</button>
+        <button onClick=${close}>${closeText(office)}</button>
       </p>
     `}
     ${!value && !problem && Waiting()}
-  </div>`;
+  <//>`;
 }

@@ -80,10 +80,10 @@ export function Sources({ proof, indexes }: { proof: Proof; indexes: number[] })
       const is = leaf ? 'checked' : proof.isDone ? 'told' : 'waiting';
       return html`<details>
         <summary>
-          ${say(`第 ${index} 条记录`, `Entry ${index}`)} <${Mark} is=${is} full />
+          ${say(`日志条目 ${index}`, `Entry ${index}`)} <${Mark} is=${is} full />
         </summary>
         ${leaf && html`<${CheckList} checks=${leaf.checks} />`}
-        <a href=${to('leaf', `${index}`)}>${say('查看记录', 'View entry')}</a>
+        <a href=${to('leaf', `${index}`)}>${say('查看条目', 'View entry')}</a>
       </details>`;
     })}
   </div>`;

@@ -65,7 +65,7 @@ export function Signing({
     <p class="big">${first}</p>
     ${rest.map((sentence) => html`<p>${sentence}</p>`)}
     <p class="buttons">
-      <button data-sign disabled=${isBusy} onClick=${start}>
+      <button class="primary" data-sign disabled=${isBusy} onClick=${start}>
         ${isBusy ? say('正在发送…', 'Sending…') : label}
       </button>
       <button class="quiet" disabled=${isBusy} onClick=${back}>${say('返回修改', 'Back')}</button>

@@ -33,7 +33,7 @@ export function Signatures(known: Trust): View {
   return html`<div class="details">
     <dl class="facts">
       <div><dt>${say('账本编号', 'Ledger ID')}</dt><dd><code>${ledger}</code></dd></div>
-      <div><dt>${say('记录数', 'Entries')}</dt><dd>${count(checkpoint.size)}</dd></div>
+      <div><dt>${say('条目数', 'Entries')}</dt><dd>${count(checkpoint.size)}</dd></div>
       <div><dt>${say('根哈希', 'Root')}</dt><dd><code>${hexOf(checkpoint.root)}</code></dd></div>
       <div><dt>${say('签名时间', 'Signed')}</dt><dd>${time(Date.parse(checkpoint.time))}</dd></div>
     </dl>

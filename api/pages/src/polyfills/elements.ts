@@ -12,6 +12,9 @@ export function withPolyfills(start: () => void): void {
     .finally(start);
 }
 
+/** The emulation of :has() does not notice a style sheet that loads later. */
+export const rereadStyles = (): void => libraries?.emulateHas(document);
+
 /** Opens the dialog, unless it is open. */
 export function showModal(dialog: HTMLDialogElement): void {
   if (!dialog.showModal) libraries?.dialogs.registerDialog(dialog);

@@ -5,7 +5,7 @@ import { Instead } from '../parts/marks.js';
 import { say } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import { readSetting } from './proven.js';
-import { told } from './review.js';
+import { told, toldNote } from './review.js';
 import { type Offer, type Unsigned, Signer, elsewhere } from './signing.js';
 
 interface Props {
@@ -74,9 +74,11 @@ export function AccountCommand({
     />
     ${elsewhere(words.map((each) => `${each} --key command.key`))}
   `;
-  return html`<article class="desk">
-    <h1><span class="big">${title}</span></h1>
+  return html`<article>
+    <h1>${title}</h1>
     <p><code>${account}</code></p>
-    ${isDone ? html`<p class="note" role="status" data-outcome>${told(outcome)}</p>` : form}
+    ${isDone
+      ? html`<p class="note" role="status" data-outcome>${told(outcome)}</p>${toldNote()}`
+      : form}
   </article>`;
 }

@@ -12,7 +12,7 @@ import { type View, html, useAnswer } from '../view.js';
 import { dayMs, startOfDay } from '../zone.js';
 import { describe } from './describe.js';
 import { type Setting, programmeIn, readSetting } from './proven.js';
-import { Changes, alarm, inFull, spaced, told } from './review.js';
+import { Changes, alarm, inFull, told, toldNote } from './review.js';
 import { type Offer, Signer, dryRun, elsewhere, needsGovernor } from './signing.js';
 
 const openDays = 7;
@@ -83,7 +83,7 @@ function signing(setting: Setting, steps: Step[]): View {
       : needsGovernor();
   const lines = commands.map((each) => `${JSON.stringify(each)}\n`).join('');
   const download = html`<p>
-    <button class="quiet" onClick=${() => save('proposals.json', 'application/json', lines)}>
+    <button onClick=${() => save('proposals.json', 'application/json', lines)}>
       ${say('下载 proposals.json', 'Download proposals.json')}
     </button>
   </p>`;
@@ -127,7 +127,7 @@ export function Draft({ text }: { text: string }): View {
   if (!value) return Instead({ check, problem });
   const { setting, steps } = value;
   const { length } = steps;
-  return html`<article class="desk">
+  return html`<article>
     <h1>
       ${say(`发起 ${length} 项提案`, length === 1 ? 'A new proposal' : `${length} new proposals`)}
     </h1>
@@ -138,13 +138,14 @@ export function Draft({ text }: { text: string }): View {
       )}
     </p>
     ${steps.map(
-      (step, n) => html`<div style=${spaced}>
+      (step, n) => html`<section>
         <h2>${length > 1 && `${n + 1}. `}${proposalTitle(step.action, setting.nameOf)}</h2>
         <${Changes} of=${step.description()} isOpen />
         ${outlook(step)}
         ${inFull(step.action)}
-      </div>`,
+      </section>`,
     )}
+    ${toldNote()}
     ${signing(setting, steps)}
   </article>`;
 }

@@ -1,7 +1,7 @@
 // What a governor reads before signing.
 import type { Action } from '../../../js/src/contract.js';
 import { visible } from '../parts/changes.js';
-import { Mark } from '../parts/marks.js';
+import { Mark, type Standing } from '../parts/marks.js';
 import { colon, versionOf } from '../parts/proposal_words.js';
 import { say } from '../text.js';
 import { type View, html } from '../view.js';
@@ -10,16 +10,25 @@ import type { Description, Row } from './description.js';
 /** Texts of a proposal are its author's. */
 const safe = (text: unknown): View => html`<bdi>${visible(String(text))}</bdi>`;
 
-/** Not in the stylesheet, which the first page loads too. */
-export const spaced = { margin: 'var(--between) 0' };
-
 export const alarm = (title: string, text: View): View => html`<div class="alarm" role="alert">
   <strong>${title}</strong>
   <p>${text}</p>
 </div>`;
 
-/** A statement that only the node vouches for. */
-export const told = (text: View): View => html`${text} <${Mark} is="told" full />`;
+/** A statement that only the node vouches for. Its page shows `toldNote` once. */
+export const told = (text: View): View => html`${text}*`;
+
+export const toldNote = (): View => html`<p>
+  <small>
+    ${say(
+      '* 由本节点提供，本机无法验证。',
+      '* Reported by this node. Your device cannot check it.',
+    )}
+  </small>
+</p>`;
+
+export const marked = (text: View, is: Standing): View =>
+  is === 'told' ? told(text) : html`${text} <${Mark} is=${is} />`;
 
 const rowOf = ({ name, before, after, below }: Row): View => html`<div data-change>
   <dt>${safe(name)}</dt>
@@ -86,20 +95,16 @@ export function Changes({ of, isOpen }: { of: Description; isOpen: boolean }): V
             `${all} ${all === 1 ? 'change' : 'changes'} from the published version ${basis}`,
           )
         : say('全部内容', 'Everything that it sets')}
-      ${' '}
-      ${basis && html`<${Mark} is=${rest ? 'told' : 'checked'} full=${Boolean(rest)} />`}
+      ${basis && marked('', rest ? 'told' : 'checked')}
     </p>
     <dl class="facts">${rows.map(rowOf)}</dl>
     ${raw.length > 0 && rawOf(raw)}
-    ${isOpen && effects.length > 0 && html`<div data-effects>
-      <p class="soft">${say('通过后的实际效果', 'If it passes')}</p>
+    ${isOpen && effects.length > 0 && html`<section data-effects>
+      <h2>${say('通过后的实际效果', 'If it passes')}</h2>
       <dl class="facts">${effects.map(rowOf)}</dl>
-    </div>`}
+    </section>`}
     ${isOpen && warnings.map((text) => html`<p class="note">${safe(text)}</p>`)}
-    ${isOpen &&
-      assurances.map(
-        ([is, text]) => html`<p>${text} <${Mark} is=${is} full=${is === 'told'} /></p>`,
-      )}
+    ${isOpen && assurances.map(([is, text]) => html`<p>${marked(text, is)}</p>`)}
     ${ref && unseenBefore(of)}
   </div>`;
 }

@@ -10,7 +10,6 @@ import { useWork } from '../parts/work.js';
 import { say } from '../text.js';
 import { type View, html, useRef, useState } from '../view.js';
 import type { Setting } from './proven.js';
-import { spaced } from './review.js';
 
 const hourMs = 3_600_000;
 const keyFileBytesMax = 65_536;
@@ -148,7 +147,7 @@ export function Signer({ setting, label, offer, done }: SignerProps): View {
     done(commands.map(({ id }) => id));
   };
   const { note, choices = [] } = chosen ? offer(chosen.key) : {};
-  return html`<div class="preview ${isBusy ? 'waiting' : ''}" style=${spaced} data-signer>
+  return html`<div class="preview ${isBusy ? 'waiting' : ''}" data-signer>
     <label class="key-file">
       <b>${label}</b>
       <input type="file" ref=${input} disabled=${isBusy} onChange=${choose} />
@@ -164,7 +163,7 @@ export function Signer({ setting, label, offer, done }: SignerProps): View {
     ${chosen && html`<p class="buttons">
       ${choices.map(
         (choice) => html`<button
-          class=${choice.isQuiet ? 'quiet' : ''}
+          class=${choice.isQuiet ? '' : 'primary'}
           disabled=${isBusy}
           onClick=${() => run(() => sign(chosen.file, choice))}
         >

@@ -9,7 +9,7 @@ import { say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import { describe } from './describe.js';
 import { programmeIn, proveOpening, proveProposal, readSetting } from './proven.js';
-import { Changes, alarm, inFull, told } from './review.js';
+import { Changes, alarm, inFull, marked, told, toldNote } from './review.js';
 import { type Offer, Signer, dryRun, elsewhere, needsGovernor } from './signing.js';
 
 async function readVote(id: string) {
@@ -113,9 +113,9 @@ function outcome({ proposal, opening, failure }: Vote): View {
     `It changed nothing: ${stateText(state)}.`,
   );
   return html`<p class="note" role="status" data-outcome>
-    <b>${state === 'executed' ? passed : ended}</b>
-    ${' '}
-    <${Mark} is=${state === 'expired' ? 'told' : 'checked'} />
+    <b>
+      ${marked(state === 'executed' ? passed : ended, state === 'expired' ? 'told' : 'checked')}
+    </b>
   </p>`;
 }
 
@@ -130,8 +130,8 @@ function tally({ proposal, setting }: Vote): View {
     [say('未投票', 'Have not voted'), missing],
     [say('必须赞成', 'Must approve'), required],
   ];
-  return html`<div class="card" data-tally>
-    <p class="soft">${told(say('节点的计票', "The node's count"))}</p>
+  return html`<section data-tally>
+    <h2>${told(say('表决情况', 'Votes'))}</h2>
     <dl class="facts">
       ${groups.map(
         ([name, members]) =>
@@ -142,7 +142,7 @@ function tally({ proposal, setting }: Vote): View {
           </div>`,
       )}
     </dl>
-  </div>`;
+  </section>`;
 }
 
 function ballot(vote: Vote, reload: () => void): View {
@@ -160,6 +160,7 @@ function ballot(vote: Vote, reload: () => void): View {
       : html`<p class="soft">
           ${told(say('试运行没有发现问题。', 'The dry run found no obstacle.'))}
         </p>`}
+    ${toldNote()}
     <${Signer}
       setting=${setting}
       label=${say('治理密钥文件', 'Governor key file')}
@@ -187,12 +188,12 @@ export function OneProposal({ id }: { id: string }): View {
   const link = (each: Proposal): View => html`<li>
     <a href=${to('proposals', each.id)}>${proposalTitle(each.action, setting.nameOf)}</a>
   </li>`;
-  return html`<article class="desk">
+  return html`<article>
     <p class="soft">
       ${told(say(`${who}发起`, `Proposed by ${who}`))}
       ${say(` · ${until} 截止`, ` · voting until ${until}`)}
     </p>
-    <h1><span class="big">${proposalTitle(opening.action, setting.nameOf)}</span></h1>
+    <h1>${proposalTitle(opening.action, setting.nameOf)}</h1>
     <p data-fact data-mark="checked">
       <${Mark} is="checked" /> ${say(
         '提案原文已在本机验证',
@@ -205,12 +206,12 @@ export function OneProposal({ id }: { id: string }): View {
     ${outcome(vote)}
     <${Changes} of=${vote.description()} isOpen=${isOpen} />
     ${tally(vote)}
-    ${isOpen && ballot(vote, () => setSigned(signed + 1))}
+    ${isOpen ? ballot(vote, () => setSigned(signed + 1)) : toldNote()}
     ${inFull(opening.action)}
     <${Signatures} indexes=${[...new Set([opening.index, proposal.leaf_index])]} />
-    ${others.length > 0 && html`<div class="card">
+    ${others.length > 0 && html`<section>
       <h2>${told(say('其他待表决的提案', 'Other open proposals'))}</h2>
       <ol>${others.map(link)}</ol>
-    </div>`}
+    </section>`}
   </article>`;
 }

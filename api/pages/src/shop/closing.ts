@@ -94,7 +94,11 @@ export function HandOver({ signed, ...closing }: Closing & { signed: Signed }): 
       )}
     </p>
     <p class="buttons">
-      <button data-file onClick=${() => save(name, 'application/json', signed.envelope)}>
+      <button
+        class="primary"
+        data-file
+        onClick=${() => save(name, 'application/json', signed.envelope)}
+      >
         ${say('保存文件', 'Save the file')}
       </button>
     </p>
@@ -171,7 +175,7 @@ export function Cosign(cosigning: Cosigning): View {
     />`;
   }
   return html`<div>
-    <label class="button quiet">
+    <label class="button">
       ${say('会签对方的关账文件', 'Countersign a closing file')}
       <input
         class="unseen"
@@ -251,7 +255,7 @@ export function Pay({ till, month, names, done }: Closing): View {
     <label>
       ${say('银行附言', 'Bank reference')} <input name="reference" required maxlength="20" />
     </label>
-    <button>${say('下一步', 'Review')}</button>
+    <button class="primary">${say('下一步', 'Review')}</button>
     ${fault}
   </form>`;
 }

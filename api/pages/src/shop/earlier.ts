@@ -18,7 +18,7 @@ export function Earlier({ kept, show }: { kept: Sent[]; show: (sent: Sent) => vo
           <time>${clock(sent.signed)}</time>
           <span><b>${describe(sent)}</b></span>
           <button class="stamp ${look}" onClick=${() => show(sent)}>${wordOf(sent, look)}</button>
-          ${sent.answer && html`<button class="quiet" onClick=${() => forget(sent)}>
+          ${sent.answer && html`<button onClick=${() => forget(sent)}>
             ${say('知道了', 'Dismiss')}
           </button>`}
         </li>`;

@@ -29,7 +29,7 @@ function Opened({ programme, ...closing }: Closing & { programme: string }): Vie
   return html`<div class="change">
     ${signed && html`<${HandOver} ...${closing} signed=${signed} />`}
     ${mayClose && !isClosing && html`<p>
-      <button data-close onClick=${() => setClosing(true)}>
+      <button class="primary" data-close onClick=${() => setClosing(true)}>
         ${say('核对并签署', 'Check and sign')}
       </button>
     </p>`}
@@ -82,7 +82,6 @@ function Period({ till, period, names }: { till: Till; period: string; names: Na
   return html`<div class="period">
     <h3>${monthName(period)}</h3>
     <button
-      class="quiet"
       data-xlsx=${period}
       disabled=${isBusy}
       onClick=${() => run(() => saveStatement(till, period, names))}

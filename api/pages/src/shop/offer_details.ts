@@ -128,7 +128,7 @@ function Form({ till, offer, done, address }: Editing & { address: string }): Vi
         'All fields are optional. Customers see them before they redeem.',
       )}
     </p>
-    <button disabled=${isBusy}>${say('签署并提交', 'Sign and submit')}</button>
+    <button class="primary" disabled=${isBusy}>${say('签署并提交', 'Sign and submit')}</button>
     ${fault}
   </form>`;
 }

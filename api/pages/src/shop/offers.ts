@@ -115,7 +115,7 @@ function Change({ till, offer, done }: Offered): View {
           defaultValue="10"
         /> ${say('份', 'units')}
       </label>
-      <button class="quiet">${say('补货', 'Add')}</button>
+      <button>${say('补货', 'Add')}</button>
     </form>`}
     <form class="fields" onSubmit=${revise}>
       <${OfferFields}
@@ -123,15 +123,15 @@ function Change({ till, offer, done }: Offered): View {
         shop=${till.shop}
         programmes=${programme ? [programme] : []}
       />
-      <button>${say('预览修改', 'Review changes')}</button>
+      <button class="primary">${say('预览修改', 'Review changes')}</button>
       ${fault}
     </form>
     <${OfferDetails} till=${till} offer=${offer.offer} done=${done} />
     <p class="buttons">
-      <button class="quiet" onClick=${() => setAct(pause(offer))}>
+      <button onClick=${() => setAct(pause(offer))}>
         ${isPaused ? say('恢复兑换', 'Resume') : say('暂停', 'Pause')}
       </button>
-      <button class="quiet" onClick=${() => setAct(closing(offer))}>
+      <button onClick=${() => setAct(closing(offer))}>
         ${say('永久下架', 'Close permanently')}
       </button>
     </p>
@@ -185,7 +185,7 @@ function New({ till, offers, done }: Making): View {
     ${act && html`<${Sign} till=${till} act=${act} back=${() => setAct(null)} done=${done} />`}
     <form class="fields" data-new hidden=${act !== null} onSubmit=${look}>
       <${OfferFields} terms=${terms} shop=${till.shop} programmes=${programmes} isNew />
-      <button disabled=${!value}>${say('预览', 'Preview')}</button>
+      <button class="primary" disabled=${!value}>${say('预览', 'Preview')}</button>
       ${fault}
     </form>
   </div>`;
@@ -267,7 +267,9 @@ export function Offers({ till, version, done }: Stocked): View {
       (isNew
         ? html`<${New} till=${till} offers=${all} done=${made} />`
         : html`<p>
-            <button data-add onClick=${() => setNew(true)}>${say('新建权益', 'New offer')}</button>
+            <button class="primary" data-add onClick=${() => setNew(true)}>
+              ${say('新建权益', 'New offer')}
+            </button>
           </p>`)}
   </section>`;
 }

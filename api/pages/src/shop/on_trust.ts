@@ -24,7 +24,7 @@ export function AskForTrust({ take }: { take: (points: string) => void }): View 
         autocomplete="off"
       />
     </label>
-    <button class="key">${say('离线核销', 'Sell offline')}</button>
+    <button class="key primary">${say('离线核销', 'Sell offline')}</button>
   </form>`;
 }
 
@@ -48,7 +48,7 @@ export const TakenOnTrust = ({
         `Offline sale of ${pointsText(points)}. Keep this page open until it reconnects.`,
       )}
   </p>
-  <button class="key" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
+  <button class="key primary" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
 <//>`;
 
 function Limit({ till }: { till: Till }): View {
@@ -143,7 +143,7 @@ export function OnTrust({ till }: { till: Till }): View {
             <span><b>${pointsText(each.points)}</b><small>${fateText(each.fate)}</small></span>
             ${isLost && html`
               <b class="no">${say('未付款', 'NOT PAID')}</b>
-              <button class="quiet" onClick=${see}>${say('知道了', 'Dismiss')}</button>
+              <button onClick=${see}>${say('知道了', 'Dismiss')}</button>
             `}
           </li>`;
         })}

@@ -46,7 +46,7 @@ export function AskForKey({ opened }: { opened: () => void }): View {
   };
   return html`<section>
     ${demo && html`<p>
-      <button class="key" data-demo-till onClick=${() => signIn(demo, false)}>
+      <button class="key primary" data-demo-till onClick=${() => signIn(demo, false)}>
         ${say('体验演示收银台', 'Try the demo till')}
       </button>
     </p>`}
@@ -77,7 +77,7 @@ export function AskForKey({ opened }: { opened: () => void }): View {
           'Keep the key in this browser. Anyone who can open it can then use the till.',
         )}
       </label>
-      <button class="key">${say('打开收银台', 'Open the till')}</button>
+      <button class="key primary">${say('打开收银台', 'Open the till')}</button>
       <p role="alert">${hint}</p>
     </form>
   </section>`;

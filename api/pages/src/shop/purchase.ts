@@ -45,7 +45,7 @@ function handOver(
 }
 
 const Back = ({ next }: { next: () => void }): View => html`<button
-  class="key quiet"
+  class="key"
   data-next
   onClick=${next}
 >
@@ -67,19 +67,25 @@ function Found({ bought, ...scanned }: Scanned & { bought: Redemption }): View {
     return html`<${Screen} look="bad" word=${stopWord()} title=${title}>
       <p>${why}</p>
       ${mayRefund(till, bought.state) && html`<button
-        class="key quiet"
+        class="key"
         data-refund
         onClick=${() => setRefund(true)}
       >
         ${say('退款', 'Refund')}
       </button>`}
-      <button class="key" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
+      <button class="key primary" data-next onClick=${next}>
+        ${say('下一位', 'Next customer')}
+      </button>
     <//>`;
   }
   return html`<${Screen} look="ask" title=${title}>
     <p class="price">${pointsText(bought.points)}</p>
     <p>${proofText(proof)}</p>
-    ${till.maySell && html`<button class="key" data-sell onClick=${() => handOver(scanned, bought)}>
+    ${till.maySell && html`<button
+      class="key primary"
+      data-sell
+      onClick=${() => handOver(scanned, bought)}
+    >
       ${say('确认核销', 'Confirm sale')}
     </button>`}
     <${Back} next=${next} />
@@ -140,7 +146,7 @@ export function Purchase(scanned: Scanned): View {
   const isUnknown = problem.status === 404 || problem.status === 403;
   return html`<${Screen} look="bad" word=${stopWord()}>
     <p>${isUnknown ? say('本店查无此订单', 'Order not found at this shop') : problem.detail}</p>
-    <button class="key" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
+    <button class="key primary" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
   <//>`;
 }
 
@@ -155,5 +161,5 @@ export const NoCode = ({ next }: { next: () => void }): View => html`<${Screen}
       'This is not a pickup code, which begins with TJ and has 44 letters and digits.',
     )}
   </p>
-  <button class="key" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
+  <button class="key primary" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
 <//>`;

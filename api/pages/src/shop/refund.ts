@@ -165,8 +165,8 @@ function Form({
       : hasStock
         ? html`<${Stock} bought=${bought} isPartial=${isPartial} />`
         : html`<input name="stock" type="hidden" value="on" />`}
-    <button class="key">${say('退款', 'Refund')}</button>
-    <button type="button" class="key quiet" onClick=${close}>${say('取消', 'Cancel')}</button>
+    <button class="key primary">${say('退款', 'Refund')}</button>
+    <button type="button" class="key" onClick=${close}>${say('取消', 'Cancel')}</button>
   </form>`;
 }
 

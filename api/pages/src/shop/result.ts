@@ -59,7 +59,7 @@ function Reason({ sent, till, answer }: { sent: Sent; till: Till | null; answer:
 }
 
 const Next = ({ next }: { next: () => void }): View => html`<button
-  class="key"
+  class="key primary"
   data-next
   onClick=${next}
 >

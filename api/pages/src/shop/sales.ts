@@ -126,7 +126,7 @@ export function Today({ till, version, sent }: Listed): View {
         (sale) => html`<${Line} key=${sale.leaf_index} till=${till} sale=${sale} sent=${sent} />`,
       )}
     </ul>
-    ${value?.length === most && html`<button class="quiet" onClick=${() => setMost(most * 10)}>
+    ${value?.length === most && html`<button onClick=${() => setMost(most * 10)}>
       ${say('更多', 'More')}
     </button>`}
     <${Month} till=${till} />
@@ -195,9 +195,7 @@ function Month({ till }: { till: Till }): View {
         ${lastMonths().map((month) => html`<option value=${month}>${monthName(month)}</option>`)}
       </select>
     </label>
-    <button class="quiet" data-xlsx onClick=${load(saveSales)}>
-      ${say('导出 Excel', 'Export XLSX')}
-    </button>
+    <button data-xlsx onClick=${load(saveSales)}>${say('导出 Excel', 'Export XLSX')}</button>
     <button class="plain" data-csv onClick=${load(saveSalesCsv)}>
       ${say('CSV（供系统导入）', 'CSV for other software')}
     </button>

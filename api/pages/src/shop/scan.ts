@@ -39,7 +39,7 @@ export function Scan({ take, isCamera }: Scanning): View {
   };
   return html`<section class="scan">
     <h2 class="unseen">${say('扫描顾客的取货码', "Scan the customer's code")}</h2>
-    <button id="scan" class="key" onClick=${() => setOpen(!isOpen)}>
+    <button id="scan" class="key primary" onClick=${() => setOpen(!isOpen)}>
       ${isOpen ? say('关闭相机', 'Close the camera') : say('扫码核销', 'Scan a code')}
     </button>
     ${isOpen && html`<${Camera}
@@ -48,7 +48,7 @@ export function Scan({ take, isCamera }: Scanning): View {
       accepts=${(text: string) => readShown(text) !== null}
     />`}
     <div class="other">
-      <label class="button quiet">
+      <label class="button">
         ${say('拍照', 'Photo')}
         <input
           class="unseen"
@@ -68,7 +68,7 @@ export function Scan({ take, isCamera }: Scanning): View {
           aria-label=${say('取货码', 'Pickup code')}
           placeholder=${say('或输入 TJ…', 'or type TJ…')}
         />
-        <button class="quiet">${say('查询', 'Look up')}</button>
+        <button>${say('查询', 'Look up')}</button>
       </form>
     </div>
     <p role="alert">${hint}</p>

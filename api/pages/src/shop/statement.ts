@@ -91,8 +91,6 @@ export function Statement({ member, month, programme, rows, names, tillOf }: Pri
       </tfoot>
     </table>
     <p class="big">${netText(month, currency, names)}</p>
-    <button class="quiet noprint" data-print onClick=${() => print()}>
-      ${say('打印', 'Print')}
-    </button>
+    <button class="noprint" data-print onClick=${() => print()}>${say('打印', 'Print')}</button>
   </article>`;
 }

@@ -108,18 +108,13 @@ function KeyRow({ till, member, row, done }: Row): View {
       </small>
     </span>
     ${row.purposes.includes('till') && html`<button
-      class="quiet"
       aria-expanded=${isOpen}
       onClick=${() => setOpen(!isOpen)}
     >
       ${say('查看流水', 'View sales')}
     </button>`}
     ${isOpen && html`<div class="change"><${Sold} till=${till} row=${row} /></div>`}
-    ${mayEnd && !isEnding && html`<button
-      class="quiet"
-      data-ask-end
-      onClick=${() => setEnding(true)}
-    >
+    ${mayEnd && !isEnding && html`<button data-ask-end onClick=${() => setEnding(true)}>
       ${say('停用…', 'Deactivate…')}
     </button>`}
     ${mayEnd && isEnding && html`<form class="line" onSubmit=${end}>
@@ -128,7 +123,7 @@ function KeyRow({ till, member, row, done }: Row): View {
         <option value="not used any more">${say('不再使用', 'not used any more')}</option>
         <option value="stolen or lost">${say('丢失或被盗', 'stolen or lost')}</option>
       </select>
-      <button class="quiet" data-end>${say('停用', 'Deactivate')}</button>
+      <button data-end>${say('停用', 'Deactivate')}</button>
       <button type="button" class="plain" onClick=${() => setEnding(false)}>
         ${say('取消', 'Cancel')}
       </button>
@@ -170,10 +165,10 @@ function TakeRequest({ till, take }: { till: Till; take: (request: KeyAdd) => vo
   };
   return html`<div>
     <p class="buttons">
-      <button onClick=${() => setOpen(!isOpen)}>
+      <button class="primary" onClick=${() => setOpen(!isOpen)}>
         ${isOpen ? say('关闭相机', 'Close the camera') : say('扫描绑定码', 'Scan the pairing code')}
       </button>
-      <label class="button quiet">
+      <label class="button">
         ${say('照片或文件', 'Photo or file')} <input
           class="unseen"
           type="file"
@@ -196,7 +191,7 @@ function TakeRequest({ till, take }: { till: Till; take: (request: KeyAdd) => vo
           spellcheck=${false}
         />
       </label>
-      <button class="quiet">${say('继续', 'Continue')}</button>
+      <button>${say('继续', 'Continue')}</button>
     </form>
     <p role="alert">${hint}</p>
   </div>`;
@@ -237,7 +232,11 @@ function AskOthers({ request }: { request: KeyAdd }): View {
       )}
     </p>
     <p>
-      <button data-file onClick=${() => save(name, 'application/json', JSON.stringify(request))}>
+      <button
+        class="primary"
+        data-file
+        onClick=${() => save(name, 'application/json', JSON.stringify(request))}
+      >
         ${say('保存文件', 'Save the file')}
       </button>
     </p>
@@ -275,7 +274,7 @@ function Add({ till, member, done }: Managing & { member: Member }): View {
         )}
         <input name="limit" required inputmode="numeric" pattern="[0-9]{1,9}" defaultValue="0" />
       </label>
-      <button>${say('下一步', 'Review')}</button>
+      <button class="primary">${say('下一步', 'Review')}</button>
       ${fault}
     </form>`;
   }
@@ -334,7 +333,9 @@ export function Tills({ till, version, done }: Managing & { version: number }): 
     ${isNew
       ? html`<${Add} till=${till} member=${member} done=${added} />`
       : html`<p>
-          <button data-add onClick=${() => setNew(true)}>${say('添加收银台', 'Add a till')}</button>
+          <button class="primary" data-add onClick=${() => setNew(true)}>
+            ${say('添加收银台', 'Add a till')}
+          </button>
         </p>`}
   </section>`;
 }

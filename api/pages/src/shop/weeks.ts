@@ -133,7 +133,7 @@ export function Weeks({ till }: { till: Till }): View {
     ${starts.map(
       (start, n) => html`<${Week} key=${start} till=${till} start=${start} name=${names[n]} />`,
     )}
-    <button class="quiet" onClick=${() => setLength(length + weeksAtOnce)}>
+    <button onClick=${() => setLength(length + weeksAtOnce)}>
       ${say('查看更早', 'Earlier weeks')}
     </button>
   </section>`;

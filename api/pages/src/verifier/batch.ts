@@ -148,7 +148,6 @@ function More({ work }: { work: Work }): View {
   return html`<form class="more" onSubmit=${add}>
     ${!review.draw && html`<button
       type="button"
-      class="quiet"
       onClick=${() => change({ drawn: notes.drawn + 10 })}
     >
       ${say('再抽 10 条', 'Draw 10 more')}
@@ -162,7 +161,7 @@ function More({ work }: { work: Work }): View {
         max=${last}
       />
     </label>
-    <button class="quiet">${say('显示', 'Show')}</button>
+    <button>${say('显示', 'Show')}</button>
   </form>`;
 }
 
@@ -181,7 +180,7 @@ function Agreeing({ work, records }: { work: Work; records: Reviewed[] }): View 
       return { findings: { ...now.findings, ...Object.fromEntries(made) } };
     });
   };
-  return html`<button class="quiet" data-mark-agreeing onClick=${mark}>
+  return html`<button data-mark-agreeing onClick=${mark}>
     ${say(
       `将各项都一致的 ${its.length} 条标为无误`,
       `Mark the ${its.length} fully matching records as correct`,
@@ -257,7 +256,7 @@ function Records({ work, looked }: { work: Work; looked: Looked }): View {
     ${work.isOpen && html`<${Keep} ...${work} />`}
     <${Doubles} doubles=${doubles} />
     <${Earlier} ...${work.review} />
-    <p><button class="quiet" onClick=${expandAll}>${say('全部展开', 'Expand all')}</button></p>
+    <p><button onClick=${expandAll}>${say('全部展开', 'Expand all')}</button></p>
     ${all(looked.sample)}
     <${Agreeing} work=${work} records=${looked.sample.filter(({ index }) => !twins.has(index))} />
     ${looked.others.length > 0 && html`<h3>${say('样本之外', 'Outside the sample')}</h3>`}
@@ -308,7 +307,6 @@ function Desk({ verifier, review, signed }: Desk): View {
         : html`<${Verdict} review=${review} />`}
   </section>`;
   return html`<div class="batch">
-    <p><a href=${to('verifier')}>← ${say('核查台', 'Console')}</a></p>
     <h1>${titleOf(method.title)}</h1>
     <p>
       ${daysOf(batch)} · ${linkTo('members', batch.provider, members)} · ${count(
@@ -342,7 +340,6 @@ function Desk({ verifier, review, signed }: Desk): View {
 
 /** From rules 3 on, a verifier reads records only while it has a task there. Trying again would not help. */
 const NotReadable = ({ id, problem }: { id: string; problem: Problem }): View => html`<div>
-  <p><a href=${to('verifier')}>← ${say('核查台', 'Console')}</a></p>
   <h1>${say('贵机构不能查看本批次的记录', 'Your organisation may not read these records')}</h1>
   <p>
     ${say(
@@ -352,7 +349,7 @@ const NotReadable = ({ id, problem }: { id: string; problem: Problem }): View =>
   </p>
   <p class="soft">${say(problem.detail_zh ?? '', problem.detail)}</p>
   <p class="buttons">
-    <a class="button quiet" href=${to('batches', id)}>${say('公开页面', 'Public page')}</a>
+    <a class="button" href=${to('batches', id)}>${say('公开页面', 'Public page')}</a>
   </p>
 </div>`;
 
@@ -379,8 +376,8 @@ export function VerifierBatch({ verifier, id }: { verifier: Verifier; id: string
     ${problem && html`<${Problems} problem=${problem} />`}
     ${check || problem
       ? html`<p class="buttons">
-          <button onClick=${again}>${say('重试', 'Try again')}</button>
-          <a class="button quiet" href=${to('batches', id)}>${say('公开页面', 'Public page')}</a>
+          <button class="primary" onClick=${again}>${say('重试', 'Try again')}</button>
+          <a class="button" href=${to('batches', id)}>${say('公开页面', 'Public page')}</a>
         </p>`
       : Waiting()}
   </div>`;

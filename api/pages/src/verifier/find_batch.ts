@@ -93,12 +93,11 @@ export function FindBatch({ verifier }: { verifier: Verifier }): View {
         />
       </label>
       <label>${say('或出行日期', 'or day of the rides')} <input name="day" type="date" /></label>
-      <button class="quiet" disabled=${isBusy}>${say('查找', 'Find')}</button>
+      <button disabled=${isBusy}>${say('查找', 'Find')}</button>
     </form>
     ${fault}
     ${found && html`<${Found} batches=${found.batches} />`}
     ${found && found.days < allDays && html`<button
-      class="quiet"
       data-find-later
       disabled=${isBusy}
       onClick=${() => run(() => findWithin(found.date, allDays))}

@@ -67,7 +67,8 @@ async function askGateway(url: string, key: string, body?: object): Promise<Mont
   });
 }
 
-const useGateway = (): string | undefined => useJson<Ledger>('v1/ledger').value?.gateways?.verifier;
+export const useGateway = (): string | undefined =>
+  useJson<Ledger>('v1/ledger').value?.gateways?.verifier;
 
 function lastMonth(): string {
   const first = Date.parse(`${localTime(client.now()).slice(0, 7)}-01`);
@@ -84,7 +85,7 @@ export function MonthLink({ verifier }: { verifier: Verifier }): View {
         "No person sees the batches that the gateway signs. Check last month's sample before the 20th.",
       )}
     </p>
-    <a class="button quiet" data-month href=${to('verifier', 'samples', lastMonth())}>
+    <a class="button" data-month href=${to('verifier', 'samples', lastMonth())}>
       ${monthName(lastMonth())}
     </a>
   </section>`;
@@ -111,6 +112,7 @@ function Result({ month, ask, changed }: { month: Month; ask: Ask; changed: () =
         )}
       </p>
       <button
+        class="primary"
         data-lift
         disabled=${isBusy}
         onClick=${() => run(() => ask({ lift: true }).then(changed))}
@@ -226,6 +228,7 @@ function Check({ verifier, month, records, ask, changed }: Checking): View {
     </p>`}
     <p class="buttons">
       ${!result && html`<button
+        class="primary"
         data-report
         disabled=${isBusy || done < records.length}
         onClick=${report}
@@ -235,9 +238,7 @@ function Check({ verifier, month, records, ask, changed }: Checking): View {
           `Report the result: ${named('wrong').length} wrong`,
         )}
       </button>`}
-      <button class="quiet" data-save="papers" onClick=${savePapers}>
-        ${say('导出 CSV', 'Save as CSV')}
-      </button>
+      <button data-save="papers" onClick=${savePapers}>${say('导出 CSV', 'Save as CSV')}</button>
     </p>
     ${fault}
   </section>`;
@@ -257,7 +258,7 @@ function Sample({ verifier, name, ask }: { verifier: Verifier; name: string; ask
   if (problem)
     return html`<div>
       <${Problems} problem=${problem} />
-      <button onClick=${changed}>${say('重试', 'Try again')}</button>
+      <button class="primary" onClick=${changed}>${say('重试', 'Try again')}</button>
     </div>`;
   if (!value) return Waiting();
   const { month, records } = value;
@@ -331,7 +332,7 @@ function SampleByApiKey({ verifier, name }: { verifier: Verifier; name: string }
         <input name="key" type="password" required pattern="\\s*[!-~]+\\s*" autocomplete="off" />
         <small>${say('只发送给 ', 'It is sent only to ')}<code>${gateway}</code></small>
       </label>
-      <button disabled=${isBusy}>${say('打开样本', 'Open the sample')}</button>
+      <button class="primary" disabled=${isBusy}>${say('打开样本', 'Open the sample')}</button>
       ${fault}
     </form>`}
   </div>`;
@@ -347,7 +348,6 @@ export function MonthlySample({
   const name = given && /^\d{4}-(0[1-9]|1[0-2])$/.test(given) ? given : lastMonth();
   const { office } = verifier;
   return html`<div>
-    <p><a href=${to('verifier')}>← ${say('核查台', 'Console')}</a></p>
     <h1>${say('月度抽样', 'Monthly sample')} · ${monthName(name)}</h1>
     ${office
       ? html`<${Sample}

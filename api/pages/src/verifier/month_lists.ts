@@ -16,7 +16,7 @@ export function providerLists(
     const saveList = (): void =>
       save(`sample-${month}-${provider}.txt`, 'text/plain', names.join('\r\n'));
     return html`<p data-list=${provider}>
-      <button class="quiet" onClick=${saveList}>${say('保存清单', 'Save the list')}</button>
+      <button onClick=${saveList}>${say('保存清单', 'Save the list')}</button>
       ${' '}
       <b>${titleOf(members.get(provider), provider)}</b> · ${say('已答复', 'answered:')} ${known}
     </p>`;

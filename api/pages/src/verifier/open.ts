@@ -89,7 +89,7 @@ export function Open({ opened, office }: { opened: () => void; office?: Office }
               'Keep key and token in this browser. Anyone who can open it can then sign verdicts.',
             )}
       </label>
-      <button disabled=${isBusy}>
+      <button class="primary" disabled=${isBusy}>
         ${isBusy ? say('正在打开…', 'Opening…') : say('打开核查台', 'Open the console')}
       </button>
     </form>

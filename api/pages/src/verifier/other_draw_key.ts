@@ -55,7 +55,6 @@ export function OtherDrawKey({ verifier, batch, problem, chosen }: OtherDrawKey)
     chosen();
   };
   return html`<section>
-    <p><a href=${to('verifier')}>← ${say('核查台', 'Console')}</a></p>
     <h1>${say('需要另一把抽样密钥', 'A different sampling key is required')}</h1>
     <p class="alarm" role="alert" data-draw-key>${problem.detail}</p>
     <label>
@@ -80,7 +79,7 @@ export function OtherDrawKey({ verifier, batch, problem, chosen }: OtherDrawKey)
         'Then you can only reject this batch, and the provider sends its records again. Or another verifier checks it.',
       )}
     </p>
-    <button class="quiet" data-draw-key-lost onClick=${goOn}>
+    <button data-draw-key-lost onClick=${goOn}>
       ${say('密钥已丢失，打开批次', 'It is lost: open the batch')}
     </button>
     ${fault}

@@ -181,10 +181,10 @@ export function Papers({
       )}
     </p>
     <p class="buttons">
-      <button class="quiet" data-save="papers" onClick=${() => savePapers(work, looked)}>
+      <button data-save="papers" onClick=${() => savePapers(work, looked)}>
         ${say('导出 CSV', 'Save as CSV')}
       </button>
-      <button class="quiet" onClick=${() => print()}>${say('打印', 'Print')}</button>
+      <button onClick=${() => print()}>${say('打印', 'Print')}</button>
     </p>
     <${Sheet} work=${work} looked=${looked} verdict=${verdict} />
   </section>`;

@@ -113,13 +113,14 @@ function Preview({
     </details>
     <p class="buttons">
       <button
+        class="primary"
         data-revoke
         onClick=${sign}
         disabled=${isBusy || typed.trim() !== `${records.length}`}
       >
         ${isBusy ? say('正在发送…', 'Sending…') : say('签署并撤销', 'Sign and revoke')}
       </button>
-      <button class="quiet" onClick=${back} disabled=${isBusy}>${say('返回修改', 'Edit')}</button>
+      <button onClick=${back} disabled=${isBusy}>${say('返回修改', 'Edit')}</button>
     </p>
     ${fault}
   </div>`;
@@ -148,7 +149,7 @@ function Open({
           'Found an error after issuance? You can revoke the whole batch, or some of its records.',
         )}
       </p>
-      <button class="quiet" data-open-revoke onClick=${() => setOpen(true)}>
+      <button data-open-revoke onClick=${() => setOpen(true)}>
         ${say('撤销记录…', 'Revoke records…')}
       </button>
     `;

@@ -209,8 +209,10 @@ export function RevokeForm({ verifier, review, counting, tried, cancel }: Wanted
       </small>
     </label>
     <p class="buttons">
-      <button disabled=${isBusy || !records.length}>${say('预览结果', 'Preview')}</button>
-      <button type="button" class="quiet" onClick=${cancel}>${say('取消', 'Cancel')}</button>
+      <button class="primary" disabled=${isBusy || !records.length}>
+        ${say('预览结果', 'Preview')}
+      </button>
+      <button type="button" onClick=${cancel}>${say('取消', 'Cancel')}</button>
     </p>
     ${fault}
   </form>`;

@@ -41,10 +41,14 @@ export function HandOver({ batch, envelope, until, missing, change }: HandOver):
       )}
     </p>
     <p class="buttons">
-      <button data-save-verdict onClick=${() => save(name, 'application/json', envelope)}>
+      <button
+        class="primary"
+        data-save-verdict
+        onClick=${() => save(name, 'application/json', envelope)}
+      >
         ${say('保存文件', 'Save the file')}
       </button>
-      <button class="quiet" onClick=${change}>${say('修改结论', 'Change the verdict')}</button>
+      <button onClick=${change}>${say('修改结论', 'Change the verdict')}</button>
     </p>
   </div>`;
 }
@@ -178,16 +182,14 @@ export function Second({ verifier, review, handed, signed }: Second): View {
       )}
     </p>
     <p class="buttons">
-      <button data-sign disabled=${isBusy || !value} onClick=${sign}>
+      <button class="primary" data-sign disabled=${isBusy || !value} onClick=${sign}>
         ${isBusy
           ? say('正在发送…', 'Sending…')
           : missing > 0
             ? say('签署', 'Sign')
             : say('签署并发送', 'Sign and send')}
       </button>
-      <button class="quiet" disabled=${isBusy} onClick=${close}>
-        ${say('不签署', 'Do not sign')}
-      </button>
+      <button disabled=${isBusy} onClick=${close}>${say('不签署', 'Do not sign')}</button>
     </p>
     ${fault}
   </div>`;

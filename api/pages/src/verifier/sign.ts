@@ -170,7 +170,7 @@ function ReportField({
     <p>
       ${say('没有单独的报告？', 'No separate report?')}
       ${' '}
-      <button type="button" class="quiet" data-report="papers" onClick=${() => void usePapers()}>
+      <button type="button" data-report="papers" onClick=${() => void usePapers()}>
         ${say('保存工作底稿并用作报告', 'Save the working papers and use them')}
       </button>
     </p>
@@ -233,14 +233,14 @@ function Preview({
       ${say('结论将永久公开。', 'The verdict is permanently public.')}
     </p>
     <p class="buttons">
-      <button data-sign onClick=${sign} disabled=${isBusy}>
+      <button class="primary" data-sign onClick=${sign} disabled=${isBusy}>
         ${isBusy
           ? say('正在发送…', 'Sending…')
           : others > 0
             ? say('签署', 'Sign')
             : say('签署并发送', 'Sign and send')}
       </button>
-      <button class="quiet" onClick=${back} disabled=${isBusy}>${say('返回修改', 'Edit')}</button>
+      <button onClick=${back} disabled=${isBusy}>${say('返回修改', 'Edit')}</button>
     </p>
     ${fault}
   </div>`;
@@ -409,7 +409,7 @@ export function Sign(signing: Signing): View {
       <${PublicText} signing=${signing} />
       <${ReportField} signing=${signing} report=${report} choose=${setReport} />
       <ul class="missing">${left.map((text) => html`<li>${text}</li>`)}</ul>
-      <button disabled=${isBusy || left.length > 0}>
+      <button class="primary" disabled=${isBusy || left.length > 0}>
         ${say('查看将要签署的内容', 'Review and sign')}
       </button>
       ${fault}

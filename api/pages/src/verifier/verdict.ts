@@ -132,7 +132,7 @@ export function Verdict({ review }: { review: Review }): View {
       <${TakenBackLine} batch=${batch} leaves=${proof.leaves} />
     </div>`}
     <${Facts} facts=${facts} proof=${proof} />
-    <button class="quiet noprint" onClick=${() => void saveReceipt(entry)}>
+    <button class="noprint" onClick=${() => void saveReceipt(entry)}>
       ${say('保存回执', 'Save the receipt')}
     </button>
   </div>`;

@@ -186,10 +186,7 @@ export function WaitingList({ verifier, version }: { verifier: Verifier; version
         `${others} more wait for verifiers of other methodologies.`,
       )}
     </p>`}
-    ${own.length > 0 && html`<button
-      class="quiet"
-      onClick=${() => saveCsv('waiting', columns, own)}
-    >
+    ${own.length > 0 && html`<button onClick=${() => saveCsv('waiting', columns, own)}>
       ${say('将列表导出 CSV', 'Save the list as CSV')}
     </button>`}
   </section>`;
