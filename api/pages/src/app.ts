@@ -4,7 +4,7 @@ import type { FooterLink } from '../../js/src/contract.js';
 import { Newcomer } from './first/newcomer.js';
 import { askJson, askRoot, isSaved, nodeAddress } from './node.js';
 import { Menu, Questions, titleOfPage } from './menu.js';
-import { languageButton, skipLink, useEvents } from './office/window.js';
+import { languageButton, skipLink, useEvents } from './parts/window.js';
 import { AskForNode } from './parts/ask_node.js';
 import { Guarded } from './parts/guarded.js';
 import { Problems, Waiting } from './parts/marks.js';

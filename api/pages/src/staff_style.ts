@@ -2,14 +2,16 @@
 import { rereadStyles } from './polyfills/elements.js';
 import { useLayoutEffect } from './view.js';
 
+let loaded: Promise<void> | undefined;
+
 /** Only pages for staff request their sheet. A page that is one file already contains it. */
 export async function loadStaffStyle(): Promise<void> {
   const link = document.querySelector<HTMLLinkElement>('link#staff-style');
-  if (!link || link.sheet) return;
-  await new Promise((onload, onerror) =>
+  if (!link) return;
+  loaded ??= new Promise((onload, onerror) =>
     Object.assign(link, { onload, onerror, href: link.dataset.href }),
-  );
-  rereadStyles();
+  ).then(rereadStyles);
+  await loaded;
 }
 
 function switchSheets(from: string, to: string): void {

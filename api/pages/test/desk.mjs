@@ -275,7 +275,7 @@ async function refundIsNoSale(till, text) {
   const tab = await till.context.newPage();
   await tab.route('**/v1/keys/*', (route) => route.fulfill({ status: 404, json: { status: 404, code: 'key_unknown', retryable: false } }));
   await tab.goto(`${url}/#/shop`);
-  await tab.locator('.desk .note').waitFor();
+  await tab.locator('h1 ~ .note').waitFor();
   must((await tab.locator('[data-ticket]').count()) === 0, 'the refund fills a new tab');
   await tab.close();
 }

@@ -77,7 +77,7 @@ export async function look(window, name) {
   const { page } = window;
   if (!process.env.PICTURES) return check(window, name);
   for (let turn = 0; turn < 2; turn += 1) {
-    await page.locator('button[lang]').dispatchEvent('click');
+    await page.locator('button[lang]:visible').dispatchEvent('click');
     for (const width of [1024, 1440]) {
       await page.setViewportSize({ width, height: 880 });
       await settled(window);

@@ -21,8 +21,8 @@ import { ChangePassword, Enrol, Login } from './login.js';
 import { withLanguage } from './node_link.js';
 import { type OfficeContext, rolesText, staffName, whenLoaded } from './parts.js';
 import { type Section, sections } from './sections.js';
-import { languageButton, useEvents } from './window.js';
-import { Entrance, Workplace, brand, menuLink, officeName } from './workplace.js';
+import { languageButton, useEvents } from '../parts/window.js';
+import { Entrance, Workplace, brand, menuLink, officeName } from '../parts/workplace.js';
 
 async function logOut(): Promise<void> {
   await post('v1/session/end').catch(() => null);

@@ -1,7 +1,7 @@
 // The proposals of the members, and the pages on which they are signed.
 import type { Proposal } from '../../../js/src/contract.js';
 import { listPath } from '../node.js';
-import { menuLink } from '../office/workplace.js';
+import { menuLink } from '../parts/workplace.js';
 import { Filters } from '../parts/filters.js';
 import { useMembers } from '../parts/names.js';
 import { agreed, proposalTitle, stateText, states } from '../parts/proposal_words.js';

@@ -1,6 +1,6 @@
 // A shop: its counter for everybody who sells, and for its owner offers, weekly sales, tills and settlement.
 import { useLive } from '../live.js';
-import { type MenuItem, menuLink } from '../office/workplace.js';
+import { type MenuItem, menuLink } from '../parts/workplace.js';
 import { demoKey } from '../parts/demo_key.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { StaffFrame } from '../parts/staff_frame.js';

@@ -1,6 +1,6 @@
 // The verifier console: the batches that wait, and the work on one of them.
 import { useLive } from '../live.js';
-import { menuLink } from '../office/workplace.js';
+import { menuLink } from '../parts/workplace.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { StaffFrame } from '../parts/staff_frame.js';
 import { type Place, to } from '../route.js';

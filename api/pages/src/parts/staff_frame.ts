@@ -1,8 +1,8 @@
 // Puts a page that reads from a node into the office's frame, with the node's alarms and signatures.
 import type { Root } from '../../../js/src/contract.js';
 import { askRoot } from '../node.js';
-import { languageButton } from '../office/window.js';
-import { Workplace, brand } from '../office/workplace.js';
+import { languageButton } from './window.js';
+import { Workplace, brand } from './workplace.js';
 import { to } from '../route.js';
 import { useStaffStyle } from '../staff_style.js';
 import { say, titleOf } from '../text.js';

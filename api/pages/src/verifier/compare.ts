@@ -77,7 +77,7 @@ export function linesOf(
       line(namedInWords(key), keys[key] ?? '', row && listed[method.inputs.length + i]),
     ),
     line(say('账户', 'Account'), record.account, row?.account),
-    line(say('源事件标签', 'Event tag'), record.tag, row?.tag),
+    line(say('去重标签', 'Deduplication tag'), record.tag, row?.tag),
   ];
 }
 

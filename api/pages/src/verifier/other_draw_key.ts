@@ -2,7 +2,6 @@
 import type { Problem } from '../node.js';
 import { useWork } from '../parts/work.js';
 import { say } from '../text.js';
-import { to } from '../route.js';
 import { type View, html, useEffect, useState } from '../view.js';
 import type { Verifier } from './session.js';
 

@@ -1,4 +1,4 @@
-// The frame of all screens for staff: office, till, verifier console and signing page. Its styles are frame.css.
+// The frame of all screens for staff: office, till, verifier console and signing page. Its styles are office/frame.css.
 import { say } from '../text.js';
 import { type View, html } from '../view.js';
 import { languageButton, skipLink } from './window.js';
