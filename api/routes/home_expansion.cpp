@@ -5,6 +5,7 @@
 #include "api/log_json.h"
 #include "api/points_json.h"
 #include "api/routes/archived.h"
+#include "api/routes/batches.h"
 #include "api/routes/receipts.h"
 #include "api/titles.h"
 #include "ledger/base/crypto.h"
@@ -21,6 +22,7 @@ namespace tanji::api {
 namespace {
 
 constexpr std::size_t expanded_receipts_max = 8;
+constexpr std::size_t compared_batches_max = 4;
 
 bool is_on_sale(const ledger::View& view, const ledger::Offer& offer) {
     return (!offer.limited || offer.remaining > 0) && is_open(view, offer);
@@ -149,7 +151,7 @@ private:
         return tagged(std::string(operation) + page, [&] { return std::string(page); });
     }
 
-    // Also fills `issues_`.
+    // Also fills `issues_` and `monthly_grams_`.
     const std::string& earned() {
         if (earned_.empty()) {
             const std::string* from = request_.parameter("batches_from");
@@ -157,6 +159,9 @@ private:
             const JsonValue answer = parse_json(earned_).value();
             for (const JsonValue& batch : *answer.find("batches")->array()) {
                 issues_[batch.text_in("month")].insert(*batch.find("leaf_index")->integer());
+            }
+            for (const JsonValue& month : *answer.find("months")->array()) {
+                monthly_grams_ += month.text_in("grams") + ' ';
             }
         }
         return earned_;
@@ -188,28 +193,62 @@ private:
         return out.close_array().take();
     }
 
+    CommandId batch_issued_in(LeafIndex leaf) const {
+        require_leaves(view_, leaf, leaf + 1);
+        return leaf_at(view_, leaf)->effects.batch->id;
+    }
+
+    // After a late file, the account's newest day is not in the batch that was issued last.
+    CommandId batch_of_newest_day(const std::set<LeafIndex>& issues) const {
+        const UserId user = UserId::from_hex(account_).value_or(UserId{});
+        Titles titles(view_);
+        CommandId newest = batch_issued_in(*issues.rbegin());
+        Day day = 0;
+        std::size_t loaded = 0;
+        for (const LeafIndex leaf : std::views::reverse(issues)) {
+            const CommandId id = batch_issued_in(leaf);
+            const ledger::BatchRow batch = *find_batch(view_, id);
+            const int zone = titles.methodology(batch.methodology).utc_offset_minutes;
+            if (local_day(batch.issued_at / ms_per_s, zone) <= day ||
+                loaded == compared_batches_max) {
+                break;
+            }
+            const auto header =
+                header_in(leaf_at(view_, batch.leaves.front()).value_or(ledger::Leaf{}));
+            if (header && local_day(header->period_end - 1, zone) > day) {
+                ++loaded;
+                const auto records = context_.records->find(view_, id, batch);
+                const auto rides = records ? read_rides(*records, user, zone) : std::nullopt;
+                if (rides && rides->day > day) {
+                    newest = id;
+                    day = rides->day;
+                }
+            }
+        }
+        return newest;
+    }
+
     std::string last_batch() {
         const std::set<LeafIndex> issues = issues_of_newest_month();
         if (issues.empty()) {
             return "null";
         }
         last_issue_ = *issues.rbegin();
-        require_leaves(view_, *last_issue_, *last_issue_ + 1);
-        const CommandId id = leaf_at(view_, *last_issue_)->effects.batch->id;
-        const ledger::BatchRow batch = *find_batch(view_, id);
-        JsonWriter out;
-        out.open_object()
-            .member("provider", batch.provider)
-            .member("methodology", batch.methodology);
-        Titles(view_).write_member(out, "provider_name", batch.provider);
-        // Each correction or revocation adds a leaf to the batch.
-        return tagged(
-            fmt::format("{} {} {}", account_, version_of(batch.leaves.back()), out.text()),
-            [&] {
-                out.name("page").raw(ask("listAccountRecords", {{"batch", id.hex()}}));
-                return out.close_object().take();
-            }
-        );
+        // A correction or revocation adds a leaf to its batch, and changes the grams of its month.
+        const ledger::BatchRow last = *find_batch(view_, batch_issued_in(*last_issue_));
+        JsonWriter version;
+        version.open_object().member(account_, monthly_grams_ + version_of(last.leaves.back()));
+        Titles(view_).write_member(version, "provider_name", last.provider);
+        return tagged(version.close_object().take(), [&] {
+            const CommandId id = batch_of_newest_day(issues);
+            const ledger::BatchRow batch = *find_batch(view_, id);
+            JsonWriter out;
+            out.open_object().member("provider", batch.provider);
+            out.member("methodology", batch.methodology);
+            Titles(view_).write_member(out, "provider_name", batch.provider);
+            out.name("page").raw(ask("listAccountRecords", {{"batch", id.hex()}}));
+            return out.close_object().take();
+        });
     }
 
     std::string newest_line() const {
@@ -269,8 +308,9 @@ private:
     const std::string& account_;
     const std::optional<LeafIndex> receipts_after_;
     std::string earned_;
+    std::string monthly_grams_;
     std::map<std::string, std::set<LeafIndex>> issues_;  // by month
-    std::optional<LeafIndex> last_issue_;                // of the part `last_batch`
+    std::optional<LeafIndex> last_issue_;                // set by the part `last_batch`
 };
 
 }  // namespace

@@ -113,6 +113,8 @@ describe('a launch in China', { skip }, () => {
     const page = await openPage(test, `${city.url}/#/wallet/rewards`);
     const tile = page.locator('[data-buy^="shop."]', { hasText: '低碳场所' }).first();
     await tile.waitFor();
+    const [box, price] = [await tile.boundingBox(), await tile.locator('p > b').boundingBox()];
+    assert.equal(price.x, box.x, 'a price stands below its title');
     await save(page, 'rewards');
     await tile.click();
     await page.locator('dialog [data-low-carbon]').waitFor();

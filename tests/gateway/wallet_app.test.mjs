@@ -359,7 +359,7 @@ describe('wallet app', () => {
     asked();
     assert.deepEqual([await open(me.app), asked()], [['pending', '747 verified', '560 pending'], [1, 2, 0]]);
     for (const app of [me.app, sdk.openApp(me.wallet)]) assert.deepEqual([(await open(app))[1], asked()], ['747 verified', [1, 0, 0]]);
-    assert.deepEqual([(await me.app.lastRides()).data.flatMap(({ rides }) => rides.map((each) => each.batch)), asked()], [[batch], [0, 0, 1]]);
+    assert.deepEqual([(await me.app.lastRides()).data.flatMap(({ rides }) => rides.map((each) => each.batch)), asked()], [[batch], [0, 0, 0]]);
 
     // The node claims a leaf of the newest month for the old one. The next opening must not clear that failure.
     me.line.alter = (_, { batches = [], months }) => {

@@ -28,8 +28,8 @@ async function certified({ wallet: own }) {
   await until(async () => (await own.home()).as_of.certified_size >= size);
 }
 
-async function earn(me, metres) {
-  const batch = await submit([me.account], metres);
+async function earn(me, metres, options) {
+  const batch = await submit([me.account], metres, options);
   await attest(batch);
   await certified(me);
   return batch;
@@ -156,6 +156,17 @@ describe('the opening of a wallet', () => {
     await until(async () => (await me.wallet.erasure()).texts);
     assert.equal(await visit(), '; 0; shop.coffee 200');
     assert.doesNotMatch(me.stored, /"inputs":\["10000"\]|shop\.tea/);
+  });
+
+  test('late rides do not hide a newer one, until that is revoked', async () => {
+    const me = await person({ cards: [] });
+    const batch = await earn(me, 12_000);
+    for (const days of [2, 1]) await earn(me, days * 1000, { endMs: Date.now() - days * 86_400_000 });
+    const { alone } = await start(me);
+    const newest = async () => [(await homeOf(alone)).metres, (await homeOf(alone, alone.overview)).metres];
+    assert.deepEqual(await newest(), [[12_000], [12_000]]);
+    await city.apply('activity.revoke', { batch, records: null, reason: 'other', free: false, evidence: null }, city.key('metro'));
+    assert.deepEqual(await newest(), [[1000], [1000]]);
   });
 
   test('the phone verifies the receipts that come with the home screen', async () => {

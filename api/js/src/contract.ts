@@ -2744,7 +2744,7 @@ export interface HomeParts {
    * as their only part
    */
   receipts?: Receipt[];
-  /** The account's records in the last batch of that month */
+  /** The account's records in that month's batch with its newest day, of at most four compared */
   last_batch?: {
     tag: string;
     value?: {
@@ -2754,7 +2754,7 @@ export interface HomeParts {
       page: { data: AccountBatch[]; next: string | null };
     };
   } | null;
-  /** With its source. That of `last_batch` is as with `batches=0` */
+  /** With its source. With `last_batch`, that month's last issue is as with `batches=0` */
   newest_line?: { tag: string; value?: { data: HistoryLine[]; next: string | null } };
   /**
    * Of the open offers in stock, the one last redeemed, else the cheapest, preferably for

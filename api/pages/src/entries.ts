@@ -31,7 +31,7 @@ const titles: { [type in EntryType]: [string, string] } = {
   'clearing.paid': ['月度账单结清', 'Monthly statement paid'],
   'credit.assign': ['减排量归集', 'Credits assigned'],
   'credit.cancel': ['减排量取消', 'Credits cancelled'],
-  'credit.retire': ['减排量抵消', 'Credits retired'],
+  'credit.retire': ['减排量注销', 'Credits retired'],
   'credit.transfer': ['减排量转让', 'Credits transferred'],
   'declaration.file': ['声明发布或撤回', 'Declaration filed or withdrawn'],
   'draw_key.add': ['抽样密钥登记', 'Sampling key registered'],

@@ -1,5 +1,5 @@
 // What does not fit a phone. Nothing may have to be pushed sideways, also where something can be opened.
-const widths = [320, 360];
+const phoneWidths = [320, 360];
 
 /** The parts of the page that reach beyond the window, the outermost first. */
 const beyond = ({ page }) =>
@@ -16,7 +16,7 @@ const beyond = ({ page }) =>
   });
 
 /** Complaints about this page at all widths of phones. */
-export async function tooWide(window, hash) {
+export async function tooWide(window, hash, widths = phoneWidths) {
   const complaints = [];
   const before = window.page.viewportSize();
   for (const width of widths) {

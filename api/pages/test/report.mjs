@@ -68,6 +68,9 @@ async function inspect(window, pdf) {
   assert.doesNotMatch(await page.textContent('main'), /NaN|undefined|null|Infinity/);
   await assertAddsUp(page);
   assert.deepEqual(await tooWide(window, pdf), []);
+  await page.evaluate("document.documentElement.style.fontSize = '200%'");
+  assert.deepEqual(await tooWide(window, `${pdf} at double font size`, [390]), []);
+  await page.evaluate("document.documentElement.style.fontSize = ''");
   assert.deepEqual(window.faults, []);
 }
 

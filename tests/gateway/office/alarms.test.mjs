@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { city, fresh, metro, sha256, until, verifier } from '../city.mjs';
+import { gateFile, gateRide, readFile, writeStations } from '../gates.mjs';
 import { report } from '../people.mjs';
 import { csvOf, daysAgo, havePoints, issue, riders } from '../providing.mjs';
 import { look, openOffice, skip, textIn } from './browser.mjs';
@@ -73,6 +74,21 @@ describe('alarms and their causes', () => {
     }
     await until(async () => !(await alarmAfter('file_held')));
     assert.ok(await alarmAfter('rows_invalid'));
+  });
+
+  test('the alarm of rejected rows ends with their repair', async () => {
+    writeStations();
+    await metro.restart({ rides: { map: 'metro-gates' } });
+    const earlier = await alarmAfter('rows_invalid');
+    if (earlier) await data.ok(`/v1/cases/${earlier}/close`, {});
+    const [me] = await riders(1, { days: 5 });
+    await readFile(gateFile(gateRide(me, '08', 10).map((row) => row.replace('罗湖', '罗湖东')), gateRide(me, '18', 10)));
+    await city.advance(2);
+    assert.ok(await alarmAfter('rows_invalid'));
+    await metro.ok('/v1/aliases', { name: '罗湖东', station: '罗湖' });
+    await issue();
+    await until(async () => !(await alarmAfter('rows_invalid')));
+    await metro.ok('/v1/aliases', { name: '罗湖东' });
   });
 
   test("a suspended shop's rewards are not on sale", async () => {

@@ -93,7 +93,7 @@ describe('the budget', () => {
     await window.page.getByLabel('Month').selectOption(month);
     assert.equal(microOf(await textIn(window, '[data-issued]')), cost);
     assert.match(await textIn(window), /Campaigns are unavailable: this gateway's settings lack \[grants\]/);
-    assert.match(await textIn(window), /Before take-backs[^]*of any sponsor[^]*until the month has ended/);
+    assert.match(await textIn(window), /including earlier months’ activity[^]*Before take-backs[^]*Awarded[^]*of any sponsor[^]*until the month has ended/);
     await look(window, 'budget-metro');
     const [download] = await Promise.all([window.page.waitForEvent('download'), press(window, 'Export to Excel')]);
     const cells = await run('unzip', ['-p', await download.path()]);

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { afterEach, describe, test } from 'node:test';
-import { city, metro, shop, wallet } from '../city.mjs';
+import { city, metro, sdk, shop, wallet } from '../city.mjs';
 import { dayOf, enters, gateFile, gateRide, lastDelivery, leaves, readFile, writeStations } from '../gates.mjs';
 import { base64, keyOf, sha256 } from '../machine.mjs';
 import { freshCard, grantPoints, report, ride } from '../people.mjs';
 import { issue, riders } from '../providing.mjs';
-import { look, openOffice, press, skip, textIn } from './browser.mjs';
+import { look, lookOnPhone, openOffice, press, skip, textIn } from './browser.mjs';
 import { staffOf } from './office.mjs';
 
 describe('customer service in the browser', { skip }, () => {
@@ -42,7 +42,11 @@ describe('customer service in the browser', { skip }, () => {
     assert.match(rows[1], /In progress/);
     assert.match(rows[2], /\b2\s+Verified/);
     assert.match(rows[3], /tap at the exit is missing/);
+    const [{ expiring }] = (await sdk.openApp(me.wallet).overview()).points;
+    const lastDay = new Date(expiring.on).toLocaleDateString('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
+    assert.match(await textIn(clerk), new RegExp(`Valid through ${lastDay}.*Points for savings`, 's'));
     await look(clerk, 'support');
+    await lookOnPhone(clerk, 'support');
     for (const [ago, why] of [[0, /has not all arrived/], [4, /no record for this day/], [6, /before the link began/]]) {
       await page.getByLabel('Explain a day').fill(dayOf(ago));
       assert.match(await textIn(clerk, '.days tbody'), why);

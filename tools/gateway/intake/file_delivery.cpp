@@ -270,7 +270,12 @@ private:
                 alarm("card_damaged", totals.damage);
             }
             if (faulty > 0 && !is_unreadable && !file_.is_held) {
-                alarm("rows_invalid", faults + tr(". Delivery {} lists them", delivery_.id));
+                const bool can_end =
+                    unread == 0 &&
+                    std::ranges::all_of(std::views::keys(totals.faults), is_repairable);
+                alarm(
+                    "rows_invalid", faults + tr(". Delivery {} lists them", delivery_.id), can_end
+                );
             }
             if (!shortage.empty() && !file_.is_held) {
                 alarm(
@@ -355,14 +360,15 @@ private:
         }
     }
 
-    void alarm(std::string_view kind, const Message& detail) {
+    void alarm(std::string_view kind, const Message& detail, bool can_end = false) {
         const Message text = with_subject(redacted_file_name(file_.name), detail);
         if (file_.is_held) {
             deferred_.push_back(
                 json_object({{"alarm", kind}, {"en", text.english}, {"zh", text.in("zh")}})
             );
         } else {
-            gateway_.alarm(kind, delivery_.state == "held" ? subject_ : past_event(subject_), text);
+            const bool is_condition = can_end || delivery_.state == "held";
+            gateway_.alarm(kind, is_condition ? subject_ : past_event(subject_), text);
         }
     }
 

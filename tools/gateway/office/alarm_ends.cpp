@@ -27,13 +27,19 @@ std::optional<TimeS> quiet_minutes_of_alarm(const std::string& kind) {
     return minutes.contains(kind) ? std::optional(minutes.at(kind)) : std::nullopt;
 }
 
-// Whether the alarm asks for a decision on batches or files, and none is left.
+// Whether the alarm asks for a decision on batches, files or rows, and none is left.
 bool is_alarm_decided(Database& db, const std::string& kind) {
     if (kind.starts_with("verdict_") && kind != "verdict_missing") {
         return !db.one(
             "SELECT id FROM verdict_batches WHERE state IN ('left', 'checked', 'stopped')"
             " AND 'verdict_' || reason = $1 LIMIT 1",
             {kind}
+        );
+    }
+    if (kind == "rows_invalid") {  // the reasons are those of is_repairable()
+        return !db.one(
+            "SELECT n FROM reject_counts"
+            " WHERE reason IN ('distance_unknown', 'factor_missing', 'scene_unknown') LIMIT 1"
         );
     }
     static const std::vector<std::string> holds{

@@ -238,8 +238,8 @@ async function readRide(context: Context, batch: string, index: number): Promise
   if (!allocation || !row || !ride || allocation.grants) {
     throw refuse({
       code: 'batch_state',
-      detail: 'This ride has not been credited',
-      detail_zh: '这次行程尚未入账',
+      detail: 'This record has not been credited',
+      detail_zh: '这条记录尚未入账',
     });
   }
   const { rate = null } = allocation;
@@ -321,10 +321,20 @@ export function rideCalls(context: Context) {
     return { data: byDay(([] as Ride[]).concat(...found)), ...rest };
   }
 
-  /** Null unless the opening tells. Its `next` begins the list again. */
-  async function lastRidesOfOpening(): Promise<Page<RideDay> | null> {
-    const { earned, last_batch: part } = await context.opening.parts();
+  async function readLastBatch() {
+    const month = Object.keys(context.stored().months || {})
+      .sort()
+      .pop();
+    if (!month) return null;
+    const answer = await context.opening.expand(['last_batch'], `&batches_from=${month}`);
+    return answer?.parts.last_batch;
+  }
+
+  /** Null unless the node names the batch. Its `next` begins the list again. */
+  async function ridesOfLastBatch(): Promise<Page<RideDay> | null> {
+    const { earned, last_batch: opened } = await context.opening.parts();
     if (earned && !earned.months.length && !earned.pruned) return { data: [], next: null };
+    const part = opened === undefined ? await readLastBatch() : opened;
     const batch = part?.value?.page.data[0]?.batch;
     if (!batch) return null;
     const rides = await ridesIn({ ...part.value, batch });
@@ -336,9 +346,9 @@ export function rideCalls(context: Context) {
     rides: ({ before = '' } = {}) =>
       readRides(before, before ? batchesPerPage : batchesOnFirstPage),
 
-    /** The first rides of `rides`: as few batches as contain one that still counts, usually one. */
+    /** The batch with the newest day, or else as few batches of `rides` as contain one that still counts. */
     async lastRides(): Promise<Page<RideDay>> {
-      let page = (await lastRidesOfOpening()) || (await readRides('', 1));
+      let page = (await ridesOfLastBatch()) || (await readRides('', 1));
       const hasOne = () => page.data.some(({ rides }) => rides.some(stillCounts));
       // The records of all further batches may be pruned.
       for (let read = 1; read < 2 * batchesPerPage && page.next && !hasOne(); read++) {

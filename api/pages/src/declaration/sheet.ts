@@ -301,7 +301,7 @@ export function OneDeclaration({ id }: { id: string }): View {
       >
         ${say('撤回', 'Withdraw')}
       </a>`}
-      <a href=${to('leaf', `${told.leaf}`)}>${say('账本记录与回执', 'Ledger entry and receipt')}</a>
+      <a href=${to('leaf', `${told.leaf}`)}>${say('日志条目与回执', 'Log entry and receipt')}</a>
     </p>
   </article>`;
 }

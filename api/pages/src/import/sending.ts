@@ -35,7 +35,7 @@ function Missing({ keys, folder, look }: Choosing): VNode {
       : [say('贵公司的密钥（.key 或 .pem 文件）', 'the key of your company, a .key or .pem file')]),
     ...(keys.event_keys.length
       ? []
-      : [say('联盟的事件密钥（.hex 文件）', 'the event key of the alliance, a .hex file')]),
+      : [say('联盟的事件密钥（.hex 文件）', 'the event key of the consortium, a .hex file')]),
   ];
   const submit = (event: Event): void => {
     event.preventDefault();

@@ -82,7 +82,7 @@ function Headline({ programme, costs, month }: BudgetMonth): View {
   const days = week?.days ?? 7;
   const stats: [string, bigint | string | null, typeof centsText?][] = [
     [say('用户手中未兑换', 'Not yet spent'), worth(book, month, 'outstanding')],
-    [say('每次出行', 'Per ride'), perRide(costs.rides), moneyText],
+    [say('每条记录', 'Per record'), perRide(costs.rides), moneyText],
     [say('每吨减排（现行比例）', 'Per tonne, at the current rate'), costs.per_tonne],
     [say('每吨，含赠送', 'Per tonne, with grants'), withGrants || null],
     [say(`近 ${days} 天发放`, days === 1 ? 'Last day' : `Last ${days} days`), week?.value ?? null],
@@ -90,15 +90,15 @@ function Headline({ programme, costs, month }: BudgetMonth): View {
   return html`<div>
     <small>
       ${say(
-        `${monthName(month)}${all ? '' : '本单位出资'}已发放，每积分 ${moneyText(price, currency)}`,
-        `Issued in ${monthName(month)}${all ? '' : ' at your cost'}, at ${moneyText(price, currency)} a point`,
+        `${monthName(month)}${all ? '' : '本单位出资'}已发放（含以往月份的行为），每积分 ${moneyText(price, currency)}`,
+        `Issued in ${monthName(month)}${all ? '' : ' at your cost'}, including earlier months’ activity, at ${moneyText(price, currency)} a point`,
       )}
     </small>
     <div class="budget-total" data-issued>${text(issued)}</div>
     <small>
       ${say(
-        '未减去扣回的积分：出行撤销后重新报送的（如撤回文件后再次采纳），会计入两次。',
-        'Before take-backs: a ride that was revoked and sent again, as when a withdrawn file is accepted again, is included twice.',
+        '未减去扣回的积分：记录撤销后重新报送的（如撤回文件后再次采纳），会计入两次。',
+        'Before take-backs: a record that was revoked and sent again, as when a withdrawn file is accepted again, is included twice.',
       )}
     </small>
     <dl class="budget-stats">
@@ -188,12 +188,12 @@ function Sponsors({ programme, costs, month }: BudgetMonth): View {
   const columns: Column<Line>[] = [
     { title: say('出资方', 'Sponsor'), cell: ({ name }) => html`<b>${name}</b>` },
     column(say('月初未兑', 'Opening'), ({ book }) => openingOf(book, month)),
-    column(say('出行发放', 'For rides'), of('awarded')),
+    column(say('行为发放', 'Awarded'), of('awarded')),
     column(say('赠送', 'Granted'), of('granted')),
     column(say('兑换', 'Spent'), of('spent')),
     column(say('过期与扣回', 'Expired or taken back'), of('expired', 'taken')),
     column(say('未兑换', 'Not yet spent'), of('outstanding')),
-    column(say('每次出行', 'Per ride'), ({ rides }) => perRide(rides), 1n),
+    column(say('每条记录', 'Per record'), ({ rides }) => perRide(rides), 1n),
   ];
   const unit = currency === 'CNY' ? say('元', 'yuan') : currency;
   return html`<section data-sponsors>
@@ -201,8 +201,8 @@ function Sponsors({ programme, costs, month }: BudgetMonth): View {
       <h2>${say('谁出钱', 'Who pays')}</h2>
       <small>
         ${say(
-          `单位：${unit}。月初未兑 + 出行发放 + 赠送 − 兑换 − 过期与扣回 = 未兑换`,
-          `In ${unit}. Opening + for rides + granted − spent − expired or taken back = not yet spent`,
+          `单位：${unit}。月初未兑 + 行为发放 + 赠送 − 兑换 − 过期与扣回 = 未兑换`,
+          `In ${unit}. Opening + awarded + granted − spent − expired or taken back = not yet spent`,
         )}
       </small>
     </div>
@@ -210,8 +210,8 @@ function Sponsors({ programme, costs, month }: BudgetMonth): View {
     <p>
       <small>
         ${say(
-          '出行撤销时，账本从用户最晚到期的积分扣起（待到账的优先），不论由谁出资，所以扣回可能记在另一家出资方名下。差额见导出文件的“垫付”，由出资方之间另行结算。',
-          'For a revoked ride, the ledger takes pending points first, then the points that expire last, of any sponsor. So a take-back can appear under another sponsor. The export has the difference as “Carried”, which sponsors settle by invoice.',
+          '记录撤销时，账本从用户最晚到期的积分扣起（待到账的优先），不论由谁出资，所以扣回可能记在另一家出资方名下。差额见导出文件的“垫付”，由出资方之间另行结算。',
+          'For a revoked record, the ledger takes pending points first, then the points that expire last, of any sponsor. So a take-back can appear under another sponsor. The export has the difference as “Carried”, which sponsors settle by invoice.',
         )}
       </small>
     </p>
@@ -224,8 +224,8 @@ function Footnote({ programme, countedAt }: BudgetMonth): View {
       ${centsNote()}
       ${say('导出文件为精确值。', ' The export is exact. ')}
       ${say(
-        `统计于 ${time(countedAt)}，每小时至多更新一次；“每次出行”每晚更新。`,
-        `Counted at ${time(countedAt)}, and at most once an hour; the cost per ride each night. `,
+        `统计于 ${time(countedAt)}，每小时至多更新一次；“每条记录”每晚更新。`,
+        `Counted at ${time(countedAt)}, and at most once an hour; the cost per record each night. `,
       )}
       ${!programme.all &&
         say(

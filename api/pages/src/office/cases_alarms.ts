@@ -385,7 +385,7 @@ const rideAlarms = (): Record<string, Advice> => {
     impossible_rides: [
       say('批次中有不可能的行程', 'A batch has impossible rides'),
       say(
-        '请在核查工作台查看这些记录，并联系报送方。',
+        '请在核查台查看这些记录，并联系报送方。',
         'Look at those records in the verifier console, and ask the provider.',
       ),
     ],
@@ -515,7 +515,7 @@ export function alarmAdvice(kind: string): Advice {
     return [
       say(`批次待人工核查：${reason}`, `A batch needs a person: ${reason}`),
       say(
-        '请在批次失效前，到核查工作台作出结论。',
+        '请在批次失效前，到核查台作出结论。',
         'Decide it in the verifier console before it lapses.',
       ),
     ];

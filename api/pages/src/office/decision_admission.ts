@@ -169,7 +169,7 @@ function actionsOf(
 const stepsAfter: Record<string, Words[string][]> = {
   merchant: [
     [
-      '商户用自己的密钥登录节点的“收银台”，上架权益、添加收银机。',
+      '商户用自己的密钥登录节点的“收银台”，上架权益、添加收银台。',
       "The shop signs in at the node's till with its own key, publishes its offers and adds its tills.",
     ],
   ],

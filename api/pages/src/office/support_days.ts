@@ -106,7 +106,7 @@ export function Days(props: {
         <small>${endingIn(link)}</small>
       `,
     },
-    { title: say('次数', 'Count'), cell: ({ count }) => `${count || '–'}` },
+    { title: say('条数', 'Count'), cell: ({ count }) => `${count || '–'}` },
     { title: say('状态', 'State'), cell: ({ label, prospect }) => tag(label, tones[prospect]) },
     {
       title: say('可以这样告诉用户', 'What to tell the person'),
@@ -124,13 +124,13 @@ export function Days(props: {
   const empty = links.length
     ? say('没有记录。选择某一天，可查看原因。', 'No records. Choose a day to see why.')
     : say(
-        '没有绑定任何卡或表具，所以没有出行积分。',
-        'No card or meter is linked, so no ride earns points.',
+        '没有绑定任何卡或表具，所以没有减排积分。',
+        'No card or meter is linked, so no activity earns points.',
       );
   return html`<section class="days">
     <div class="row apart">
       <h2>
-        ${say('出行', 'Rides')}
+        ${say('减排记录', 'Records')}
         ${' '}
         <small>
           ${say(`近 ${explainedDays} 天，按天合计`, `last ${explainedDays} days, by day`)}

@@ -1,8 +1,8 @@
 // One person, as a clerk sees them: the account's state, and with a support code or an open case also its details.
 import { listPath } from '../node.js';
-import { type Bilingual, count, say, titleOf } from '../text.js';
+import { type Bilingual, count, dayName, say, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
-import { localTime } from '../zone.js';
+import { localTime, startOfDay } from '../zone.js';
 import { post, useCursor, useGet } from './api.js';
 import { withLanguage } from './node_link.js';
 import {
@@ -80,8 +80,8 @@ type Words = Record<string, string | undefined>;
 
 export const supportCodeHint = (): string =>
   say(
-    '请用户在钱包的「帮助与反馈」中获取 8 位服务码。输入后可查看积分、兑换和每天的出行情况。',
-    'Ask the person for the eight-digit support code from Help in their wallet. It shows their points, orders and rides by day.',
+    '请用户在钱包的「帮助与反馈」中获取 8 位服务码。输入后可查看积分、兑换和每天的记录。',
+    'Ask the person for the eight-digit support code from Help in their wallet. It shows their points, orders and records by day.',
   );
 
 const signed = (points: number): string => `${points < 0 ? '−' : '+'}${count(Math.abs(points))}`;
@@ -182,8 +182,8 @@ function figures(points: Points, hasTitle: boolean): View {
     [say('待补足积分', 'Shortfall'), points.shortfall],
   ];
   if (expiring) {
-    const on = dateName(expiring.on);
-    pairs.push([say(`${on}到期`, `Expiring ${on}`), expiring.points]);
+    const last = dayName(startOfDay(expiring.on) - 1); // they expire when that day begins
+    pairs.push([say(`有效期至 ${last}`, `Valid through ${last}`), expiring.points]);
   }
   return html`
     ${hasTitle && html`<h2>${titleOf(points.title, points.programme)}</h2>`}
@@ -235,7 +235,7 @@ function ordersTable({ orders }: Details, context: OfficeContext, pager: View): 
 
 function historyTable({ history, history_more }: Details, context: OfficeContext): View {
   const kinds: Words = {
-    ride: say('出行积分', 'Points for rides'),
+    ride: say('减排积分', 'Points for savings'),
     grant: say('赠送积分', 'Bonus'),
     correction: say('更正', 'Correction'),
     cancellation: say('扣回', 'Taken back'),
@@ -243,14 +243,14 @@ function historyTable({ history, history_more }: Details, context: OfficeContext
     refund: say('退回', 'Refund'),
     expiry: say('到期', 'Expiry'),
     maturity: say('积分到账', 'Became spendable'),
-    closing: say('注销', 'Closing'),
+    closing: say('注销账户', 'Closing'),
     transfer: say('转让', 'Transfer'),
   };
   const detailOf = ({ kind, member, ride_day }: Line): string => {
     const day = ride_day && dateName(ride_day);
     const parts = [
       member && context.memberName(member),
-      day && say(`出行截至 ${day}`, `rides up to ${day}`),
+      day && say(`记录截至 ${day}`, `records up to ${day}`),
     ];
     return kind === 'grant' ? '' : parts.map((part) => (part ? ` · ${part}` : '')).join('');
   };

@@ -25,8 +25,8 @@ function cost(programme: MoneyProgramme, { costs }: Budget): View {
     <p class="figure">${text(issued)}</p>
     <small>
       ${titleOf(programme.title)} · ${monthName(running)} · ${say(
-        '未减去扣回',
-        'before take-backs',
+        '含以往月份的行为，未减去扣回',
+        'including earlier months’ activity, before take-backs',
       )}
       ${week &&
         say(

@@ -64,7 +64,7 @@ export default function Log({ query }: Place): View {
   const { from, size, leaves } = value;
   const at = (first: number): string => `${to('log')}?from=${Math.max(0, first)}`;
   return html`<article>
-    <h1>${say('账本记录', 'Ledger entries')}</h1>
+    <h1>${say('日志条目', 'Log entries')}</h1>
     <p class="soft">
       ${say(
         `共 ${count(size)} 条。记录只能追加，不可修改。`,

@@ -74,10 +74,10 @@ function Retirements(): View {
   const { value, check, problem } = useAnswer('retirements', newest);
   if (!value) return Instead({ check, problem });
   return html`<article>
-    <h1>${say('抵消记录', 'Retirements')}</h1>
+    <h1>${say('注销记录', 'Retirements')}</h1>
     <p class="soft">
       ${say(
-        '用于抵消排放的减排量将被注销，不可再次使用。每笔抵消均有证书。',
+        '用于抵消排放的减排量将被注销，不可再次使用。每笔注销均有证书。',
         'Credits that offset emissions are retired and cannot be used again. Each retirement has a certificate.',
       )}
     </p>
@@ -95,8 +95,8 @@ function Retirements(): View {
     </ol>
     ${!value.events.length && html`<${Nothing}>
       ${value.isAll
-        ? say('暂无抵消记录。', 'No retirements yet.')
-        : say('近期没有抵消记录。', 'No recent retirements.')}
+        ? say('暂无注销记录。', 'No retirements yet.')
+        : say('近期没有注销记录。', 'No recent retirements.')}
     <//>`}
     ${!value.isAll && html`<p class="soft">
       ${say(
@@ -180,7 +180,7 @@ function Certificate({ id }: { id: string }): View {
     <details class="opens">
       <summary>${say('验证详情', 'Proof')}</summary>
       <${CheckList} checks=${verdict.checks.filter(({ kind }) => kind !== 'figure')} />
-      <p><a href=${to('leaf', `${file.leaf_index}`)}>${say('查看账本记录', 'Ledger entry')}</a></p>
+      <p><a href=${to('leaf', `${file.leaf_index}`)}>${say('查看日志条目', 'Log entry')}</a></p>
     </details>
   </article>`;
 }

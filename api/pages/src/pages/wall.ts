@@ -117,7 +117,7 @@ function Standing({
           )
         : signed
           ? say('仅一家单位复算并签名。', 'Only one organisation recomputed and signed the ledger.')
-          : say('本设备已核对全部账本记录。', 'This screen has checked the whole ledger itself.')}
+          : say('本设备已核对全部日志条目。', 'This screen has checked the whole ledger itself.')}
     </p>`}
     ${shown && html`<p class="soft" lang=${languageNow() === 'zh' ? 'en' : 'zh'}>
       ${inOtherLanguage(() => sentence(shown.story, shown.month, shown.scale))}

@@ -174,7 +174,7 @@ const keywords: [RegExp, PictureName][] = [
   [/bike|bicycle|骑|单车/i, 'bike'],
   [/metro|subway|\bbus\b|地铁|公交/i, 'ride'],
   [/charg|充电/i, 'charge'],
-  [/electricity|用电|节电/i, 'meter'],
+  [/electricity|solar|用电|节电|光伏/i, 'meter'],
   [/voucher|券/i, 'voucher'],
 ];
 

@@ -53,23 +53,32 @@ function amountText({ payer, value, currency }: ClearingMonth, { shop }: Till): 
 /** What remains due over all months. A debt to one member does not offset a claim on another. */
 function Balance({ shop, months }: { shop: string; months: ClearingMonth[] }): View {
   const currencies = [...new Set(months.map(({ currency }) => currency))];
-  const dueIn = (some: ClearingMonth[], currency: string): bigint =>
-    sum(
-      some
-        .filter((month) => month.currency === currency)
-        .map(({ value, paid }) => payable(BigInt(value) - BigInt(paid))),
-    );
+  const restsIn = (some: ClearingMonth[], currency: string): bigint[] =>
+    some
+      .filter((month) => month.currency === currency)
+      .map(({ value, paid }) => BigInt(value) - BigInt(paid));
   const due = (some: ClearingMonth[]): string =>
-    currencies.map((currency) => moneyText(dueIn(some, currency), currency)).join(' + ');
+    currencies
+      .map((currency) => moneyText(sum(restsIn(some, currency).map(payable)), currency))
+      .join(' + ');
   const unpaid = months.filter(({ state }) => state !== 'paid');
   const claims = unpaid.filter(({ payee }) => payee === shop);
   const debts = unpaid.filter(({ payer }) => payer === shop);
   const running = claims.filter(({ state }) => state === 'open');
+  const exact = currencies
+    .map((currency) => moneyText(sum(restsIn(claims, currency)), currency))
+    .join(' + ');
   return html`<p class="owed">
     ${say('待收款合计', 'Total owed to you')}
     <b data-owed>${due(claims)}</b>
     ${running.length > 0 && html`<small>
       ${say(`其中本月未出账 ${due(running)}`, `Including ${due(running)} for this month so far`)}
+    </small>`}
+    ${exact !== due(claims) && html`<small data-exact>
+      ${say(
+        `合计的精确值为 ${exact}，每份账单不足一分的部分不付`,
+        `The exact total is ${exact}; each statement is rounded down to the cent`,
+      )}
     </small>`}
     ${debts.length > 0 && html`<span>
       ${say(`待付款合计 ${due(debts)}`, `You owe ${due(debts)}`)}

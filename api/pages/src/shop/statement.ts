@@ -1,7 +1,7 @@
 // The sales and refunds of a month on paper: one page wide, with company, month and page numbers.
 import type { ClearingMonth } from '../../../js/src/contract.js';
-import { money, moneyText } from '../parts/money.js';
-import { count, monthName, say, titleOf } from '../text.js';
+import { cent, money, payableText } from '../parts/money.js';
+import { count, monthName, roundTo, say, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
 import { localTime } from '../zone.js';
 import type { MonthRow, MonthRows } from './month_rows.js';
@@ -66,8 +66,8 @@ export function Statement({ member, month, programme, rows, names, tillOf }: Pri
                 ${row.isRefund ? ` · ${say('退款', 'refund')}` : ''}
               </td>
               <td class="number">${count(row.points).replace('-', '−')}</td>
-              <td class="number">${isPaying(row) ? '' : money(row.value)}</td>
-              <td class="number">${isPaying(row) ? money(row.value) : ''}</td>
+              <td class="number">${isPaying(row) ? '' : money(roundTo(row.value, cent))}</td>
+              <td class="number">${isPaying(row) ? money(roundTo(row.value, cent)) : ''}</td>
               <td class="wide">${till(row)}</td>
               <td class="wide">${row.invoice}</td>
             </tr>
@@ -84,12 +84,18 @@ export function Statement({ member, month, programme, rows, names, tillOf }: Pri
             ${say(`合计 ${count(rows.length)} 笔`, `Total (${count(rows.length)})`)}
           </th>
           <th class="number">${count(sumOf(rows, ({ points }) => points)).replace('-', '−')}</th>
-          <th class="number">${moneyText(received, currency)}</th>
-          <th class="number">${moneyText(paid, currency)}</th>
+          <th class="number">${payableText(received, currency)}</th>
+          <th class="number">${payableText(paid, currency)}</th>
           <th class="wide" colspan="2"></th>
         </tr>
       </tfoot>
     </table>
+    ${rows.some(({ value }) => value % cent) && html`<small>
+      ${say(
+        '明细四舍五入到分，合计按精确值舍去不足一分的部分。导出的 Excel 为精确值。',
+        'Lines are rounded to the cent, and exact totals are rounded down. The XLSX export is exact.',
+      )}
+    </small>`}
     <p class="big">${netText(month, currency, names)}</p>
     <button class="noprint" data-print onClick=${() => print()}>${say('打印', 'Print')}</button>
   </article>`;

@@ -116,7 +116,7 @@ function Form(shown: Erasing & { effects: Effect[] }): View {
     ${progress}
     ${links.length > 0 && html`<p>
       ${say(
-        '尚未到账的出行可能不再获得积分。',
+        '尚未到账的记录可能不再获得积分。',
         'Rides that are not yet credited may earn no points.',
       )}
     </p>`}

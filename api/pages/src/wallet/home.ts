@@ -19,7 +19,7 @@ import { type Shown, isKept } from './session.js';
 import {
   dayName,
   gramsText,
-  isOfHousehold,
+  isMeterDay,
   modeName,
   parts,
   pointsText,
@@ -88,7 +88,7 @@ function AboutWindows({ close }: { close: () => void }): View {
     ${row(
       'hollow',
       say('待核证', 'Awaiting verification'),
-      say('行程已收到，等第三方核证', 'The trip has arrived and awaits a third party'),
+      say('记录已收到，等第三方核证', 'The record has arrived and awaits a third party'),
     )}
     ${row(
       'off',
@@ -259,7 +259,7 @@ export function WaitingRides({ app, overview, version, limit }: Shown & { limit?
           data-waiting
           lead=${disc(iconFor(each.title))}
           href=${to('batches', each.batch)}
-          title=${times(modeName(each), each.rides, isOfHousehold(each))}
+          title=${times(modeName(each), each.rides, isMeterDay(each))}
           detail=${each.day === overview.today ? say('今天', 'Today') : dayName(each.day)}
           end=${about(each.grams, say('待核证', 'Awaiting verification'))}
         />`,
@@ -295,7 +295,7 @@ function LastRide({ app, version }: Shown): View {
     lead=${disc(iconFor(ride.title))}
     href=${to('wallet', 'ride', ride.batch, `${ride.index}`)}
     title=${modeName(ride)}
-    detail=${ride.energy ? dayName(ride.day) : time(ride.start)}
+    detail=${isMeterDay(ride) ? dayName(ride.day) : time(ride.start)}
     end=${html`<b>${signedGrams(ride.grams)}</b>`}
   />`;
 }

@@ -35,7 +35,7 @@ import {
 } from './layout.js';
 import { Lines } from './lists.js';
 import type { Shown } from './session.js';
-import { dayName, gramsText, kwhText, modeName, parts, signedGrams } from './words.js';
+import { dayName, gramsText, isMeterDay, kwhText, modeName, parts, signedGrams } from './words.js';
 
 const clock = (ms: number): string => localTime(ms).slice(11, 16);
 
@@ -53,7 +53,7 @@ export function Rides(shown: Shown): View {
     detail=${parts(
       ride.energy
         ? say(`用电 ${kwhText(ride.energy.wh)}`, `${kwhText(ride.energy.wh)} used`)
-        : clock(ride.start),
+        : !isMeterDay(ride) && clock(ride.start),
       statusOf(ride),
     )}
     end=${html`<b>${signedGrams(ride.grams)}</b>`}
@@ -207,13 +207,13 @@ export function OneRide(shown: Shown): View {
   const { proof } = ride;
   const sky = html`<div class="w-trip">
     <p>
-      ${parts(modeName(ride), say(ride.energy ? '当天减排' : '本次减排', 'CO₂ saved'))}
+      ${parts(modeName(ride), say(isMeterDay(ride) ? '当天减排' : '本次减排', 'CO₂ saved'))}
       <b class="w-figure">${figure([count(ride.grams), say('克', 'g')])}</b>
     </p>
     ${picture(pictureFor(ride.title))}
     <small>
       ${parts(
-        ride.energy
+        isMeterDay(ride)
           ? dayName(ride.day)
           : time(ride.start) + (ride.metres === null ? '' : `–${clock(ride.end)}`),
         regionName(ride.region),

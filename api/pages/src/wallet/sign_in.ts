@@ -390,7 +390,7 @@ function RecoveryWait(visit: Visit & NonNullable<Me['recovery']>): View {
         )}
     ${point(
       'metro',
-      say('出行照常攒积分', 'Trips still earn points'),
+      say('积分照常累计', 'You still earn points'),
       say('等待期间，这部手机不能兑换或捐赠', 'This phone cannot redeem or give until then'),
     )}
     ${point(

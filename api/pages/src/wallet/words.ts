@@ -16,8 +16,9 @@ export function dayName(date: string): string {
   );
 }
 
-export const isOfHousehold = ({ title }: Pick<Ride, 'title'>): boolean =>
-  /household/i.test(title.en);
+/** Such a record has no time of day. */
+export const isMeterDay = ({ title, energy }: Pick<Ride, 'title' | 'energy'>): boolean =>
+  Boolean(energy) || /household|solar/i.test(title.en);
 
 /** `地铁` or `Metro`. Other activities have the title of their methodology. */
 export function modeName({ mode, title }: Pick<Ride, 'mode' | 'title'>): string {
@@ -27,7 +28,7 @@ export function modeName({ mode, title }: Pick<Ride, 'mode' | 'title'>): string 
     bike: say('骑行', 'Bike'),
     walk: say('步行', 'Walk'),
     charging: say('充电', 'Charging'),
-    other: isOfHousehold({ title }) ? wayOf('household') : titleOf(title),
+    other: /household/i.test(title.en) ? wayOf('household') : titleOf(title),
   };
   return names[mode];
 }

@@ -28,7 +28,7 @@ const verificationText = ({ verification: { state, provenGrams, reason }, months
  */
 function recordsView(waiting) {
   const { providerName, rides, grams } = waiting;
-  const isMeter = 'batch' in waiting ? /household/i.test(waiting.title.en) : waiting.kind === 'meter';
+  const isMeter = 'batch' in waiting ? /household|solar/i.test(waiting.title.en) : waiting.kind === 'meter';
   const unit = isMeter ? say('天', 'day') : say('次', 'trip');
   return {
     name: `${titleOf(providerName)} · ${rides} ${unit}${zh || rides === 1 ? '' : 's'}`,
