@@ -47,6 +47,10 @@ describe('customer service in the browser', { skip }, () => {
     assert.match(await textIn(clerk), new RegExp(`Valid through ${lastDay}.*Points for savings`, 's'));
     await look(clerk, 'support');
     await lookOnPhone(clerk, 'support');
+    for (const [root, size] of [['200%', '52px'], ['', '26px']]) {
+      await page.evaluate(`document.documentElement.style.fontSize = '${root}'`);
+      assert.equal(await page.evaluate("getComputedStyle(document.querySelector('.figures dd')).fontSize"), size);
+    }
     for (const [ago, why] of [[0, /has not all arrived/], [4, /no record for this day/], [6, /before the link began/]]) {
       await page.getByLabel('Explain a day').fill(dayOf(ago));
       assert.match(await textIn(clerk, '.days tbody'), why);

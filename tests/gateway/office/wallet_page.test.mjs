@@ -282,12 +282,13 @@ describe('the wallet with a back office', { skip }, () => {
     await picture(page, 'voucher');
 
     const waiting = [{ batch: '1'.repeat(32), provider: 'grid', methodology: 'household-electricity@1', title: { zh: '节电', en: 'Household electricity' }, day: dayOf(1), records: 3, ug: '0' }];
+    waiting.push({ ...waiting[0], batch: '2'.repeat(32), methodology: 'solar-shanghai@1', title: { zh: '光伏', en: 'Solar power' }, records: 2 });
     await page.route(/\/home(\?|$)/, async (route) => {
       const response = await route.fetch();
       await route.fulfill({ response, json: { ...(await response.json()), waiting } });
     });
     await page.reload();
-    await sees(page, 'grid · 3 天');
+    for (const days of [3, 2]) await sees(page, `grid · ${days} 天`);
     await page.unrouteAll({ behavior: 'wait' });
     await page.click('.bell');
     await sees(page, '请再到店领取。');

@@ -117,7 +117,7 @@ function Form(shown: Erasing & { effects: Effect[] }): View {
     ${links.length > 0 && html`<p>
       ${say(
         '尚未到账的记录可能不再获得积分。',
-        'Rides that are not yet credited may earn no points.',
+        'Records that are not yet credited may earn no points.',
       )}
     </p>`}
     ${links.length > 0 && html`<label class="check">

@@ -53,7 +53,7 @@ function nextSteps({ state, at }: Rebinding): View {
         say('在此之前，账户冻结', 'Until then, the account is frozen'),
         say(
           '积分照常累计；原登录账号可以取消',
-          'Trips still earn points. The old login can cancel',
+          'You still earn points. The old login can cancel',
         ),
       )}
     `;
