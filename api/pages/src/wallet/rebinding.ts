@@ -51,10 +51,7 @@ function nextSteps({ state, at }: Rebinding): View {
       ${point(
         'lock',
         say('在此之前，账户冻结', 'Until then, the account is frozen'),
-        say(
-          '积分照常累计；原登录账号可以取消',
-          'You still earn points. The old login can cancel',
-        ),
+        say('积分照常累计；原登录账号可以取消', 'You still earn points. The old login can cancel'),
       )}
     `;
   }
