@@ -28,10 +28,10 @@ function ridesSentence(providers: Provider[]): string {
   if (!received) return say('昨天的出行尚未收到。', 'No rides of yesterday have arrived.');
   const waiting = total(known.map((each) => each.unsent + each.unverified));
   const rest = waiting
-    ? say(`，${count(waiting)} 次等待核证`, `, ${count(waiting)} awaiting verification`)
+    ? say(`，${count(waiting)}\u00a0次等待核证`, `, ${count(waiting)} awaiting verification`)
     : '';
   return say(
-    `昨天 ${count(received)} 次出行，${issued} 次已到账${rest}。`,
+    `昨天 ${count(received)}\u00a0次出行，${issued}\u00a0次已到账${rest}。`,
     `${counted(received, 'ride')} yesterday, ${issued} credited${rest}.`,
   );
 }
