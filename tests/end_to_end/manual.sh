@@ -3,12 +3,12 @@
 #
 #     tests/end_to_end/manual.sh FOLDER_OF_THE_PROGRAMS [en|zh [PAGE…]]
 #
-# Without PAGE, tests/examples.py chooses the pages and their order. Each page gets a new shell.
+# Without PAGE, tests/examples.py chooses the pages and their order. Each page gets a new shell. To save time, the
+# Chinese pages get a city of one node; tests/pages.py checks that they quote the same greeting as the English.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 programs=$(realpath -m "${1:?usage: manual.sh FOLDER_OF_THE_PROGRAMS [en|zh [PAGE…]]}")
 "$root/tests/needs" "$programs"/{tanji,tanjid,tanji-gateway}
-python3 -c 'import cryptography' 2>/dev/null || PATH=/usr/bin:$PATH # Debian's package is for Debian's Python
 pages=${*:3}
 [ -n "$pages" ] || pages=$(python3 "$root/tests/examples.py" "${2:-en}")
 
@@ -30,6 +30,7 @@ if can_use anvil; then
     chain=(--chain "$root/tests/chain/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil")
 fi
 
+PATH=/usr/bin:$PATH # Debian's Python has Debian's modules, and starts faster than a version manager's
 TANJI_CITY=$(mktemp -d)
 export TANJI_CITY TANJI_TEST_PORTS=${TANJI_TEST_PORTS:-$((20000 + RANDOM % 100 * 100))-}
 port=$(((${TANJI_TEST_PORTS%-*} + 99) / 100 * 100 + 60))
@@ -40,8 +41,9 @@ touch ../screen
 
 # The demo has a terminal, because it reads keys.
 start=("$programs/tanjid" demo --city --keep demo --port "$port" "${chain[@]}")
+[ "${2:-en}" = en ] || start+=(--nodes 1)
 HOME=$TANJI_CITY/home SHELL=$BASH NO_COLOR=1 LC_ALL=C.UTF-8 \
-    script -qfc "exec ${start[*]@Q}" /dev/null <../keyboard >../screen 2>&1 &
+    script -qfec "exec ${start[*]@Q}" /dev/null <../keyboard >../screen 2>&1 &
 city=$!
 stop() {
     kill "$city" 2>/dev/null || true
@@ -65,4 +67,6 @@ for page in $pages; do
     stray=$(find . -mindepth 1 -maxdepth 1 ! -name demo ! -name packs)
     [ -z "$stray" ] || fail "$page leaves files outside demo/: $stray"
 done
+printf q >&4
+wait "$city" || fail "the city does not stop cleanly: $(tail ../screen)"
 echo "manual: ok"
