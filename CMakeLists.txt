@@ -278,7 +278,7 @@ tanji_embed(node docs/systemd/tanjid.service systemd_unit)
 
 # What `tanjid demo` runs: nodes, and what fills their ledger.
 tanji_library(demo tools/cmd/demo)
-target_link_libraries(demo PUBLIC node ledger_client PRIVATE qr_code OpenSSL::SSL)
+target_link_libraries(demo PUBLIC node ledger_client PRIVATE qr_code OpenSSL::SSL PkgConfig::sqlite)
 tanji_embed(demo
     packs/factors.json pack_factors
     packs/factors-3.json pack_factors_3

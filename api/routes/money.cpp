@@ -192,7 +192,9 @@ private:
 };
 
 struct MoneyCache {
-    BackgroundCache<MoneyBooks> books{money_interval};
+    explicit MoneyCache(std::chrono::milliseconds interval) : books(interval) {}
+
+    BackgroundCache<MoneyBooks> books;
     // Stands for the block: days and months also end on a ledger that writes no blocks.
     std::atomic<BlockIndex> requests = 0;
 };
@@ -231,7 +233,10 @@ Response show_money(Context& context, MoneyCache& cache, const Request& request)
 }  // namespace
 
 void add_money_routes(Router& router, Context& context) {
-    const auto cache = std::make_shared<MoneyCache>();
+    // A demo city has no real person to protect, and its visitors look for their own ride's cost.
+    const bool is_demo_city = context.service.is_demo() && !context.settings.gateways.empty();
+    const auto cache =
+        std::make_shared<MoneyCache>(is_demo_city ? std::chrono::hours(0) : money_interval);
     const auto show = [&context, cache](const RequestPtr& request, const Respond& respond) {
         respond(show_money(context, *cache, *request));
     };

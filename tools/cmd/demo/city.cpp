@@ -9,6 +9,7 @@
 #include "node/base/file.h"
 #include "tools/cmd/demo/assets.h"
 #include "tools/cmd/demo/declarations.h"
+#include "tools/cmd/demo/gateway_past.h"
 #include "tools/cmd/demo/history.h"
 #include "tools/cmd/demo/sender.h"
 #include "tools/cmd/demo/story.h"
@@ -510,6 +511,7 @@ void DemoCity::start() {
     for (const auto& details : demo_offer_details(nodes_.alliance(), now_ms())) {
         call("wallet", "/v1/offer-details", fmt::format(R"({{"envelope":{}}})", to_text(details)));
     }
+    seed_gateway_past(*this, *ledger.view());
     const std::string roles = seed_work(*this, nodes_, seed_);
     must(write_file(nodes_.file("keys/roles.json"), roles, 0600, Existing::refuse));
 }
@@ -549,22 +551,28 @@ JsonValue call_gateway(
     return *std::move(json);
 }
 
-void DemoCity::check() const {
+void DemoCity::enrol(const std::string& user, Day first_day) const {
     const auto terms_of = [](std::string_view member) {
         return sha256(std::ranges::find(demo_gateways, member, &DemoGateway::member)->terms).hex();
     };
-    const std::string user =
-        fmt::format(R"({{"user":"new","policy":"{}","over_14":true}})", terms_of("wallet"));
-    call("wallet", "/v1/users", user);
-    const std::string card = demo_card("new");
-    const std::string consent = fmt::format(
-        R"({{"ticket":"{}","terms":"{}","paper":"{}"}})",
-        call("metro", "/v1/link-tickets", ticket_request(card)).text_in("ticket"),
-        terms_of("metro"),
-        sha256("a signed form").hex()
-    );
-    call("wallet", "/v1/users/new/links", consent);
-    call("metro", "/v1/rides", Turnstile()(card));
+    constexpr std::string_view sign_up = R"({{"user":"{}","policy":"{}","over_14":true}})";
+    call("wallet", "/v1/users", fmt::format(sign_up, user, terms_of("wallet")));
+    const std::string day = to_text(civil_from_day(first_day));
+    const auto card = tools::json_object({{"card", demo_card(user)}, {"first_day", day}});
+    for (const std::string_view provider : {"metro", "ev"}) {
+        const auto consent = tools::json_object({
+            {"ticket", call(provider, "/v1/link-tickets", card.text()).text_in("ticket")},
+            {"first_day", day},
+            {"terms", terms_of(provider)},
+            {"paper", sha256("a form signed by " + user).hex()},
+        });
+        call("wallet", "/v1/users/" + user + "/links", consent.text());
+    }
+}
+
+void DemoCity::check() const {
+    enrol("new", demo_yesterday(now_ms()));
+    call("metro", "/v1/rides", Turnstile()(demo_card("new")));
     await_demo("a ride has earned nothing", [&] {
         return *call("wallet", "/v1/users/new").find("lifetime_grams")->integer() > 0;
     });
@@ -582,24 +590,20 @@ void DemoCity::check() const {
 }
 
 std::string DemoCity::banner() const {
-    std::string text =
-        "  Roles      The first page enters each role with one click, and each has a task "
-        "waiting.\n  Gateways";
+    std::string gateways = "  Gateways";
+    std::string offices;
     for (const DemoGateway& gateway : demo_gateways) {
         const std::string address = url(gateway.member);
-        text += fmt::format("   {} {}", gateway.member, address.substr(address.rfind(':')));
+        gateways += fmt::format(
+            "{}{} {}",
+            offices.empty() ? "   " : "  ",
+            gateway.member,
+            address.substr(address.rfind(':'))
+        );
+        offices +=
+            fmt::format("  Office     {}   {}\n", office_url(gateway.member), gateway.member);
     }
-    for (const DemoGateway& gateway : demo_gateways) {
-        text += fmt::format("\n  Office     {}   {}", office_url(gateway.member), gateway.member);
-    }
-    return text +
-           fmt::format(
-               "\n  Shop API   {0}/v1/openapi.json     API key  {1}\n"
-               "  Sell       curl {0}/v1/redemptions/confirm -H 'Authorization: Bearer {1}' "
-               "-H \"Idempotency-Key: sale-$(date +%s)\" --json '{{\"code\":\"PICKUP_CODE\"}}'\n\n",
-               url("shop"),
-               api_key("shop")
-           );
+    return fmt::format("{}\n  Shop API   {}/v1/openapi.json\n{}", gateways, url("shop"), offices);
 }
 
 void DemoCity::write_facts(JsonWriter& out) const {

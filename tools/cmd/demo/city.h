@@ -58,13 +58,16 @@ public:
 
     // Calls a gateway with its API key.
     JsonValue call(std::string_view member, const std::string& target, std::string body = {}) const;
+    // Opens an account at the wallet's counter, and links demo_card(user) at both providers, for
+    // rides from `first_day` on.
+    void enrol(const std::string& user, Day first_day) const;
+    std::string api_key(std::string_view member) const;
     std::string url(std::string_view member) const;
     std::string office_url(std::string_view member) const;
     bool has_grants() const;
     std::string folder(std::string_view member) const;
 
 private:
-    std::string api_key(std::string_view member) const;
     std::string settings(std::size_t gateway) const;
     void write_folder(std::size_t gateway) const;
     void wait_until_ready(std::size_t gateway);

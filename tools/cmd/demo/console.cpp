@@ -12,6 +12,9 @@
 namespace tanji::node {
 namespace {
 
+constexpr std::string_view chain_caveat =
+    "             A chain on this machine proves nothing to outsiders.\n";
+
 std::string headline(const DemoNodes& nodes) {
     return nodes.size() == 1
                ? "1 node, its own cosignature certifies."
@@ -31,14 +34,30 @@ std::string places(const DemoNodes& nodes) {
     text += fmt::format("  Status     {0}/     tanjid status --admin {0}\n", nodes.admin_url());
     if (!nodes.chain().url.empty()) {
         text += fmt::format(
-            "  Anchors    every {} s on Anvil, {}     tanji verify --anchors {}\n"
-            "             A chain on this machine proves nothing to outsiders.\n",
+            "  Anchors    every {} s on Anvil, {}     tanji verify --anchors {}\n{}",
             nodes.chain().every_s,
             nodes.chain().url,
-            nodes.file("anchors.toml")
+            nodes.file("anchors.toml"),
+            chain_caveat
         );
     }
     return text;
+}
+
+// With the rest of the banner, it fits 24 rows of 80 columns. The manual has the examples.
+std::string city_places(const DemoNodes& nodes, const DemoCity& city) {
+    constexpr std::string_view lines =
+        "  Open       {0}/ and pick a role. Each has a task waiting.\n\n"
+        "  Nodes      {1}\n"
+        "  Node API   {0}/v1/openapi.json\n"
+        "  Status     {2}/\n";
+    std::string text = fmt::format(lines, nodes.url(), nodes_line(nodes), nodes.admin_url());
+    text += city.banner();
+    if (!nodes.chain().url.empty()) {
+        text += fmt::format("  Anchors    on Anvil, {}\n{}", nodes.chain().url, chain_caveat);
+    }
+    return text +
+           fmt::format("  Files      {}: keys in keys/, accounts in demo.json\n\n", nodes.folder());
 }
 
 std::string examples(const DemoNodes& nodes, const DemoData& data) {
@@ -58,7 +77,7 @@ std::string examples(const DemoNodes& nodes, const DemoData& data) {
         "  Redeem     tanji redeem shop.metro-card --node {} --account {} --key {}/keys/{}.key "
         "--until certified --save reservation.json\n"
         "  Retire     tanji retire --node {} --account {} --class {} --amount 10g --purpose "
-        "voluntary {} me --key {}/keys/{}.key --until certified --save receipt.json -y\n"
+        "voluntary --beneficiary me --key {}/keys/{}.key --until certified --save receipt.json -y\n"
         "  Verify     tanji verify receipt.json --policy {}/policy.txt\n"
         "  Import     tanji import citibike {}/rides.csv --node {} --demo --methodology "
         "bike-demo@1 "
@@ -79,7 +98,6 @@ std::string examples(const DemoNodes& nodes, const DemoData& data) {
         url,
         first.account,
         first.credit_class,
-        nodes.name_option(),
         folder,
         first.key,
         folder,
@@ -153,25 +171,23 @@ std::string demo_banner(
     std::string text = fmt::format(
         "\n  Tanji demo: {}  Data is SYNTHETIC{}\n\n",
         headline(nodes),
-        nodes.is_temporary() ? " and vanishes on exit (--keep DIR to keep it)." : "."
+        nodes.is_temporary() ? ".\n  It vanishes on exit (--keep DIR to keep it)." : "."
     );
-    text += places(nodes);
-    if (data.holders.empty()) {
-        text += fmt::format("  Keys       {}/keys\n\n", nodes.folder());
+    if (city != nullptr) {
+        text += city_places(nodes, *city);
     } else {
-        text += examples(nodes, data);
+        text += places(nodes);
+        text += data.holders.empty() ? fmt::format("  Keys       {}/keys\n\n", nodes.folder())
+                                     : examples(nodes, data);
+        text += "  Start with --city to sign up, link a card and ride, through real gateways.\n\n";
     }
-    text +=
-        city != nullptr
-            ? city->banner()
-            : "  Start with --city to sign up, link a card and ride, through real gateways.\n\n";
     if (keys) {
         text += nodes.size() == 1
                     ? "  [q] quit\n\n"
                     : fmt::format(
                           "  [1-{}] stop or start a node   [l] leader   {}[q] quit\n\n",
                           nodes.size(),
-                          data.holders.empty() ? "" : "[d] double-report a metro trip   "
+                          data.holders.empty() ? "" : "[d] report a trip twice   "
                       );
     }
     return text;

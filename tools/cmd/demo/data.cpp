@@ -260,11 +260,11 @@ public:
           now_(now),
           accounts_(draw_accounts(seed)),
           records_(seed, alliance.event_keys),
-          yesterday_{
+          last_day_{
               .region = "440305",
               .people = std::span(accounts_).subspan(is_city ? demo_rider + 1 : 0),
-              .first = demo_yesterday(now),
-              .last = demo_yesterday(now),
+              .first = demo_yesterday(now) - (is_city ? 1 : 0),
+              .last = demo_yesterday(now) - (is_city ? 1 : 0),
           },
           is_city_(is_city),
           shops_(sender_, std::span(accounts_).subspan(keyed_accounts), is_city) {
@@ -274,7 +274,7 @@ public:
     // What everything else needs: documents and accounts.
     Status found();
     Status play_months(DemoPast& past);
-    // Yesterday's rides, and today's shops.
+    // The last day's rides, and today's shops.
     Result<DemoData> run();
     Status report_again(std::uint64_t number, std::string_view programme);
     Status add_library();
@@ -297,7 +297,7 @@ private:
     std::vector<ledger::Record> trips(
         std::string_view kind, std::string_view label, std::size_t count, std::uint64_t metres_max
     ) const {
-        return records_.trips(yesterday_, kind, label, count, metres_max);
+        return records_.trips(last_day_, kind, label, count, metres_max);
     }
     std::vector<ledger::Record> metro_trips() const {
         return trips("metro.exit", "trips", 260, 18'000);
@@ -308,7 +308,9 @@ private:
     TimeMs now_;
     std::vector<UserId> accounts_;
     DemoRecords records_;
-    DemoDays yesterday_;  // in a city without the rider, whose days have to look real
+    // Yesterday. In a city it is the day before, because the gateways report yesterday, and it
+    // lacks the rider, whose days have to look real.
+    DemoDays last_day_;
     std::vector<SigningKey> holder_keys_;
     bool is_city_;
     Shops shops_;
@@ -384,12 +386,12 @@ Result<std::string> Seeder::report(const DemoReport& report) {
 }
 
 Status Seeder::report_everything() {
-    const std::string region(yesterday_.region);
+    const std::string region(last_day_.region);
     const auto rides = trips("bike.order", "rides", 260, 6'000);
     // The wallet's app reports twenty rides that the operator reports too, and twenty others.
     auto seen_by_app = trips("bike.order", "app-rides", 20, 6'000);
     seen_by_app.insert(seen_by_app.end(), rides.begin(), rides.begin() + 20);
-    const auto meters = records_.meter_days(yesterday_, 0, 60, 2'000);
+    const auto meters = records_.meter_days(last_day_, 0, 60, 2'000);
     const std::string_view green = data_.programme;
     const std::string_view cycling = programme("ride-points");
     const std::array<DemoReport, 4> reports = {
@@ -402,8 +404,12 @@ Status Seeder::report_everything() {
         TRY_ASSIGN(auto batch, report(each));
         const auto row = find_batch(*sender_.view(), *CommandId::from_hex(batch));
         data_.conflicts += row->counts.back();
-        TRY(accept(sender_, batch, "verico"));
+        const bool is_city_meters = is_city_ && &each == &reports.back();
+        TRY(accept(sender_, batch, is_city_meters ? "verify-b" : "verico"));
         data_.batches.push_back(batch);
+    }
+    if (is_city_) {
+        return report_for_staff();
     }
     // One more batch that stays unattested, as an example.
     auto open = report({
@@ -417,17 +423,22 @@ Status Seeder::report_everything() {
     return open ? Status{} : refusal(open);
 }
 
-// The verifier's gateway signs for the metro and the charging company, so this batch waits.
+// The verifier's gateway signs for the metro and the charging company, so the rider's batch waits.
+// The app's earlier batch spans days, or the city's report would expect one daily.
 Status Seeder::report_for_staff() {
-    if (!is_city_) {
-        return {};
-    }
-    DemoDays days = yesterday_;
-    days.people = std::span(accounts_).subspan(demo_rider, 1);
-    auto rides = records_.trips(days, "bike.order", "rider", 3, 6'000);
-    TRY(report(
-        {"wallet", "app", "bike-demo@1", city_points, std::string(days.region), std::move(rides)}
-    ));
+    const auto report_rides = [&](const DemoDays& days, std::string_view label, std::size_t count) {
+        const auto rides = records_.trips(days, "bike.order", label, count, 6'000);
+        return report({"wallet", "app", "bike-demo@1", city_points, std::string(days.region), rides}
+        );
+    };
+    DemoDays earlier = last_day_;
+    earlier.last -= 3 + civil_from_day(earlier.last - 3).day;  // the end of a month
+    earlier.first = earlier.last - 3;
+    TRY_ASSIGN(const auto batch, report_rides(earlier, "earlier", 60));
+    TRY(accept(sender_, batch, "verify-b"));
+    DemoDays of_rider = last_day_;
+    of_rider.people = std::span(accounts_).subspan(demo_rider, 1);
+    TRY(report_rides(of_rider, "rider", 3));
     return {};
 }
 
@@ -439,7 +450,7 @@ Status Seeder::report_again(std::uint64_t number, std::string_view programme) {
         .rank = "payer",
         .methodology = "metro-shenzhen@1",
         .programme = programme,
-        .region = std::string(yesterday_.region),
+        .region = std::string(last_day_.region),
         .records = {trips.at(number % trips.size())},
     });
     return repeated ? Status{} : refusal(repeated);
@@ -482,8 +493,8 @@ Status Seeder::add_library() {
         R"("report":null,"replaces":null,"instruction":"{}"}})",
         venue,
         library_name,
-        to_text(civil_from_day(yesterday_.last - 6)),
-        to_text(civil_from_day(yesterday_.last)),
+        to_text(civil_from_day(last_day_.last - 6)),
+        to_text(civil_from_day(last_day_.last)),
         used_wh,
         ug_per_wh,
         sender_.draw_hash().hex()
@@ -573,7 +584,7 @@ Status Seeder::found() {
 Status Seeder::play_months(DemoPast& past) {
     constexpr Day days_of_sales = 42;
     const DemoEvening evening = [this](Day day) {
-        return day < yesterday_.last - days_of_sales ? Status() : shops_.sell_on(day);
+        return day < last_day_.last - days_of_sales ? Status() : shops_.sell_on(day);
     };
     TRY_ASSIGN(
         auto played,
@@ -588,10 +599,7 @@ Status Seeder::play_months(DemoPast& past) {
 
 Result<DemoData> Seeder::run() {
     for (const auto step :
-         {&Seeder::report_everything,
-          &Seeder::report_for_staff,
-          &Seeder::retire_some,
-          &Seeder::open_shops}) {
+         {&Seeder::report_everything, &Seeder::retire_some, &Seeder::open_shops}) {
         TRY((this->*step)());
     }
     list_holders();
@@ -661,7 +669,8 @@ Status report_again(
 ) {
     const std::uint64_t draws = read_u64(random_bytes(8));
     RunningLedger ledger(service);
-    return Seeder(ledger, alliance, seed, draws, now).report_again(number, programme);
+    return Seeder(ledger, alliance, seed, draws, now, programme == city_points)
+        .report_again(number, programme);
 }
 
 }  // namespace tanji::node

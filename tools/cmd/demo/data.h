@@ -48,7 +48,8 @@ Result<DemoData> seed_demo(
 
 // The same with half a year before it (history.h), and without a node. All ends shortly before
 // `now`. A city has the one programme city-points with its realistic prices, points for all months,
-// weeks of sales, this month in all districts, and a batch that waits for a verifier's staff.
+// weeks of sales, this month in all districts, and a batch that waits for a verifier's staff. It
+// leaves yesterday's rides to its gateways.
 // REQUIRES: `past` is new, and its ledger was founded at demo_begin(now).
 Result<DemoData> seed_past(
     DemoPast& past,

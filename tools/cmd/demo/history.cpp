@@ -81,10 +81,6 @@ constexpr std::uint64_t saved_max_wh = 1'600;  // of a meter, on a day of a good
 // How many people had joined, in percent, by full months since the beginning.
 constexpr std::array<std::uint64_t, 5> joined = {52, 70, 82, 92, 97};
 
-bool is_used_in(const Way& way, std::string_view region) {
-    return &way != &bus || std::ranges::find(bus_districts, region) != bus_districts.end();
-}
-
 std::size_t first_person_of(std::size_t district) {
     std::size_t before = 0;
     for (std::size_t i = 0; i < district; ++i) {
@@ -125,6 +121,7 @@ public:
     Result<DemoMonths> run();
 
 private:
+    bool is_used_in(const Way& way, const District& district) const;
     Status open_districts();
     Status play(Day day);
     Status catch_up();
@@ -146,6 +143,14 @@ private:
     std::string to_correct_;  // a batch of Futian's metro rides
     DemoMonths made_;
 };
+
+// A city has meters only where there are enough for a public figure.
+bool Months::is_used_in(const Way& way, const District& district) const {
+    if (&way == &home) {
+        return !city_ || district.people >= people_of_large_district;
+    }
+    return &way != &bus || std::ranges::count(bus_districts, district.region) > 0;
+}
 
 std::vector<ledger::Record> Months::records_of(
     const Way& way, std::size_t district, DemoDays days
@@ -208,7 +213,9 @@ Status Months::report(const Way& way, std::size_t district, Day last, TimeMs ver
     past_.set_clock(std::max(verdict_at, past_.now_ms()));
     // A lock in Guangming invents a ride now and then.
     const bool leaves_out = &way == &bicycle && days.region == "440311" && made.records.size() > 1;
-    return accept(sender_, batch, std::string(way.verifier), leaves_out ? 1 : 0);
+    // In a city, verico's monthly sample is of bicycle rides.
+    const std::string_view in_city = &way == &home || leaves_out ? "verify-b" : "verico";
+    return accept(sender_, batch, std::string(city_ ? in_city : way.verifier), leaves_out ? 1 : 0);
 }
 
 // A gate had counted some people twice.
@@ -247,7 +254,7 @@ Status Months::play(Day day) {
     if (since > 0 && district < districts.size()) {
         TimeMs hour = 6;
         for (const Way* way : ways) {
-            if (!is_used_in(*way, districts[district].region)) {
+            if (!is_used_in(*way, districts[district])) {
                 continue;
             }
             past_.set_clock(time_of(day, hour));
@@ -283,23 +290,24 @@ Status Months::open_districts() {
     return {};
 }
 
-// Reports what play() has left: yesterday's month, and early in a month the one before it. The
-// month comes before yesterday if it can, so that it does not all count as new since then.
+// Reports what play() has left: the month of its last day, and early in a month the one before it.
+// That happens before yesterday if it can, so that it does not all count as new since then.
 Status Months::catch_up() {
     constexpr TimeMs before_now_ms = 120'000;
-    const bool is_early = civil_from_day(yesterday_).day < 3;
-    past_.set_clock(is_early ? now_ - before_now_ms : time_of(yesterday_ - 1, 20));
-    const Day end_of_last_month = yesterday_ - civil_from_day(yesterday_).day;
+    const Day played = yesterday_ - 1;
+    const bool is_first = civil_from_day(played).day == 1;
+    past_.set_clock(is_first ? now_ - before_now_ms : time_of(played, 20));
+    const Day end_of_last_month = played - civil_from_day(played).day;
     for (std::size_t district = 0; district < districts.size(); ++district) {
         for (const Way* way : ways) {
-            if (!is_used_in(*way, districts[district].region)) {
+            if (!is_used_in(*way, districts[district])) {
                 continue;
             }
             if (end_of_last_month + 1 + static_cast<Day>(district) >= yesterday_) {
                 TRY(report(*way, district, end_of_last_month, 0));
             }
-            // Yesterday's meter readings get a batch of their own later.
-            const Day last = yesterday_ - (!is_early ? 2 : way == &home ? 1 : 0);
+            // That day's meter readings get a batch of their own later.
+            const Day last = is_first && way != &home ? played : played - 1;
             if (last > end_of_last_month) {
                 TRY(report(*way, district, last, 0));
             }

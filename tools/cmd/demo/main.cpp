@@ -7,7 +7,7 @@
 
 int main(int argc, char** argv) {
     using namespace tanji;
-    CLI::App app{"run a whole alliance in one process, with SYNTHETIC data", "tanjid demo"};
+    CLI::App app{"run a whole consortium in one process, with SYNTHETIC data", "tanjid demo"};
     node::DemoOptions options;
     node::add_demo_options(app, options);
     CLI11_PARSE(app, argc, argv);

@@ -12,8 +12,10 @@
 #include <algorithm>
 #include <cassert>
 #include <chrono>
+#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <iostream>
 #include <thread>
 
 #include <fmt/format.h>
@@ -23,6 +25,35 @@ namespace {
 
 void pause() {
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
+}
+
+// Renames an earlier demo's folder to the first free FOLDER.N. Refuses any other folder, and a demo
+// that still runs.
+void set_aside_earlier_demo(const std::string& keep) {
+    constexpr std::size_t genesis_bytes_max = 1 << 20;
+    const std::string folder = keep.substr(0, keep.find_last_not_of('/') + 1);
+    const auto genesis =
+        read_file(folder + "/genesis.json", genesis_bytes_max).value_or(std::nullopt);
+    if (!genesis.value_or("").contains("tanji.example/demo") ||
+        !std::filesystem::exists(folder + "/node-1")) {
+        throw StartError{
+            .message = keep + " is not empty, and holds no demo: give --keep a new folder"
+        };
+    }
+    for (const auto& entry : std::filesystem::directory_iterator(folder)) {
+        const DataDirectory node{.path = entry.path()};
+        if (std::filesystem::exists(node.lock()) && !DirectoryLock::take(node)) {
+            throw StartError{.message = "a demo still runs in " + keep + ": stop it first"};
+        }
+    }
+    std::string aside = folder;
+    for (int number = 1; std::filesystem::exists(aside); ++number) {
+        aside = fmt::format("{}.{}", folder, number);
+    }
+    if (std::rename(folder.c_str(), aside.c_str()) != 0) {
+        throw StartError{.message = keep + " cannot be renamed: give --keep a new folder"};
+    }
+    std::cerr << "  Starting a new demo. The earlier one is now in " << aside << ".\n";
 }
 
 }  // namespace
@@ -114,7 +145,7 @@ void DemoNodes::make_folder() {
     if (!options_.keep.empty()) {
         folder_ = options_.keep;
         if (std::filesystem::exists(folder_) && !std::filesystem::is_empty(folder_)) {
-            throw StartError{.message = folder_ + " is not empty: --keep needs a new folder"};
+            set_aside_earlier_demo(folder_);
         }
         must(make_directory(folder_));
         return;

@@ -6,6 +6,8 @@
 #include "tools/cmd/demo/sender.h"
 #include "tools/cmd/demo/waiting.h"
 
+#include <future>
+
 #include <fmt/format.h>
 
 namespace tanji::node {
@@ -15,6 +17,8 @@ using tools::Json;
 using tools::json_object;
 
 constexpr Day misnamed_days_ago = 2;
+// Too few for a public figure, or on a month's 2nd the first page would show only their district.
+constexpr int commuter_count = 12;
 
 class WaitingWork {
 public:
@@ -38,11 +42,13 @@ private:
     JsonValue as_rider(const std::string& target, const Json& body) const;
     void log_in();
     std::string link_card() const;
-    void deliver_gate_file() const;
+    void enrol_commuters() const;
+    void deliver_files() const;
     std::string order_coffee();
     void start_bonus() const;
     std::string propose_rate();
     std::string enter_office(std::string_view member, std::string_view role) const;
+    void await_points(std::string_view provider) const;
     void refresh_today() const;
 
     const DemoCity& city_;
@@ -100,17 +106,47 @@ std::string WaitingWork::link_card() const {
     return as_rider("/v1/me/links", statement("link", consent)).text_in("id");
 }
 
+// In parallel, because each waits for the ledger.
+void WaitingWork::enrol_commuters() const {
+    const Day first_day = demo_yesterday(ledger_.now_ms());
+    std::vector<std::future<void>> enrolled;
+    enrolled.reserve(commuter_count);
+    for (int n = 0; n < commuter_count; ++n) {
+        const std::string user = fmt::format("commuter-{}", n);
+        enrolled.push_back(std::async(std::launch::async, &DemoCity::enrol, &city_, user, first_day)
+        );
+    }
+    std::ranges::for_each(enrolled, &std::future<void>::get);
+}
+
 // The table of distances knows 车公庙, but not 车公庙站.
-void WaitingWork::deliver_gate_file() const {
+void WaitingWork::deliver_files() const {
     constexpr std::string_view rows =
         "card,number,start,end,from,to\n"
         "{0},G1,{1} 08:02:11,{1} 08:27:40,深大,车公庙站\n"
         "{0},G2,{1} 18:10:05,{1} 18:36:52,车公庙站,深大\n"
         "{0},G3,{2} 08:04:30,{2} 08:39:12,深大,会展中心\n"
         "{0},G4,{2} 18:21:47,{2} 18:55:03,会展中心,深大\n";
-    const std::string text = fmt::format(rows, card_, day(-misnamed_days_ago), day(-1));
-    const std::string file = fmt::format("{}/inbox/gates-{}.csv", city_.folder("metro"), day(-1));
-    must(write_file(file, text, 0600, Existing::refuse));
+    constexpr std::string_view metro_rows =
+        "{0},M{2}A,{1} 08:{2}:05,{1} 08:51:30,世界之窗,会展中心\n"
+        "{0},M{2}B,{1} 18:{2}:41,{1} 18:54:12,会展中心,世界之窗\n";
+    constexpr std::string_view bicycle_rows =
+        "{0},B{2}A,{1} 07:{2}:20,{1} 07:42:00,{2}40\n"
+        "{0},B{2}B,{1} 19:{2}:09,{1} 19:44:00,{2}90\n";
+    std::string gates = fmt::format(rows, card_, day(-misnamed_days_ago), day(-1));
+    std::string bicycles = "card,number,start,end,distance_m\n";
+    for (int n = 0; n < commuter_count; ++n) {
+        const std::string card = demo_card(fmt::format("commuter-{}", n));
+        const int minute = 20 + n;  // also varies the ride's number and distance
+        gates += fmt::format(metro_rows, card, day(-1), minute);
+        bicycles += fmt::format(bicycle_rows, card, day(-1), minute);
+    }
+    const auto deliver = [&](const char* provider, const char* name, const std::string& text) {
+        const auto file = fmt::format("{}/inbox/{}-{}.csv", city_.folder(provider), name, day(-1));
+        must(write_file(file, text, 0600, Existing::refuse));
+    };
+    deliver("metro", "gates", gates);
+    deliver("ev", "bicycles", bicycles);
 }
 
 // Returns the pickup code, which the rider's key derives (docs/formats.md, "Pickup codes and
@@ -180,19 +216,24 @@ std::string WaitingWork::propose_rate() {
     return must(sender_.send(open, in_favour)).command.hex();
 }
 
-// The gateways first summed up their day before the gate file came. At midnight, its rides stop
+// The gateways first summed up their day before the files came. At midnight, their rides stop
 // being yesterday's.
-void WaitingWork::refresh_today() const {
-    const std::string metro = city_.office_url("metro");
-    const std::string token = enter_office("metro", "data");
-    await_demo("the rides of the metro's gate file have earned nothing", [&] {
-        call_gateway(metro, token, "/v1/jobs", R"({"jobs":["rides_summary"]})");
-        const JsonValue today = call_gateway(metro, token, "/v1/today");
+void WaitingWork::await_points(std::string_view provider) const {
+    const std::string office = city_.office_url(provider);
+    const std::string token = enter_office(provider, "data");
+    await_demo("the rides of a provider's file have earned nothing", [&] {
+        call_gateway(office, token, "/v1/jobs", R"({"jobs":["rides_summary"]})");
+        const JsonValue today = call_gateway(office, token, "/v1/today");
         const JsonValue* rides = list_of(today, "members").at(0).find("rides");
         const JsonValue* outcomes = rides != nullptr ? rides->find("outcomes") : nullptr;
         return day(-1) != delivered_day_ ||
                (outcomes != nullptr && number_of(*outcomes, "issued") > 0);
     });
+}
+
+void WaitingWork::refresh_today() const {
+    await_points("metro");
+    await_points("ev");
     constexpr const char* jobs = R"({"jobs":["today_peers","today_ledger","today_months"]})";
     call_gateway(city_.office_url("wallet"), enter_office("wallet", "manager"), "/v1/jobs", jobs);
 }
@@ -202,13 +243,16 @@ std::string WaitingWork::seed() {
     const auto pem = [&](const std::string& member) { return sender_.key_of(member)->to_pem(); };
     log_in();
     const std::string link = link_card();
-    deliver_gate_file();
+    enrol_commuters();
+    deliver_files();
     const auto token = must(read_file(nodes_.file("keys/verico.token"), token_bytes_max));
     Json roles = json_object({
         {"citizen", json_object({})},
         {"rider", json_object({{"account", rider_.account}, {"key", key_.to_pem()}})},
         {"cashier", json_object({{"key", pem("shop")}, {"code", order_coffee()}})},
-        {"verifier", json_object({{"key", pem("verico")}, {"token", token}})},
+        {"verifier",
+         json_object({{"key", pem("verico")}, {"token", token}, {"apiKey", city_.api_key("verico")}}
+         )},
         {"provider", json_object({{"office", city_.office_url("metro")}})},
     });
     if (city_.has_grants()) {

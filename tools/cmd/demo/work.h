@@ -12,6 +12,7 @@
 
 namespace tanji::node {
 
+// Has the providers deliver yesterday's rides, and waits for their points.
 // Links the rider's card, and leaves an order for the cashier and a gate file with a misnamed
 // station for the provider. With grants, it also starts the sign-up bonus, and leaves a complaint
 // for the clerk and a vote for the official. The verifier's batch is part of the ledger's past.

@@ -38,6 +38,17 @@ int run_demo_program(char** arguments) {
 }  // namespace
 
 void add_demo_options(CLI::App& command, DemoOptions& options) {
+    command.footer("  tanjid demo --city --keep demo");
+    command.add_flag(
+        "--city",
+        options.city,
+        "the latest rules, and gateways at +5 to +9: sign up, link a card and ride"
+    );
+    command.add_option(
+        "--keep",
+        options.keep,
+        "keep the data in this folder; an earlier demo there moves to FOLDER.1, .2 and so on"
+    );
     command.add_option("--nodes", options.nodes, "number of nodes: metro, ev, wallet, registry")
         ->check(CLI::Range(1, 4))
         ->capture_default_str();
@@ -60,15 +71,8 @@ void add_demo_options(CLI::App& command, DemoOptions& options) {
     command.add_option("--seed", options.seed, "the same seed gives the same keys and data")
         ->capture_default_str();
     add_rules_option(command, options.rules);
-    command.add_option("--keep", options.keep, "a new folder for the data, which is kept");
-    command.add_flag("--empty", options.empty, "only members and keys, no data");
-    command
-        .add_flag(
-            "--city",
-            options.city,
-            "the latest rules, and gateways at +5 to +9: sign up, link a card and ride"
-        )
-        ->excludes("--empty");
+    command.add_flag("--empty", options.empty, "only members and keys, no data")
+        ->excludes("--city");
     command.add_option("--chain", options.chain, "run Anvil, a local EVM node, and anchor on it")
         ->type_name("PROGRAM");
     command.add_flag("--json", options.json, "print addresses and keys as JSON, then wait");
@@ -78,7 +82,7 @@ void add_demo_options(CLI::App& command, DemoOptions& options) {
 
 void add_demo(CLI::App& app, int& status, char** arguments) {
     auto* sub =
-        app.add_subcommand("demo", "run a whole alliance in one process, with SYNTHETIC data");
+        app.add_subcommand("demo", "run a whole consortium in one process, with SYNTHETIC data");
     const auto options = std::make_shared<DemoOptions>();
     add_demo_options(*sub, *options);
     // The program reads the same words again.
