@@ -59,6 +59,19 @@ start_demo plain "$work/no-anvil"
 grep -q "running without anchors: $work/no-anvil does not start" plain.log || fail "the demo does not say that it has no chain"
 [ ! -e plain/anchors.toml ] || fail "a demo without a chain wrote anchors.toml"
 curl -sf "$TANJI_NODE/readyz" >/dev/null
+
+# A second start sets an earlier demo aside, but neither a running one nor another folder.
+refuses_folder() {
+    ! tanjid demo --empty --keep "$1" --port "$(python3 "$here/ports.py" 40)" 2>refusal.log || fail "the demo took $1"
+    grep -q "$2" refusal.log || fail "$(cat refusal.log)"
+}
+refuses_folder plain 'still runs'
+stop demo
+mkdir plain.1 && touch plain.1/mine plain/mine
+refuses_folder plain.1 'holds no demo'
+rm plain/demo.json plain.log
+start_demo plain "$work/no-anvil"
+ls plain.1/mine plain.2/mine plain.2/genesis.json >/dev/null || fail "the second start lost a file"
 stop demo
 
 # The README's city, with its four nodes.

@@ -4,14 +4,15 @@
 //     node test/city.mjs PROGRAMS FOLDER [TIME]
 //
 // Opens an account, links a card, rides, has a coffee sold at the till and gives 500 g, and prints how long that
-// took. A second coffee's code opens without the node, and the banner's API key sells it. Every other role does its
+// took. A second coffee's code opens without the node, and the shop's API key sells it. Every other role does its
 // task. The gateways end with the demo. TIME, such as 2027-01-02T09:00+08:00, sets the clocks of demo and browser.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
 import { openBrowser, openPages, openWindow, settled } from './browser.mjs';
+import { figuresAgree } from './demo_figures.mjs';
 import { keysStayLocal, playRoles } from './demo_roles.mjs';
 import { firstDay, lookAt, ownData, phone, redeemCoffee, shows, tap, visit } from './in_wallet.mjs';
 import { editOfferDetails } from './offer_details.mjs';
@@ -60,14 +61,6 @@ async function sellByApi({ page }) {
   assert.doesNotMatch(stored, /tw1\./);
 }
 
-/** Before any job could have run again. */
-async function ridesOfYesterday() {
-  const ask = async (path, options) => (await fetch(`${gateways.wallet.office}/v1/${path}`, options)).json();
-  const { token } = await ask('session/demo', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: '{"role":"manager"}' });
-  const { members } = await ask('today', { headers: { Authorization: `Bearer ${token}` } });
-  if (localDay() === dayOfStart) assert.deepEqual(members.find(({ member }) => member === 'metro').rides.outcomes, { issued: 2 });
-}
-
 async function restoreAfterClearing(window) {
   const { page } = window;
   const total = await page.innerText('[data-total]');
@@ -107,7 +100,7 @@ async function visitOffice(browser) {
 
 const browser = await openBrowser();
 try {
-  await ridesOfYesterday();
+  await figuresAgree(alliance, () => localDay() === dayOfStart);
   for (const [member, gateway] of Object.entries(gateways)) assert.ok((await fetch(`${gateway.url}/readyz`)).ok, `the demo did not wait for ${member}`);
   const window = await openPages(browser, url, { ...phone, locale: 'zh-CN' });
   const { page, context } = window;
@@ -121,11 +114,16 @@ try {
   const see = async (name) => {
     began -= Date.now();
     await lookAt(window, name);
+    if (name === 'open') {
+      const { y, height } = await page.getByRole('link', { name: '开通碳账户' }).boundingBox();
+      assert.ok(y + height < 700, `the sign-up button ends at ${y + height} px, behind a phone's toolbar`);
+    }
     began += Date.now();
   };
   await page.goto(`${url}/`);
   await firstDay(window, see);
   console.log(`city: from the first page to the gift in ${Date.now() - began} ms, on ${(await fetch(`${url}/v1`)).headers.get('Date')}`);
+  await shows(page, '[data-role=citizen]', '已完成');
   await restoreAfterClearing(window);
   await sellByApi(window);
   await ownData(window, see);
@@ -149,4 +147,7 @@ try {
 for (const [member, gateway] of Object.entries(gateways)) {
   await assert.rejects(fetch(`${gateway.url}/readyz`), `the gateway of ${member} outlives the demo`);
 }
+const greeting = readFileSync(`${folder}/demo.log`, 'utf8').replace(/^.*(?= {2}Tanji demo)/s, '').replaceAll(`${folder}/`, '').split('\n');
+// Anchors and the keys of a terminal add four rows.
+assert.ok(greeting.length <= 20 && greeting.every((row) => row.length <= 80), greeting.join('\n'));
 console.log('city: ok');

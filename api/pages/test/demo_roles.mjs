@@ -60,6 +60,8 @@ export const tasks = {
     await press(page, 'Review and sign');
     await page.click('[data-sign]');
     await shows(page, '[data-verdict=accept] .mark.checked');
+    await page.goto(page.url().replace(/#.*/, '#/verifier/samples'));
+    await shows(page, '.record[data-finding]', 'Demo charging');
     await follow();
     await shows(page, '[data-last-ride]');
     // The metro's rides of the provider's task may still be on their way.
@@ -88,6 +90,8 @@ export const tasks = {
     await shows(page, '[data-picture]');
     await follow();
     await shows(page, 'main', /500\sg/);
+    await page.reload();
+    await shows(page, '[data-role]', 'Done');
   },
 };
 
@@ -99,7 +103,11 @@ export async function playRoles(browser, url, roles = Object.keys(tasks)) {
   for (const role of roles) {
     await page.click(`[data-roles] a[href="?demo=${role}"]`);
     await shows(page, `[data-role=${role}]`);
-    await tasks[role](page, () => lookAt(window, `role-${role}`), () => page.click('[data-effect]'));
+    const see = async () => {
+      await lookAt(window, `role-${role}`);
+      assert.doesNotMatch(await page.innerText('[data-role]'), /Done/, role);
+    };
+    await tasks[role](page, see, () => page.click('[data-role]:has-text("Done") [data-effect]'));
     await page.click('[data-all-roles]');
   }
   assert.deepEqual(window.faults.filter((fault) => !fault.startsWith('asks http://127.0.0.1:')), []);

@@ -432,7 +432,7 @@ Status Seeder::report_for_staff() {
         );
     };
     DemoDays earlier = last_day_;
-    earlier.last -= 3 + civil_from_day(earlier.last - 3).day;  // the end of a month
+    earlier.last -= civil_from_day(earlier.last - 4).day > 3 ? 4 : 7;  // all in one month
     earlier.first = earlier.last - 3;
     TRY_ASSIGN(const auto batch, report_rides(earlier, "earlier", 60));
     TRY(accept(sender_, batch, "verify-b"));

@@ -44,7 +44,7 @@ private:
     std::string link_card() const;
     void enrol_commuters() const;
     void deliver_files() const;
-    std::string order_coffee();
+    std::string order_coffee(const CommandId& id);
     void start_bonus() const;
     std::string propose_rate();
     std::string enter_office(std::string_view member, std::string_view role) const;
@@ -151,8 +151,7 @@ void WaitingWork::deliver_files() const {
 
 // Returns the pickup code, which the rider's key derives (docs/formats.md, "Pickup codes and
 // vouchers").
-std::string WaitingWork::order_coffee() {
-    const CommandId id = sender_.draw_id();
+std::string WaitingWork::order_coffee(const CommandId& id) {
     const Hash derived = key_.derive("tanji/pickup@v1\n" + Bytes(id.view()));
     const auto secret =
         *ledger::PickupSecret::from(derived.view().substr(0, ledger::PickupSecret::length));
@@ -246,10 +245,13 @@ std::string WaitingWork::seed() {
     enrol_commuters();
     deliver_files();
     const auto token = must(read_file(nodes_.file("keys/verico.token"), token_bytes_max));
+    const CommandId order = sender_.draw_id();
     Json roles = json_object({
         {"citizen", json_object({})},
         {"rider", json_object({{"account", rider_.account}, {"key", key_.to_pem()}})},
-        {"cashier", json_object({{"key", pem("shop")}, {"code", order_coffee()}})},
+        {"cashier",
+         json_object({{"key", pem("shop")}, {"order", order.hex()}, {"code", order_coffee(order)}})
+        },
         {"verifier",
          json_object({{"key", pem("verico")}, {"token", token}, {"apiKey", city_.api_key("verico")}}
          )},

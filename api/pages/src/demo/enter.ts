@@ -1,15 +1,24 @@
 // Enters a role of `tanjid demo --city` with the throw-away keys of /demo/roles, which no other node serves.
-import { askJson, nodeAddress } from '../node.js';
+import { toHex } from '../../../js/src/bytes.js';
+import type { State } from '../../../js/src/types.js';
+import { recallJson } from '../memory.js';
+import { type Page, askJson, nodeAddress } from '../node.js';
+import { readKeyFile } from '../parts/key.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { routeOf, to, withFilter } from '../route.js';
 import { forget, kept } from '../shop/outbox.js';
+import { tillNow } from '../shop/till.js';
 import { languageNow, say } from '../text.js';
 import { credentialsIn, openWith } from '../verifier/session.js';
 import { type View, html, useAnswer } from '../view.js';
 import { Guide } from './guide.js';
 import type { Role } from './roles.js';
 
-type Entry = { [name in 'account' | 'key' | 'code' | 'token' | 'office' | 'proposal']?: string };
+type Entry = {
+  [
+    name in 'account' | 'key' | 'code' | 'order' | 'token' | 'apiKey' | 'office' | 'proposal'
+  ]?: string;
+};
 
 const goTo = (hash: string): void => history.replaceState(null, '', hash);
 
@@ -52,10 +61,40 @@ function prepareVerdict(): void {
   });
 }
 
+function enterApiKey(apiKey: string): void {
+  onEach<HTMLInputElement>('[data-open=samples] [name=key]', (input) => {
+    input.value = apiKey;
+    input.form?.querySelector('button')?.click();
+  });
+}
+
+/** Asks the ledger, so it does not matter who did the task, or in which tab. */
+async function isDone(
+  role: Role,
+  { account = '', key = '', order, proposal }: Entry,
+): Promise<boolean> {
+  if (role === 'official')
+    return (await askJson<{ state: string }>(`v1/proposals/${proposal}`)).state !== 'open';
+  if (role === 'verifier') {
+    const { data } = await askJson<Page<object>>('v1/activities?state=submitted&provider=wallet');
+    return data.every((batch) => 'grants' in batch);
+  }
+  if (role === 'cashier') {
+    const { till } = await tillNow();
+    const found = await till?.read<{ state: string }>(`/v1/redemptions/${order}`);
+    return !!found && found.state !== 'reserved';
+  }
+  const { hasEntry } = await import('../pages/wallet.js');
+  const riderSeed = readKeyFile(key);
+  if (riderSeed) return hasEntry(account, toHex(riderSeed), 'credit.retire');
+  const own = recallJson<State>('wallet');
+  return !!own?.account && hasEntry(own.account, own.seed, 'redemption.reserve');
+}
+
 const isOnDemoMachine = (): boolean => ['127.0.0.1', 'localhost'].includes(location.hostname);
 
 /** `obstacle` says why this role is not available here. */
-async function enter(role: Role): Promise<{ obstacle?: string; code?: string }> {
+async function enter(role: Role): Promise<Entry & { obstacle?: string }> {
   const entry = (await askJson<{ [name in Role]?: Entry }>('demo/roles'))[role];
   if (!entry)
     return {
@@ -64,7 +103,7 @@ async function enter(role: Role): Promise<{ obstacle?: string; code?: string }> 
         'This role needs rules 5. Start the demo without --rules.',
       ),
     };
-  const { account, key = '', code, token, office, proposal = '' } = entry;
+  const { account, key = '', apiKey = '', token, office, proposal = '' } = entry;
   if (office && !isOnDemoMachine())
     return {
       obstacle: say(
@@ -89,13 +128,14 @@ async function enter(role: Role): Promise<{ obstacle?: string; code?: string }> 
   if (role === 'verifier') {
     await openWith(credentialsIn(`${key}\n${token}`), false);
     prepareVerdict();
+    enterApiKey(apiKey);
     passOn('verifier', {});
   }
   if (role === 'official') {
     chooseKeyFile(key);
     if (!location.hash) goTo(to('proposals', proposal));
   }
-  return { code };
+  return entry;
 }
 
 // The bar comes last in the document, so that the page's skip link stays first.
@@ -106,7 +146,12 @@ export function DemoRole({ role, children }: { role: Role; children: View }): Vi
   if (value && !value.obstacle)
     return html`<div style=${barOnTop}>
       <div>${children}</div>
-      <${Guide} role=${role} node=${nodeAddress()} code=${value.code} />
+      <${Guide}
+        role=${role}
+        node=${nodeAddress()}
+        code=${value.code}
+        isDone=${() => isDone(role, value)}
+      />
     </div>`;
   if (!value && !problem) return Waiting();
   return html`<main class="frame">

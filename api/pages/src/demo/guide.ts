@@ -1,4 +1,5 @@
-// The bar above a demo role's screens: the task that waits, and where its effect shows.
+// The bar above a demo role's screens: the task while it waits, and afterwards where its effect shows.
+import { pause } from '../node.js';
 import { to } from '../route.js';
 import { say } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
@@ -14,8 +15,8 @@ interface Task {
 const tasks = (): { [role in Role]: Task } => ({
   citizen: {
     todo: say(
-      '开户、绑卡、坐一次地铁。几秒后 2 元新人礼到账，用它兑换咖啡券。',
-      'Open an account, link a card, and ride once. Seconds later a ¥2 bonus arrives: spend it on a coffee.',
+      '开户、绑卡、乘车，再用新人礼换咖啡。',
+      'Sign up, link a card, ride, and spend your bonus on a coffee.',
     ),
     effect: say('看地铁收到的行程', 'See the metro receive your ride'),
     effectAt: 'provider',
@@ -72,7 +73,7 @@ const tasks = (): { [role in Role]: Task } => ({
 
 // The pages and the office share no style sheet.
 const bar = {
-  padding: '8px 20px',
+  padding: '4px 12px',
   background: '#1a2a21',
   color: '#ffffff',
   fontSize: '0.88rem',
@@ -93,9 +94,26 @@ interface GuideProps {
   node: string;
   /** The pickup code of the cashier's customer. */
   code?: string;
+  isDone: () => Promise<boolean>;
 }
 
-export function Guide({ role, node, code }: GuideProps): View {
+const checkEveryMs = 2_000;
+
+/** Checks until the task is done. A check that fails, as after a logout, leaves it waiting. */
+function useDone(isDone: GuideProps['isDone']): boolean {
+  const [hasEnded, setEnded] = useState(false);
+  useEffect(() => {
+    const check = async (): Promise<void> => {
+      while (document.hidden || !(await isDone().catch(() => false))) await pause(checkEveryMs);
+      setEnded(true);
+    };
+    void check(); // the bar stays as long as the page
+  }, []);
+  return hasEnded;
+}
+
+export function Guide({ role, node, code, isDone }: GuideProps): View {
+  const hasEnded = useDone(isDone);
   const [, setClicks] = useState(0);
   useEffect(() => {
     const redraw = (): void => setClicks((n) => n + 1); // a click can change the language
@@ -110,15 +128,15 @@ export function Guide({ role, node, code }: GuideProps): View {
     aria-label=${say('演示', 'Demo')}
   >
     <b>${roleNames()[role]}${say('：', ': ')}</b>
-    ${todo}
-    ${code && html`<button
+    ${hasEnded ? say('已完成。', 'Done.') : todo}
+    ${!hasEnded && code && html`<button
       style=${scan}
       data-demo-scan
       onClick=${() => (location.hash = `${to('shop')}?code=${code}`)}
     >
       ${say('扫取货码', 'Scan the code')}
     </button>`}
-    <a style=${link} data-effect href="${node}?demo=${effectAt}">${effect}</a>
+    ${hasEnded && html`<a style=${link} data-effect href="${node}?demo=${effectAt}">${effect}</a>`}
     <a style=${link} data-all-roles href=${node}>${say('换个角色', 'All roles')}</a>
   </aside>`;
 }

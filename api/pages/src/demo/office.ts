@@ -8,6 +8,15 @@ import { Guide } from './guide.js';
 
 const remembered = 'tanji.demo role';
 
+async function isDone(role: 'clerk' | 'provider'): Promise<boolean> {
+  if (role === 'provider') {
+    const { stations } = await get<{ stations: { name: string }[] }>('v1/rejects');
+    return stations.every(({ name }) => name !== '车公庙站');
+  }
+  const { data } = await get<{ data: { kind: string }[] }>('v1/cases?source=citizen&state=open');
+  return data.every(({ kind }) => kind !== 'no_points');
+}
+
 /** Returns the bar with the role's task, if this tab has entered one. */
 export async function enterDemoOffice(): Promise<View> {
   const { query } = routeOf(location.hash);
@@ -22,5 +31,5 @@ export async function enterDemoOffice(): Promise<View> {
     sessionStorage.setItem(remembered, role);
     history.replaceState(null, '', to(section));
   }
-  return html`<${Guide} role=${role} node="${office.node}/" />`;
+  return html`<${Guide} role=${role} node="${office.node}/" isDone=${() => isDone(role)} />`;
 }

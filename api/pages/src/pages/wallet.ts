@@ -27,6 +27,8 @@ import {
 import { Warnings } from '../wallet/warnings.js';
 import { Welcome } from '../wallet/welcome.js';
 
+export { hasEntry } from '../wallet/demo.js';
+
 type Screens = typeof import('../wallet/screens.js');
 type Routed = Visit & { screen: string };
 

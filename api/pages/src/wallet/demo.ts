@@ -1,8 +1,10 @@
 // What `tanjid demo --city` offers in place of a metro app, a turnstile and a shop assistant. Its gateways are real.
 import { connect } from '../../../js/src/client.js';
 import { sha256Hex } from '../../../js/src/hash.js';
+import { open } from '../../../js/src/wallet.js';
 import { nodeAddress } from '../node.js';
 import { useWork } from '../parts/work.js';
+import { trust } from '../proof/trust.js';
 import { to } from '../route.js';
 import { say } from '../text.js';
 import { type View, html, useJson, useState } from '../view.js';
@@ -21,6 +23,22 @@ export function askMetroApp<Reply>(action: 'ticket' | 'ride'): Promise<Reply> {
     { 'Content-Type': 'application/json' },
     '{}',
   );
+}
+
+/** Whether the account's history has a command of this type. It leaves the window's own wallet alone. */
+export async function hasEntry(account: string, seed: string, type: string): Promise<boolean> {
+  const { policy, ledger } = await trust();
+  const wallet = await open({
+    nodes: [nodeAddress().replace(/\/$/, '')],
+    policy,
+    request,
+    random: (count) => crypto.getRandomValues(new Uint8Array(count)),
+    store: {
+      get: () => JSON.stringify({ seed, account, ledger, outbox: [] }),
+      set: () => undefined,
+    },
+  });
+  return (await wallet.history({ type, limit: 1 })).data.length > 0;
 }
 
 /** The demo's texts have a Chinese and an English half. Real texts are shown in full. */
