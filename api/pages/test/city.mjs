@@ -115,8 +115,8 @@ try {
     began -= Date.now();
     await lookAt(window, name);
     if (name === 'open') {
-      const { y, height } = await page.getByRole('link', { name: '开通碳账户' }).boundingBox();
-      assert.ok(y + height < 700, `the sign-up button ends at ${y + height} px, behind a phone's toolbar`);
+      const { y, height } = await page.getByRole('link', { name: '已有账户？登录' }).boundingBox();
+      assert.ok(y + height <= phone.height, 'the bar pushes the link below the sign-up button off the screen');
     }
     began += Date.now();
   };

@@ -61,6 +61,15 @@ function prepareVerdict(): void {
   });
 }
 
+/** The wallet fills the screen, so the bar would push its lowest buttons off. */
+function fitWalletBelowBar(): void {
+  onEach<HTMLElement>('main.wallet', (wallet) => {
+    const fit = (): void => void (wallet.style.minHeight = `${innerHeight - wallet.offsetTop}px`);
+    addEventListener('resize', fit);
+    fit();
+  });
+}
+
 function enterApiKey(apiKey: string): void {
   onEach<HTMLInputElement>('[data-open=samples] [name=key]', (input) => {
     input.value = apiKey;
@@ -115,6 +124,7 @@ async function enter(role: Role): Promise<Entry & { obstacle?: string }> {
     location.replace(`${office}/#/?demo=${role}&lang=${languageNow()}`);
     return new Promise(() => undefined);
   }
+  fitWalletBelowBar();
   if (role === 'citizen') passOn('wallet', {});
   if (role === 'rider') passOn('wallet', { account, key });
   if (role === 'cashier') {
