@@ -11,7 +11,7 @@ import { tillNow } from '../shop/till.js';
 import { languageNow, say } from '../text.js';
 import { credentialsIn, openWith } from '../verifier/session.js';
 import { type View, html, useAnswer } from '../view.js';
-import { Guide } from './guide.js';
+import { withGuide } from './guide.js';
 import type { Role } from './roles.js';
 
 type Entry = {
@@ -148,21 +148,15 @@ async function enter(role: Role): Promise<Entry & { obstacle?: string }> {
   return entry;
 }
 
-// The bar comes last in the document, so that the page's skip link stays first.
-const barOnTop = { display: 'flex', flexDirection: 'column-reverse' };
-
 export function DemoRole({ role, children }: { role: Role; children: View }): View {
   const { value, problem } = useAnswer(role, () => enter(role));
   if (value && !value.obstacle)
-    return html`<div style=${barOnTop}>
-      <div>${children}</div>
-      <${Guide}
-        role=${role}
-        node=${nodeAddress()}
-        code=${value.code}
-        isDone=${() => isDone(role, value)}
-      />
-    </div>`;
+    return withGuide(children, {
+      role,
+      node: nodeAddress(),
+      code: value.code,
+      isDone: () => isDone(role, value),
+    });
   if (!value && !problem) return Waiting();
   return html`<main class="frame">
     ${problem

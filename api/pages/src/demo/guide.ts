@@ -112,7 +112,7 @@ function useDone(isDone: GuideProps['isDone']): boolean {
   return hasEnded;
 }
 
-export function Guide({ role, node, code, isDone }: GuideProps): View {
+function Guide({ role, node, code, isDone }: GuideProps): View {
   const hasEnded = useDone(isDone);
   const [, setClicks] = useState(0);
   useEffect(() => {
@@ -140,3 +140,11 @@ export function Guide({ role, node, code, isDone }: GuideProps): View {
     <a style=${link} data-all-roles href=${node}>${say('换个角色', 'All roles')}</a>
   </aside>`;
 }
+
+// The bar comes last in the document, so that the page's skip link stays first.
+const barOnTop = { display: 'flex', flexDirection: 'column-reverse' };
+
+export const withGuide = (page: View, guide: GuideProps): View => html`<div style=${barOnTop}>
+  <div>${page}</div>
+  <${Guide} ...${guide} />
+</div>`;

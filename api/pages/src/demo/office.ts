@@ -3,8 +3,8 @@
 import { type GatewayInfo, get, post, setToken } from '../office/api.js';
 import { routeOf, to } from '../route.js';
 import { setLanguage } from '../text.js';
-import { type View, html } from '../view.js';
-import { Guide } from './guide.js';
+import type { View } from '../view.js';
+import { withGuide } from './guide.js';
 
 const remembered = 'tanji.demo role';
 
@@ -17,13 +17,13 @@ async function isDone(role: 'clerk' | 'provider'): Promise<boolean> {
   return data.every(({ kind }) => kind !== 'no_points');
 }
 
-/** Returns the bar with the role's task, if this tab has entered one. */
-export async function enterDemoOffice(): Promise<View> {
+/** Adds the bar with the role's task, if this tab has entered one. */
+export async function enterDemoOffice(page: View): Promise<View> {
   const { query } = routeOf(location.hash);
   const role = query.get('demo') ?? sessionStorage.getItem(remembered);
-  if (role !== 'clerk' && role !== 'provider') return null;
+  if (role !== 'clerk' && role !== 'provider') return page;
   const { office } = await get<GatewayInfo>('v1/gateway');
-  if (!office.demo) return null;
+  if (!office.demo) return page;
   if (query.has('demo')) {
     const [staff, section] = role === 'clerk' ? ['clerk', 'cases'] : ['data', 'deliveries'];
     setLanguage(query.get('lang') === 'en' ? 'en' : 'zh');
@@ -31,5 +31,5 @@ export async function enterDemoOffice(): Promise<View> {
     sessionStorage.setItem(remembered, role);
     history.replaceState(null, '', to(section));
   }
-  return html`<${Guide} role=${role} node="${office.node}/" isDone=${() => isDone(role)} />`;
+  return withGuide(page, { role, node: `${office.node}/`, isDone: () => isDone(role) });
 }

@@ -8,8 +8,9 @@ import { Office } from './frame.js';
 const place = document.getElementById('app');
 async function start(): Promise<void> {
   if (!place) return;
-  const guide = await enterDemoOffice().catch(() => null); // the login form reports an unreachable gateway
+  const office = html`<${Office} />`;
+  const page = await enterDemoOffice(office).catch(() => office); // the login form reports an unreachable gateway
   place.textContent = '';
-  render(html`${guide}<${Office} />`, place);
+  render(page, place);
 }
 withPolyfills(() => void start());
