@@ -14,7 +14,7 @@ const sum = (numbers) => numbers.reduce((all, each) => all + Number(each), 0);
 async function compareRides(url, { yesterday, members }) {
   const { deliveries } = await ask(`${url}/v1/report`);
   assert.deepEqual(deliveries.filter(({ state }) => state === 'missing'), []);
-  for (const [provider, rides] of Object.entries({ metro: 26, ev: 24, wallet: 0 })) {
+  for (const [provider, rides] of Object.entries({ metro: 14, ev: 12, wallet: 0 })) {
     const own = deliveries.filter((each) => each.provider === provider && each.last?.day === yesterday);
     assert.equal(sum(own.map(({ last }) => last.records)), rides, provider);
     assert.deepEqual(members.find(({ member }) => member === provider).rides?.outcomes ?? { issued: 0 }, { issued: rides });

@@ -144,10 +144,10 @@ private:
     DemoMonths made_;
 };
 
-// A city has meters only where there are enough for a public figure.
+// A city has meters only in its two largest districts, because their daily records slow the start.
 bool Months::is_used_in(const Way& way, const District& district) const {
     if (&way == &home) {
-        return !city_ || district.people >= people_of_large_district;
+        return !city_ || district.people == districts.front().people;
     }
     return &way != &bus || std::ranges::count(bus_districts, district.region) > 0;
 }

@@ -18,7 +18,7 @@ using tools::json_object;
 
 constexpr Day misnamed_days_ago = 2;
 // Too few for a public figure, or on a month's 2nd the first page would show only their district.
-constexpr int commuter_count = 12;
+constexpr int commuter_count = 6;
 
 class WaitingWork {
 public:
@@ -191,6 +191,13 @@ void WaitingWork::start_bonus() const {
                    *call_gateway(city_.url("wallet"), token_, "/v1/me").find("counting")
                ) == "false";
     });
+    // The commuters' first rides precede the campaign, so no bonus is under way after the start.
+    for (int n = 0; n < commuter_count; ++n) {
+        const std::string user = fmt::format("/v1/users/commuter-{}", n);
+        await_demo("the wallet has not counted a commuter's rides", [&] {
+            return number_of(city_.call("wallet", user), "lifetime_grams") > 0;
+        });
+    }
     const JsonValue asked =
         call_gateway(office, enter_office("wallet", "finance"), "/v1/campaigns", campaign.text());
     const std::string path = "/v1/cases/" + to_canonical_text(*asked.find("approval"));
@@ -231,8 +238,6 @@ void WaitingWork::await_points(std::string_view provider) const {
 }
 
 void WaitingWork::refresh_today() const {
-    await_points("metro");
-    await_points("ev");
     constexpr const char* jobs = R"({"jobs":["today_peers","today_ledger","today_months"]})";
     call_gateway(city_.office_url("wallet"), enter_office("wallet", "manager"), "/v1/jobs", jobs);
 }
@@ -257,6 +262,8 @@ std::string WaitingWork::seed() {
          )},
         {"provider", json_object({{"office", city_.office_url("metro")}})},
     });
+    await_points("metro");
+    await_points("ev");
     if (city_.has_grants()) {
         start_bonus();
         const Json complaint = json_object({
