@@ -1,4 +1,5 @@
 // In a new `tanjid demo --city`, the office's Today and Budget agree with the node, and the verifier has a sample.
+/* global fetch */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 
