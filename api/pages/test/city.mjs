@@ -16,6 +16,7 @@ import { figuresAgree } from './demo_figures.mjs';
 import { keysStayLocal, playRoles } from './demo_roles.mjs';
 import { firstDay, lookAt, ownData, phone, redeemCoffee, shows, tap, visit } from './in_wallet.mjs';
 import { editOfferDetails } from './offer_details.mjs';
+import { readPayouts } from './payouts.mjs';
 
 const [programs, folder, time] = process.argv.slice(2);
 const aheadMs = time ? Date.parse(time) - Date.now() : 0;
@@ -139,6 +140,7 @@ try {
   // Their windows have the real clock.
   if (!time) await playRoles(browser, url);
   if (!time) await editOfferDetails(browser, url);
+  if (!time) await readPayouts(browser, url);
   await visitOffice(browser);
 } finally {
   await browser.close();
