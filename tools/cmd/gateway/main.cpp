@@ -2,12 +2,14 @@
 // and shell completions are generated from their declarations. A usage error exits with status 2.
 
 #include "tools/cmd/gateway/commands.h"
+#include "tools/cmd/manual/help_formatter.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/gateway/backup/backups.h"
 #include "tools/lib/version/version.h"
 
 #include <csignal>
 #include <iostream>
+#include <memory>
 #include <vector>
 
 #include <CLI/CLI.hpp>
@@ -22,14 +24,18 @@ int main(int argc, char** argv) {
     CLI::App app{
         "tanji-gateway: connects a member's users and systems to a Tanji ledger", "tanji-gateway"
     };
+    app.formatter(std::make_shared<tanji::manual::HelpFormatter>());
     app.require_subcommand(1);
     app.set_version_flag("--version", fmt::format("tanji-gateway {}", tanji::program_version()));
     tools::ParserState state;
     tools::Group top(app, state);
     top.examples(
-        "tanji-gateway init --member metro                          write the first settings",
-        "tanji-gateway api-key app --scope links >> gateway.toml    admit a back end",
-        "tanji-gateway run                                          serve"
+        "tanji found plan                     begin to found a consortium, with its gateways",
+        "tanji-gateway check                  check the settings",
+        "tanji-gateway run                    serve",
+        "tanji-gateway staff invite manager1 --name NAME --role manager",
+        "tanji-gateway api-key app --scope links >> gateway.toml",
+        "tanji-gateway init --member metro    add a gateway after founding"
     );
     top.option("--json", &tool.json, "print JSON on stdout");
     top.option("--lang", &tool.language, "language of messages: zh or en").one_of({"zh", "en"});

@@ -182,11 +182,7 @@ std::string option_list(const std::vector<Option>& options) {
 }
 
 std::string examples(const Command& command) {
-    std::string text = command.examples;
-    constexpr std::string_view title = "Examples:\n";
-    if (text.starts_with(title)) {
-        text.erase(0, title.size());
-    }
+    const std::string& text = command.examples;
     return text.empty() ? "" : fmt::format(".PP\n.nf\n{}\n.fi\n", escape(text));
 }
 

@@ -1,5 +1,6 @@
 #include "tools/cmd/tanji/command_line.h"
 
+#include "tools/cmd/manual/help_formatter.h"
 #include "tools/cmd/tanji/founding/commands.h"
 #include "tools/cmd/tanji/reading/reading.h"
 #include "tools/cmd/tanji/replica/replica.h"
@@ -54,23 +55,16 @@ const std::vector<HelpSection>& help_sections() {
           "event-key",
           "threshold",
           "rules"}},
-        {"Keys and raw commands", {"key", "keys", "send", "cosign", "submit", "resume"}},
+        {"Keys and raw commands", {"key", "send", "cosign", "submit", "resume"}},
         {"Tools", {"bench", "completion", "man", "version"}},
+        {"Older names", {"keys"}},
     };
     return sections;
 }
 
-// Every help begins with examples. That of the program groups the subcommands by audience.
-class HelpFormatter : public CLI::Formatter {
+// The program's help groups the subcommands by audience.
+class GroupedHelpFormatter : public manual::HelpFormatter {
 public:
-    std::string make_help(const CLI::App* app, std::string name, CLI::AppFormatMode mode)
-        const override {
-        std::string examples = app->get_footer();
-        if (!examples.empty() && mode != CLI::AppFormatMode::Sub) {
-            examples = "Examples:\n" + examples + "\n";
-        }
-        return examples + Formatter::make_help(app, std::move(name), mode);
-    }
     std::string make_subcommands(const CLI::App* app, CLI::AppFormatMode mode) const override {
         if (app->get_parent() != nullptr) {
             return Formatter::make_subcommands(app, mode);
@@ -138,12 +132,13 @@ CommandLine::CommandLine(CliContext& tool)
       app_(std::make_unique<CLI::App>(
           "Tanji 碳迹: command-line client for a ledger of carbon credits and points.", "tanji"
       )) {
-    app_->formatter(std::make_shared<HelpFormatter>());
+    app_->formatter(std::make_shared<GroupedHelpFormatter>());
     Group all(*app_, state_);
     all.examples(
-        "tanji status                                      check a node",
-        "tanji import trips.csv                            preview and submit activity",
-        "tanji redeem shop.metro-card --key holder.pem     spend points on a metro card",
+        "tanji found plan                                  begin to found a consortium",
+        "tanji doctor                                      check its nodes and gateways",
+        "tanji import trips.csv                            preview what a file would earn",
+        "tanji import trips.csv --via URL --api-key-file api-key    report it to a gateway",
         "tanji verify receipt.json --policy policy.txt     verify a receipt offline",
         "tanji audit http://127.0.0.1:8460                 audit the public log"
     );

@@ -275,7 +275,13 @@ void add_init(CLI::App& app, int& status) {
     const auto shared_options = std::make_shared<InitOptions>();
     InitOptions& init = *shared_options;
     auto* sub =
-        app.add_subcommand("init", "create a node: keys, genesis file, node.toml and block 1");
+        app.add_subcommand("init", "create a node that joins a ledger, or found one by hand");
+    sub->footer(
+        "  tanji found plan    the usual way to found a ledger, instead of init\n"
+        "  tanjid init --join 5 --member metro --genesis genesis.json --address "
+        "metro.example:8461\n"
+        "  tanjid init --member metro --rules latest --data-dir d --out d"
+    );
     init.request.data_dir = "/var/lib/tanji";
     init.request.out = "/etc/tanji";
     sub->add_option("--member", init.request.member, "slug of the member")->required();
@@ -284,7 +290,7 @@ void add_init(CLI::App& app, int& status) {
     sub->add_option("--out", init.request.out, "folder for genesis.json and node.toml")
         ->capture_default_str();
     sub->add_option(
-        "--genesis", init.genesis_file, "genesis file of an alliance; default: make a new one"
+        "--genesis", init.genesis_file, "genesis file of a consortium; default: make a new one"
     );
     sub->add_option(
         "--join", init.request.join, "number of a new node that the genesis file does not name"
@@ -343,7 +349,12 @@ void add_cluster(CLI::App& app, int& status) {
     };
     const auto shared_options = std::make_shared<Options>();
     ClusterRequest& cluster = shared_options->cluster;
-    auto* sub = app.add_subcommand("cluster", "create an alliance of several nodes");
+    auto* sub = app.add_subcommand("cluster", "found several nodes by hand, without gateways");
+    sub->footer(
+        "  tanji found plan    the usual way to found a ledger, instead of cluster\n"
+        "  tanjid cluster new --members metro,ev,shop --origin log.example/try --rules latest "
+        "--out d --loopback"
+    );
     sub->require_subcommand(1);
     auto* made =
         sub->add_subcommand("new", "make the genesis file, all keys and a folder for each member");

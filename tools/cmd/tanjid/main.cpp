@@ -3,6 +3,7 @@
 // with status 2.
 
 #include "node/build_info.h"
+#include "tools/cmd/manual/help_formatter.h"
 #include "tools/cmd/manual/manual.h"
 #include "tools/cmd/tanjid/commands.h"
 #include "tools/lib/version/version.h"
@@ -45,24 +46,10 @@ int main(int argc, char** argv) {
     app.set_version_flag("--version", [&] {
         return is_json ? node::version_json() : fmt::format("tanjid {}", program_version());
     });
-    app.footer(
-        "Examples:\n"
-        "  tanjid demo                                      try it, on loopback\n"
-        "  tanjid init --member metro --data-dir d --out d   a ledger of your own\n"
-        "  tanjid cluster new --members metro,ev,shop --origin log.example/try --out d --loopback\n"
-        "  tanjid start -c d/node.toml                       run it\n"
-        "  tanjid status                                     show its state\n"
-        "  tanjid backup --to /mnt/backup                    back it up, as often as you like\n"
-        "  tanjid fsck --data-dir d                          check a stopped node"
-    );
+    app.formatter(std::make_shared<manual::HelpFormatter>());
     for (const auto add :
-         {node::add_init,
-          node::add_cluster,
-          node::add_start,
-          node::add_operating,
-          node::add_clock,
-          node::add_config,
-          node::add_chain}) {
+         {node::add_start, node::add_operating, node::add_clock, node::add_config, node::add_chain
+         }) {
         add(app, status);
     }
     node::add_demo(app, status, argv);
@@ -79,6 +66,17 @@ int main(int argc, char** argv) {
         add(app, status);
     }
     add_manual(app);
+    node::add_init(app, status);
+    node::add_cluster(app, status);
+    // Set last, or every subcommand would inherit these examples.
+    app.footer(
+        "  tanjid demo --city --keep demo    try a synthetic city\n"
+        "  tanji found plan                  begin to found a consortium, with its nodes\n"
+        "  tanjid start -c node.toml         run a node\n"
+        "  tanjid status                     show its state\n"
+        "  tanjid backup --to /mnt/backup    back it up while it runs\n"
+        "  tanjid fsck --data-dir DIR        check a stopped node"
+    );
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {

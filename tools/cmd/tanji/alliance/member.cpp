@@ -94,7 +94,7 @@ void register_request_membership(Group& members) {
         "--command-key", "a key for daily work; then --key only decides. Can be repeated"
     );
     const auto& no_vote =
-        command.flag("--no-vote", "ask for no vote in the alliance, as a merchant does");
+        command.flag("--no-vote", "ask for no vote in the consortium, as a merchant does");
     const auto& out = command.text("--out", "file to write; default: MEMBER.request.json");
     command.run([&](CliContext& tool) {
         InputErrors errors;

@@ -76,7 +76,7 @@ void add_import_options(Subcommand& command, ImportOptions& options) {
     command.option(
         "FILE",
         &options.format,
-        ".csv, .xlsx or .json, also in a .zip; or csv or citibike, and then the file"
+        ".csv, .xlsx or .json, also in a .zip; older scripts put csv or citibike before it"
     );
     command.option("FILES", &options.files, "more files of the same kind");
     command.option("--via", &options.via, "send the file through the gateway at this URL");
@@ -177,18 +177,6 @@ void add_import_options(Subcommand& command, ImportOptions& options) {
     command.option(
         "--operator-key", &options.operator_key, "key that opens accounts; default: --key"
     );
-    command.option(
-        "--waiting",
-        &options.waiting,
-        "list the records that were queued for more people under rules 3"
-    );
-    command
-        .option(
-            "--waiting-folder",
-            &options.waiting_folder,
-            "where such records are; default: tanji/waiting in the folder for state"
-        )
-        .or_env("TANJI_WAITING_FOLDER");
     command.option("--out", &options.out, "folder for the batches; default: FILE.tanji");
     command.option(
         "--rejects", &options.rejects, "file for rejected rows; default: rejects.csv in that folder"
@@ -213,6 +201,18 @@ void add_import_options(Subcommand& command, ImportOptions& options) {
         "--demo", &options.demo, "pretend another region and time, only on a demo ledger"
     );
     add_until_options(command, options.until);
+    command.option(
+        "--waiting",
+        &options.waiting,
+        "list the records that were queued for more people under rules 3"
+    );
+    command
+        .option(
+            "--waiting-folder",
+            &options.waiting_folder,
+            "where such records are; default: tanji/waiting in the folder for state"
+        )
+        .or_env("TANJI_WAITING_FOLDER");
 }
 
 // tanji account forget. Later imports do not send the account's rides again, because the list of
@@ -358,16 +358,12 @@ void import_rides(CliContext& tool, const ImportOptions& options) {
 void register_import(Group& top) {
     top.add("import", "preview and submit a CSV, Excel or JSON file of activity")
         .examples(
-            "tanji import june.xlsx            the first time: asks what the columns mean, and "
-            "shows what they give",
-            "tanji import --page               the same in a browser: drop the file there",
-            "tanji import july.xlsx --programme green-points --account-salt salt.hex --event-key "
-            "2026.hex --key metro.key",
-            "tanji import july.csv --via https://metro.example/gateway --api-key-file api-key",
+            "tanji import june.xlsx    ask what the columns mean, and preview the result",
+            "tanji import --page       the same in a browser",
             "tanji import --make-map june.xlsx > gates.toml",
-            "tanji import --waiting            what rules 3 have queued, and until when",
-            "tanji import csv june.csv …       as release 0.1.0 did: no question, and only tables",
-            "tanji import citibike rides.csv …  with a map, or rides of Citi Bike"
+            "tanji import july.csv --via https://metro.example/gateway --api-key-file api-key",
+            "tanji import july.csv --programme city-points --account-salt salt.hex --event-key "
+            "2026.hex --key metro.key    only on a ledger without gateways"
         )
         .run(import_rides, add_import_options);
 }

@@ -286,7 +286,7 @@ void accept_offline(
 }
 
 void register_till(Group& top) {
-    Group till = top.group("till", "list and sync sales that a POS terminal made offline");
+    Group till = top.group("till", "list and sync sales that a till made offline");
     till.examples("tanji till send --key till.pem");
     till.add("send", "confirm the offline sales, and report the unpaid ones")
         .examples("tanji till send --key till.pem")

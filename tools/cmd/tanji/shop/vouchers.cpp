@@ -191,8 +191,7 @@ void make_voucher_secret(CliContext& tool) {
 }
 
 void register_check_voucher(Group& vouchers) {
-    Subcommand command =
-        vouchers.add("check", "check a voucher code, at any POS terminal of the shop");
+    Subcommand command = vouchers.add("check", "check a voucher code, at any till of the shop");
     command.examples("tanji voucher check g4g8yqc5wsbp");
     const auto& subject = command.required("CODE");
     command.run([&](CliContext& tool) {
@@ -294,8 +293,7 @@ void register_pickup(Group& top) {
 void register_vouchers(Group& top) {
     Group vouchers = top.group("voucher", "check, use and resend voucher codes");
     vouchers.examples("tanji voucher check G4G8-YQC5-WSBP --key till.pem");
-    vouchers
-        .add("secret", "generate the secret from which a shop's POS terminals derive voucher codes")
+    vouchers.add("secret", "generate the secret from which a shop's tills derive voucher codes")
         .examples("tanji voucher secret")
         .run(make_voucher_secret);
     register_show_voucher_code(vouchers);
