@@ -206,6 +206,9 @@ private:
         Day day = 0;
         std::size_t loaded = 0;
         for (const LeafIndex leaf : std::views::reverse(issues)) {
+            if (!view_.leaf_text(leaf)) {
+                break;  // behind the history horizon, and the home screen must not need an archive
+            }
             const CommandId id = batch_issued_in(leaf);
             const ledger::BatchRow batch = *find_batch(view_, id);
             const int zone = titles.methodology(batch.methodology).utc_offset_minutes;
