@@ -50,9 +50,9 @@ function chooseKeyFile(key: string): void {
   });
 }
 
-/** Opens the records, and drafts a statement of what a visitor can check. */
+/** Opens a batch's records, and drafts a statement of what a visitor can check. */
 function prepareVerdict(): void {
-  onEach<HTMLDetailsElement>('details.record', (record) => (record.open = true));
+  onEach<HTMLDetailsElement>('.batch details.record', (record) => (record.open = true));
   onEach<HTMLTextAreaElement>('.batch textarea[name=reason][required]', (statement) => {
     statement.value = say(
       '演示：浏览器已重新计算全部记录，本人查看了时间和里程是否合理。未与报送方的文件核对。',

@@ -45,7 +45,7 @@ export function closingText(close: ClearingClose, currency: string, names: Names
       `${monthName(month)}，共 ${count(rows)} 笔销售和退款。`,
       `${monthName(month)}, ${count(rows)} sales and refunds.`,
     ),
-    say('关账后，该月账目不可更改。', 'Once both have signed, this month never changes.'),
+    say('关账后，该月账目不可更改。', 'Once closed, this month never changes.'),
   ];
 }
 
