@@ -299,7 +299,7 @@ void DemoNodes::add_tokens() {
         if (member != "verico") {
             scopes.emplace_back("money");
         }
-        const auto token = must(add_token(tokens, member, scopes, now_ms() + 30 * ms_per_day));
+        const auto token = must(add_token(tokens, member, scopes, now_ms() + 90 * ms_per_day));
         const std::string name = fmt::format("keys/{}.token", member);
         must(write_file(file(name), token + "\n", 0600, Existing::refuse));
     }
