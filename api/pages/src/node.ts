@@ -95,7 +95,12 @@ export async function ask(path: string, accept = 'application/json', more = {}):
     try {
       response = await fetchInTime(path, headers);
     } catch {
-      throw new Refused({ status: 0, code: 'no_answer', detail: 'the node does not answer' });
+      throw new Refused({
+        status: 0,
+        code: 'no_answer',
+        detail: 'the node does not answer',
+        detail_zh: '节点没有响应',
+      });
     }
     setZone(response.headers.get('Tanji-Utc-Offset'));
     if (response.ok) return response;
@@ -114,7 +119,12 @@ export async function askJson<T>(path: string): Promise<T> {
     return (await response.json()) as T;
   } catch {
     const detail = 'the answer of the node cannot be read';
-    throw new Refused({ status: response.status, code: 'unreadable', detail });
+    throw new Refused({
+      status: response.status,
+      code: 'unreadable',
+      detail,
+      detail_zh: '无法读取节点的响应',
+    });
   }
 }
 
