@@ -1,5 +1,7 @@
 #include "node/base/work_thread.h"
 
+#include <utility>
+
 namespace tanji::node {
 
 WorkThread::WorkThread(Task after_burst)

@@ -236,24 +236,25 @@ std::optional<std::int64_t> parse_duration(std::string_view text) {
     if (text.empty()) {
         return std::nullopt;
     }
-    std::int64_t unit = 1;
+    std::int64_t unit_s = 1;
     switch (text.back()) {
         case 's':
             break;
         case 'm':
-            unit = 60;
+            unit_s = 60;
             break;
         case 'h':
-            unit = 3'600;
+            unit_s = 3'600;
             break;
         case 'd':
-            unit = 86'400;
+            unit_s = 86'400;
             break;
         default:
             return std::nullopt;
     }
     const auto count = parse_amount(text.substr(0, text.size() - 1));
-    return count && *count > 0 && *count <= 1'000'000 ? std::optional(*count * unit) : std::nullopt;
+    return count && *count > 0 && *count <= 1'000'000 ? std::optional(*count * unit_s)
+                                                      : std::nullopt;
 }
 
 std::optional<std::vector<std::pair<std::uint32_t, std::uint32_t>>> parse_ranges(
