@@ -95,10 +95,14 @@ export const at = (hour) => advance(DAY - ((now() + (8 - hour) * HOUR) % DAY));
 let lastBackup;
 let generation = 1;
 
-/** Returns the backup's folder. */
+/** Returns the backup's folder. A backup ends at the last cosigned block, so it is repeated until it has all committed ones. */
 export async function backUpNode() {
   lastBackup = `node-backup-${fresh()}`;
-  await run('tanjid', `backup --data-dir ${city.data} --to ${lastBackup}`);
+  const committed = ok(await request(`${node}/v1/ledger`)).index;
+  await until(async () => {
+    const printed = await run('tanjid', `backup --data-dir ${city.data} --to ${lastBackup}`);
+    return Number(/block (\d+)/.exec(printed)[1]) >= committed;
+  });
   return lastBackup;
 }
 
