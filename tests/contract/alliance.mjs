@@ -197,6 +197,7 @@ export class Alliance {
   async ride(account, metres, text = hex(8)) {
     const end = Math.floor(Date.now() / 1000) - 60;
     const year = new Date((end + 8 * 3600) * 1000).getUTCFullYear();
+    const start = Math.max(end - 1200, Date.UTC(year, 0) / 1000 - 8 * 3600); // a batch lies in one year
     const eventKey = readFileSync(`${this.folder}/keys/event-${year}.hex`, 'utf8').trim();
     const tag = createHmac('sha256', Buffer.from(eventKey, 'hex'))
       .update(`tanji/nullifier@v1\nmetro.exit\nSYNTHETIC/${text}`)
@@ -206,7 +207,7 @@ export class Alliance {
       account,
       source: 'event',
       tag,
-      start: end - 1200,
+      start,
       end,
       region: '440305',
       quality: 'A',
@@ -230,7 +231,7 @@ export class Alliance {
       programme: 'green-points',
       rank: 'operator',
       region: '440300',
-      period_start: end - 1200,
+      period_start: start,
       period_end: end,
       count: 1,
       inputs: [{ name: 'distance_m', sum: `${metres}` }],

@@ -2,6 +2,7 @@
 at a time when it can be applied. Most are; who spends asks for too much now and then."""
 
 import base64
+import calendar
 import dataclasses
 import hashlib
 import hmac
@@ -282,17 +283,18 @@ class Desk:
         """(body of a batch of one metro ride, who signs, its record)."""
         end = int(time.time()) - 60
         year = time.gmtime(end + 8 * 3600).tm_year
+        start = max(end - 1200, calendar.timegm((year, 1, 1, 0, 0, 0)) - 8 * 3600)  # a batch lies in one year
         secret = bytes.fromhex((self.alliance.data / f"keys/event-{year}.hex").read_text().strip())
         text = f"tanji/nullifier@v1\nmetro.exit\nSYNTHETIC/{self.alliance.draw(8).hex()}"
         record = json.dumps({
             "record": 1, "account": account, "source": "event",
-            "tag": hmac.digest(secret, text.encode(), "sha256").hex(), "start": end - 1200,
+            "tag": hmac.digest(secret, text.encode(), "sha256").hex(), "start": start,
             "end": end, "region": "440305", "quality": "A", "inputs": [str(metres)], "keys": [],
             "readings": None, "evidence": None, "salt": self.alliance.draw(16).hex(),
         }, separators=(",", ":"))
         return {
             "provider": "metro", "scheme": "sz-ph", **self.documents, "programme": "green-points",
-            "rank": "operator", "region": "440300", "period_start": end - 1200, "period_end": end,
+            "rank": "operator", "region": "440300", "period_start": start, "period_end": end,
             "count": 1, "inputs": [{"name": "distance_m", "sum": str(metres)}],
             "reduction_ug": str(metres * 46_700),
             "records_root": hashlib.sha256(b"\0" + record.encode()).hexdigest(),
