@@ -58,7 +58,7 @@ async function assertAddsUp(page) {
   }
 }
 
-async function inspect(window, pdf) {
+async function inspect(window, pdf, { hasSavings = true } = {}) {
   const { page } = window;
   await settled(window);
   if (process.env.PICTURES) await page.screenshot({ path: pdf.replace(/pdf$/, 'png'), fullPage: true });
@@ -66,7 +66,7 @@ async function inspect(window, pdf) {
   assert.equal(paper.match(/\/Type\s*\/Page\b/g).length, 2, pdf);
   assert.match(paper, /\/MediaBox\s*\[0 0 59[45][.\d]* 84[12]/);
   assert.doesNotMatch(await page.textContent('main'), /NaN|undefined|null|Infinity/);
-  await assertAddsUp(page);
+  if (hasSavings) await assertAddsUp(page);
   assert.deepEqual(await tooWide(window, pdf), []);
   await page.evaluate("document.documentElement.style.fontSize = '200%'");
   assert.deepEqual(await tooWide(window, `${pdf} at double font size`, [390]), []);
@@ -228,7 +228,9 @@ export async function readReport(browser, alliance, programs, folder, size, revo
   const window = await openPages(browser, url, { locale: 'en' });
   const { page } = window;
   await readRevocation(window, url, revoked);
-  await inspect(window, `${folder}/this-month-en.pdf`);
+  // The demo's rides end yesterday, so a month has none on its first day.
+  const hasSavings = (await signed()).months.at(-1).month === (await page.inputValue('[name=period]'));
+  await inspect(window, `${folder}/this-month-en.pdf`, { hasSavings });
   await page.selectOption('[name=period]', month);
   await page.waitForSelector(`[data-period="${month}"][data-access=public]`);
   assert.equal(digits(await page.innerText('[data-total]')), Math.round(grams / 1000));
