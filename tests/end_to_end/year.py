@@ -304,7 +304,7 @@ class Year:
                   "obligation_days", "registrar")
         self.decide("scheme.publish", {**{name: scheme[name] for name in fields},
                                        "reserve_ppm": 50_000, "recovery_days": 14})
-        year = time.gmtime().tm_year  # the genesis file has the keys of this year and the next
+        year = time.gmtime(time.time() + 8 * 3600).tm_year  # the genesis file has the keys of this year and the next
         for coming in (year + 2, year + 3):
             self.decide("event_key.add", {"year": coming, "from": None,
                                           "digest": self.alliance.draw(32).hex()}, by_votes=False)
