@@ -78,7 +78,7 @@ export function AccountCommand({
     <h1>${title}</h1>
     <p><code>${account}</code></p>
     ${isDone
-      ? html`<p class="note" role="status" data-outcome>${told(outcome)}</p>${toldNote()}`
+      ? html`<p class="note good" role="status" data-outcome>${told(outcome)}</p>${toldNote()}`
       : form}
   </article>`;
 }

@@ -147,7 +147,7 @@ export function Signer({ setting, label, offer, done }: SignerProps): View {
     done(commands.map(({ id }) => id));
   };
   const { note, choices = [] } = chosen ? offer(chosen.key) : {};
-  return html`<div class="preview ${isBusy ? 'waiting' : ''}" data-signer>
+  return html`<div class="preview noprint ${isBusy ? 'waiting' : ''}" data-signer>
     <label class="key-file">
       <b>${label}</b>
       <input type="file" ref=${input} disabled=${isBusy} onChange=${choose} />

@@ -112,7 +112,7 @@ function outcome({ proposal, opening, failure }: Vote): View {
     `${stateText(state)}，没有任何变更。`,
     `It changed nothing: ${stateText(state)}.`,
   );
-  return html`<p class="note" role="status" data-outcome>
+  return html`<p class="note ${state === 'executed' ? 'good' : ''}" role="status" data-outcome>
     <b>
       ${marked(state === 'executed' ? passed : ended, state === 'expired' ? 'told' : 'checked')}
     </b>
@@ -200,7 +200,7 @@ export function OneProposal({ id }: { id: string }): View {
         'Your device has verified the text of this proposal',
       )}
     </p>
-    ${signed > 0 && isOpen && html`<p class="note" role="status">
+    ${signed > 0 && isOpen && html`<p class="note good" role="status">
       ${told(say('您的表决已记入账本。', 'Your vote is recorded.'))}
     </p>`}
     ${outcome(vote)}

@@ -275,7 +275,7 @@ interface Desk {
 function Recorded(): View {
   const [place, setPlace] = useState<HTMLElement | null>(null);
   useEffect(() => place?.focus(), [place]);
-  return html`<p class="note" role="status" tabindex="-1" ref=${setPlace} data-recorded>
+  return html`<p class="note good" role="status" tabindex="-1" ref=${setPlace} data-recorded>
     <b>${say('核查结论已记入账本。', 'The verdict is recorded in the ledger.')}</b>
   </p>`;
 }

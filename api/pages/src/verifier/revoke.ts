@@ -192,7 +192,7 @@ export function Revoke({ signed, ...revoking }: Revoking & { signed: () => void 
   const isOwn = batch.verifier === verifier.member;
   return html`<section>
     <h2>${say('撤销', 'Revoke')}</h2>
-    ${result && html`<p class="note" role="status" data-revoked>${result}</p>`}
+    ${result && html`<p class="note good" role="status" data-revoked>${result}</p>`}
     ${isOwn && proof.isDone && html`<${Open} ...${revoking} proof=${proof} done=${done} />`}
     ${!isOwn && html`<p>
       ${say(
