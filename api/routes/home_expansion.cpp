@@ -57,6 +57,15 @@ private:
     ByProgramme cheapest_;
 };
 
+// A batch with the days of its period. The history horizon keeps the entries that state them.
+struct DatedBatch {
+    CommandId id;
+    ledger::BatchRow row;
+    int zone = 0;
+    Day first_day = 0;
+    Day last_day = 0;
+};
+
 class HomeExpansion {
 public:
     HomeExpansion(Context& context, const Request& request, const ledger::View& view)
@@ -198,33 +207,57 @@ private:
         return leaf_at(view_, leaf)->effects.batch->id;
     }
 
-    // After a late file, the account's newest day is not in the batch that was issued last.
-    CommandId batch_of_newest_day(const std::set<LeafIndex>& issues) const {
-        const UserId user = UserId::from_hex(account_).value_or(UserId{});
-        Titles titles(view_);
-        CommandId newest = batch_issued_in(*issues.rbegin());
+    DatedBatch dated_batch(LeafIndex issue, Titles& titles) const {
+        const CommandId id = batch_issued_in(issue);
+        DatedBatch batch{.id = id, .row = *find_batch(view_, id)};
+        batch.zone = titles.methodology(batch.row.methodology).utc_offset_minutes;
+        const auto submission = leaf_at(view_, batch.row.leaves.front());
+        if (const auto header = header_in(submission.value_or(ledger::Leaf{}))) {
+            batch.first_day = local_day(header->period_start, batch.zone);
+            batch.last_day = local_day(header->period_end - 1, batch.zone);
+        }
+        return batch;
+    }
+
+    // Loads the batch. Ignores excluded, revoked and replaced records, and is 0 if none is left.
+    Day newest_day_in(const DatedBatch& batch) const {
+        const auto records = context_.records->find(view_, batch.id, batch.row);
+        const auto user = UserId::from_hex(account_);
+        if (!records || !user) {
+            return 0;
+        }
         Day day = 0;
-        std::size_t loaded = 0;
-        for (const LeafIndex leaf : std::views::reverse(issues)) {
-            if (!view_.leaf_text(leaf)) {
-                break;  // behind the history horizon, and the home screen must not need an archive
+        for (const std::size_t n : records->indexes_of(*user)) {
+            if (records->results().records[n].later == ledger::StoredResult::Later::nothing) {
+                day = std::max(day, local_day(records->at(n).end - 1, batch.zone));
             }
-            const CommandId id = batch_issued_in(leaf);
-            const ledger::BatchRow batch = *find_batch(view_, id);
-            const int zone = titles.methodology(batch.methodology).utc_offset_minutes;
-            if (local_day(batch.issued_at / ms_per_s, zone) <= day ||
+        }
+        return day;
+    }
+
+    // After a late file, the account's newest day is not in the batch that was issued last. Loads
+    // no batch if their periods decide.
+    CommandId batch_of_newest_day(const std::set<LeafIndex>& issues) const {
+        Titles titles(view_);
+        const DatedBatch last = dated_batch(*issues.rbegin(), titles);
+        CommandId newest = last.id;
+        Day day = last.first_day;  // a lower bound, until `last` is loaded
+        std::size_t loaded = 0;
+        for (const LeafIndex leaf : issues | std::views::reverse | std::views::drop(1)) {
+            const DatedBatch batch = dated_batch(leaf, titles);
+            if (local_day(batch.row.issued_at / ms_per_s, batch.zone) <= day ||
                 loaded == compared_batches_max) {
                 break;
             }
-            const auto header =
-                header_in(leaf_at(view_, batch.leaves.front()).value_or(ledger::Leaf{}));
-            if (header && local_day(header->period_end - 1, zone) > day) {
+            if (batch.last_day > day && loaded == 0) {
                 ++loaded;
-                const auto records = context_.records->find(view_, id, batch);
-                const auto rides = records ? read_rides(*records, user, zone) : std::nullopt;
-                if (rides && rides->day > day) {
-                    newest = id;
-                    day = rides->day;
+                day = newest_day_in(last);
+            }
+            if (batch.last_day > day) {
+                ++loaded;
+                if (const Day found = newest_day_in(batch); found > day) {
+                    newest = batch.id;
+                    day = found;
                 }
             }
         }

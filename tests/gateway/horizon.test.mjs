@@ -1,4 +1,4 @@
-// A history horizon without an archive: Today and the chat announce it, and the public pages work behind it.
+// A history horizon without an archive: Today and the chat announce it, and the pages work behind it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { failures, openPages, settled, show } from '../../api/pages/test/browser.mjs';
@@ -10,7 +10,7 @@ import { riders } from './providing.mjs';
 
 const day = 86_400;
 const announced = () => chat.of('wallet').filter((line) => line.includes('rules history --keep-days 36500'));
-let batch;
+let batch, rider;
 
 async function warningsAfter(days) {
   await city.advance(days * day);
@@ -21,13 +21,17 @@ async function warningsAfter(days) {
 
 test('Today and the chat name the day of the deletion, while a vote can prevent it', async (test) => {
   const people = await riders(20);
+  const endMs = Date.now() - day * 1000;
+  rider = people[1];
   batch = await submit(people.map(({ account }) => account), 12_000);
   await attest(batch);
   await people[0].buy(); // the horizon deletes the entries of sales
   await city.tanji('rules history --keep-days 150', { by: 'all' });
   const due = Math.floor((await city.get('/v1/leaves/0')).value.time / 1000) + 150 * day;
   assert.deepEqual(await warningsAfter(1), []);
-  assert.deepEqual((await warningsAfter(40)).map((item) => [item.due, item.for_you]), [[due, true]]);
+  await city.advance(9 * day);
+  await attest(await submit([rider.account], 1000, { endMs }));
+  assert.deepEqual((await warningsAfter(31)).map((item) => [item.due, item.for_you]), [[due, true]]);
   await until(() => announced().length === 1, 'the warning');
   assert.match(announced()[0], /on \d+ \w+ \d{4}, the node of .* pass this vote before \d+ \w+ \d{4}/);
   if (!skip) {
@@ -44,10 +48,19 @@ test('Today and the chat name the day of the deletion, while a vote can prevent 
   assert.deepEqual((await warningsAfter(1)).map((item) => item.due), [due], 'that vote came too late');
 });
 
-test('the public pages work behind the horizon', { skip }, async () => {
+test('the home screen finds the newest ride behind the horizon, despite a late batch', async () => {
   await city.advance(27 * day);
   const { size } = await city.get('/v1/ledger');
   await until(async () => (await fetch(`${city.url}/v1/leaves?from=0&limit=${size}`)).status === 410, 'the sweep');
+  const path = `/v1/accounts/${rider.account}/home?batches_from=2020-01&expand=last_batch`;
+  const headers = { authorization: `Bearer ${city.token('wallet')}`, 'tanji-purpose': 'custody' };
+  const { expanded } = await (await fetch(city.url + path, { headers })).json();
+  assert.deepEqual(expanded.refused, {});
+  assert.equal(expanded.last_batch.value.page.data[0].batch, batch);
+});
+
+test('the public pages work behind the horizon', { skip }, async () => {
+  const { size } = await city.get('/v1/ledger');
   await until(async () => JSON.parse((await city.get('/log/savings/2')).savings).size >= size, 'new signed sums');
   const window = await openPages(await browser(), city.url, { locale: 'en' });
   await window.page.clock.setSystemTime(Date.now());

@@ -114,13 +114,18 @@ function treeRoot(lines) {
   return hash(Buffer.of(1), treeRoot(lines.slice(0, half)), treeRoot(lines.slice(half)));
 }
 
-/** Submits one metro ride for each account, with no gateway, and returns the batch. `changes` apply to each record. */
-export async function submit(accounts, metres, { endMs = Date.now(), methodologyRef = 'metro-shenzhen@1', ...changes } = {}) {
+/**
+ * Submits one metro ride for each account, with no gateway, and returns the batch. `changes` apply to each record,
+ * and `daysEarlier` has a number for each.
+ */
+export async function submit(accounts, metres, { endMs = Date.now(), methodologyRef = 'metro-shenzhen@1', daysEarlier = [], ...changes } = {}) {
   const end = Math.floor(endMs / 1000);
   const midnight = end - ((end + 8 * 3600) % 86_400);
-  const records = accounts.map((account) =>
+  const earlier = (time, days = 0) => time - days * 86_400;
+  const records = accounts.map((account, n) =>
     JSON.stringify({
-      ...{ record: 1, account, source: 'event', tag: sha256(fresh()), start: Math.max(midnight, end - 1500), end, region: '440300' },
+      ...{ record: 1, account, source: 'event', tag: sha256(fresh()) },
+      ...{ start: earlier(Math.max(midnight, end - 1500), daysEarlier[n]), end: earlier(end, daysEarlier[n]), region: '440300' },
       ...{ quality: 'A', inputs: [`${metres}`], keys: [], readings: null, evidence: null, salt: fresh() },
       ...changes,
     }),
@@ -130,7 +135,7 @@ export async function submit(accounts, metres, { endMs = Date.now(), methodology
   const body = {
     ...{ provider: 'metro', scheme: 'sz-ph', programme: 'green-points', rank: 'operator', region: '440300', corrects: null },
     ...{ methodology: methodology.ref, methodology_digest: methodology.digest, factors: factors.ref, factors_digest: factors.digest },
-    ...{ period_start: midnight, period_end: midnight + 86_399, evidence_count: 0, evidence_root: sha256('') },
+    ...{ period_start: earlier(midnight, Math.max(0, ...daysEarlier)), period_end: midnight + 86_399, evidence_count: 0, evidence_root: sha256('') },
     ...{ count: records.length, records_root: treeRoot(records).toString('hex') },
   };
   const lines = [JSON.stringify(city.command('activity.submit', body, city.key('metro'), 2)), ...records];

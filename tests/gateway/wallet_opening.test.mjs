@@ -169,6 +169,18 @@ describe('the opening of a wallet', () => {
     assert.deepEqual(await newest(), [[1000], [1000]]);
   });
 
+  test('a revoked ride does not date its batch', async () => {
+    const me = await person({ cards: [] });
+    await earn(me, 1000, { endMs: Date.now() - 86_400_000 });
+    const batch = await submit([me.account, me.account], 2000, { daysEarlier: [0, 2] });
+    await attest(batch);
+    await certified(me);
+    const { alone } = await start(me);
+    assert.deepEqual((await homeOf(alone)).metres, [2000, 2000]);
+    await city.apply('activity.revoke', { batch, records: [[0, 0]], reason: 'other', free: false, evidence: null }, city.key('metro'));
+    assert.deepEqual((await homeOf(alone)).metres, [1000]);
+  });
+
   test('the phone verifies the receipts that come with the home screen', async () => {
     const altered = async (...asked) => {
       const answer = await overHttp(...asked);
