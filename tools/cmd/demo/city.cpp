@@ -301,7 +301,7 @@ Result<std::string> read_roles(const std::string& file) {
 }  // namespace
 
 std::string demo_card(std::string_view name) {
-    return fmt::format("DEMO{}", read_u64(sha256(name).view().substr(0, 8)));
+    return fmt::format("DEMO{:020}", read_u64(sha256(name).view().substr(0, 8)));
 }
 
 tools::Json city_programme(int version, int points_a_gram, const tools::Json& earns_from) {
