@@ -198,7 +198,10 @@ async function sellBehindTheScreen(till) {
   await page.reload();
   await page.locator('[data-unsold]').waitFor();
   await look(till, 'unsold');
+  const warning = page.locator('main > .note[role=status]');
+  await warning.waitFor();
   await page.unroute('**/v1/**');
+  await warning.waitFor({ state: 'detached' });
   await page.waitForFunction(isSettled);
   must((await shop.sales()).length === before.length + 2, 'a reload has lost a sale');
 }

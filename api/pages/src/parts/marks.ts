@@ -74,7 +74,9 @@ export function FailedCheck({ check }: { check: Check }): View {
   if (check.kind === 'lost') return html`<${BegunAgain} ...${check} />`;
   if (check.kind === 'replaced') return html`<${Replaced} ...${check} />`;
   return html`<div class="alarm" role="alert" data-failed=${check.kind}>
-    <strong>${say('核对未通过：', 'A check failed: ')}${checkName(check)}</strong>
+    <strong>
+      ${say(`“${checkName(check)}”核对未通过`, `The check “${checkName(check)}” failed`)}
+    </strong>
     <p>${checkReason(check)}</p>
     <p>
       ${say(

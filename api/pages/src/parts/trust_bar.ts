@@ -3,10 +3,24 @@ import { hexOf } from '../../../js/src/proof/verify.js';
 import { type Trust, trust } from '../proof/trust.js';
 import { to } from '../route.js';
 import { count, day, say, time, titleOf } from '../text.js';
-import { type View, html, useAnswer } from '../view.js';
+import { type Answer, type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { CheckList, FailedCheck, Mark, Problems } from './marks.js';
 
+const retryMs = 5_000;
+
 export const useTrust = (version = 0) => useAnswer('trust', trust, version);
+
+/** A frame stays open all day, so it retries while the node does not answer. A failed check stays. */
+function useRetriedTrust(): Answer<Trust> {
+  const [retries, setRetries] = useState(0);
+  const answer = useTrust(retries);
+  useEffect(() => {
+    if (!answer.problem) return;
+    const timer = setTimeout(() => setRetries(retries + 1), retryMs);
+    return () => clearTimeout(timer);
+  }, [answer]);
+  return answer;
+}
 
 function Since({ before }: Trust): View {
   if (!before) return null;
@@ -54,13 +68,13 @@ export function Signatures(known: Trust): View {
 
 /** Above everything else, and only if something is wrong. */
 export function TrustAlarm(): View {
-  const { check, problem } = useTrust();
+  const { check, problem } = useRetriedTrust();
   if (check) return html`<${FailedCheck} check=${check} />`;
   return problem && html`<${Problems} problem=${problem} />`;
 }
 
 export function TrustBar(): View {
-  const { value, check, problem } = useTrust();
+  const { value, check, problem } = useRetriedTrust();
   if (check || problem) return null;
   if (!value)
     return html`<p class="trust soft" role="status">

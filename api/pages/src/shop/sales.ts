@@ -26,7 +26,8 @@ function sumText(days: SalesDay[], kind: Kind, name: string): string {
   const parts = days.map((day) => day[kind]);
   const number = parts.reduce((all, part) => all + part.count, 0);
   if (!number && kind !== 'sold') return '';
-  const currencies = [...new Set(days.map(({ currency }) => currency))];
+  // An unpaid handover moves no money, and "¥0.00" would read as no loss.
+  const currencies = kind === 'unpaid' ? [] : [...new Set(days.map(({ currency }) => currency))];
   const values = currencies.map((currency) => {
     const its = days.filter((day) => day.currency === currency);
     return ` · ${centsText(sum(its.map((day) => day[kind].value)), currency)}`;
