@@ -272,9 +272,9 @@ void WholeScan::with_changed_bits(const std::string& kind) {
 }
 
 // The undefined-behaviour sanitizer opens file descriptors itself, and reports a false error if
-// there are none.
+// there are none. The thread sanitizer needs some for its symbolizer, or no suppression matches.
 #if defined(__has_feature)
-#if __has_feature(undefined_behavior_sanitizer)
+#if __has_feature(undefined_behavior_sanitizer) || __has_feature(thread_sanitizer)
 #define TANJI_NEEDS_DESCRIPTORS 1
 #endif
 #endif
