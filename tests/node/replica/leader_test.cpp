@@ -1,3 +1,4 @@
+#include "ledger/state/execution/parsed_command.h"
 #include "one_of_three.h"
 
 #include <algorithm>
