@@ -41,14 +41,15 @@ const rowOf = ({ name, before, after, below }: Row): View => html`<div data-chan
   </dd>
 </div>`;
 
-const rawOf = (changes: string[][]): View => html`<div data-raw>
-  ${alarm(
-    say('以下内容本页无法用文字说明', 'This page cannot put the following into words'),
-    say(
-      '它们同样会生效。看不懂的，请先向发起方核实，再签名。',
-      'It takes effect too. If you do not understand it, ask the proposer before you sign.',
-    ),
-  )}
+const rawOf = (changes: string[][], isOpen: boolean): View => html`<div data-raw>
+  ${isOpen &&
+    alarm(
+      say('以下内容本页无法用文字说明', 'This page cannot put the following into words'),
+      say(
+        '它们同样会生效。看不懂的，请先向发起方核实，再签名。',
+        'It takes effect too. If you do not understand it, ask the proposer before you sign.',
+      ),
+    )}
   <dl class="facts">
     ${changes.map(
       ([path, before, after]) => html`<div>
@@ -98,7 +99,7 @@ export function Changes({ of, isOpen }: { of: Description; isOpen: boolean }): V
       ${basis && marked('', rest ? 'told' : 'checked')}
     </p>
     <dl class="facts">${rows.map(rowOf)}</dl>
-    ${raw.length > 0 && rawOf(raw)}
+    ${raw.length > 0 && rawOf(raw, isOpen)}
     ${isOpen && effects.length > 0 && html`<section data-effects>
       <h2>${say('通过后的实际效果', 'If it passes')}</h2>
       <dl class="facts">${effects.map(rowOf)}</dl>

@@ -229,7 +229,7 @@ export function Pay({ till, month, names, done }: Closing): View {
         ),
         say(`银行附言：${reference}`, `Bank reference: ${reference}`),
         !payable(left - BigInt(received))
-          ? say('该月款项已结清。', 'That settles the month.')
+          ? say('确认后，该月款项即结清。', 'That settles the month.')
           : say(
               `剩余待收 ${payableText(left - BigInt(received), currency)}。`,
               `${payableText(left - BigInt(received), currency)} remains due.`,

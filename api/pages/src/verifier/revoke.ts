@@ -58,7 +58,7 @@ function Preview({
       const { result } = await verifier.send<'activity.revoke'>(verifier.sign(command));
       done(
         [
-          say(`已撤销${what}。`, `Revoked: ${what}.`),
+          say(`已撤销 ${what}。`, `Revoked: ${what}.`),
           ...effectOf({ ...tried, result }, provider),
         ].join(say('', ' ')),
       );
