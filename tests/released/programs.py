@@ -46,7 +46,7 @@ def ask(url: str, token: str = "") -> tuple[int, str]:
 
 def ask_with_retries(url: str, token: str = "") -> tuple[int, str]:
     deadline = time.monotonic() + PATIENCE_S
-    while (answer := ask(url, token))[0] in (0, 503) and time.monotonic() < deadline:
+    while (answer := ask(url, token))[0] in (0, 429, 503) and time.monotonic() < deadline:
         time.sleep(0.1)
     return answer
 

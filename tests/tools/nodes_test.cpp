@@ -40,6 +40,9 @@ private:
 FakeReply serves_well(const FakeRequest&) {
     return {.status = 200, .body = "{}"};
 }
+FakeReply limits_rate(const FakeRequest&) {
+    return {.status = 429, .body = R"({"code":"rate_limited"})"};
+}
 // Says that it is ready, but cannot serve any request.
 FakeReply drains(const FakeRequest& request) {
     return {.status = request.target == "/readyz" ? 200 : 503, .body = R"({"code":"draining"})"};
@@ -74,6 +77,34 @@ TEST_F(NodesTest, ANodeThatIsNotReadyGetsNoCommand) {
     const FakeNode second(serves_well);
     ASSERT_TRUE(post(first.url() + "," + second.url()));
     EXPECT_EQ(count(first, "/v1/commands"), 0U);
+}
+
+TEST_F(NodesTest, RateLimitedReadsAreRetried) {
+    int requests = 0;
+    const FakeNode node([&](const FakeRequest& request) {
+        return ++requests % 2 == 1 ? limits_rate(request) : serves_well(request);
+    });
+    tool.node = node.url();
+    EXPECT_EQ(Remote(tool).get("/v1/offers").status, 200);
+    EXPECT_EQ(Remote(tool).query("/v1/recompute", "{}", {}).status, 200);
+    EXPECT_EQ(node.requests().size(), 4U);
+}
+
+TEST_F(NodesTest, RetriesEndAtTheTimeout) {
+    const FakeNode node(limits_rate);
+    tool.node = node.url();
+    tool.timeout_s = 1;
+    const auto offers = Remote(tool).try_json("/v1/offers");
+    ASSERT_FALSE(offers);
+    EXPECT_EQ(offers.error().code, "rate_limited");
+    EXPECT_LE(count(node, "/v1/offers"), 6U) << "the request, and five retries a second";
+}
+
+TEST_F(NodesTest, ProbesAndWritesReturnARateLimitAtOnce) {
+    const FakeNode node(limits_rate);
+    EXPECT_EQ(Remote({.nodes = node.url(), .read_retry_s = 0}).get("/v1/ledger").status, 429);
+    EXPECT_EQ(unwrap(post(node.url())).status, 429);
+    EXPECT_EQ(node.requests().size(), 2U);
 }
 
 // A command has an id, so the ledger executes it once even if both nodes have it.

@@ -53,6 +53,7 @@ int exit_status(Cause cause) {
 
 CliContext::operator ClientOptions() const {
     ClientOptions options{.nodes = node, .token_file = token_file, .timeout_s = timeout_s};
+    options.read_retry_s = std::max(1U, timeout_s);  // as long as a command is retried
     if (!quiet) {
         options.on_failover = [&out = err](const std::string& from, const std::string& to) {
             out << from << " cannot serve now: asking " << to << '\n' << std::flush;

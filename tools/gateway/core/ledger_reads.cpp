@@ -36,7 +36,6 @@ std::optional<JsonValue> find_agreed_batch(NodeClient& node, const std::string& 
 }
 
 void list_batches_at(tools::Remote remote, const std::string& target, const TakeBatch& take) {
-    remote.retry_rate_limited();
     tools::each_element(
         target, [&](const std::string& page) { return remote.get_json(page); }, take
     );
@@ -116,7 +115,6 @@ void each_batch_since(
     const auto read_page = [&](const std::string& page) {
         for (; !urls.empty(); urls.erase(urls.begin())) {
             tools::Remote remote({.nodes = urls.front()});
-            remote.retry_rate_limited();
             if (auto read = remote.try_json(page)) {
                 return std::move(*read);
             }

@@ -257,11 +257,11 @@ void start_ledger_watch(Gateway& gateway, std::optional<TimeS> last_alive) {
         gateway.mark_if_absent(position_mark, log_position_text({.ledger = id, .time = now()}));
     }
     for (const std::string& url : client.urls()) {
-        tools::Remote remote({.nodes = url, .timeout_s = 0});  // the client adds five seconds
-        if (is_careful(gateway)) {                             // its reconciliation needs an answer
-            remote.retry_rate_limited();
+        tools::ClientOptions options{.nodes = url, .timeout_s = 0};  // the client adds five seconds
+        if (!is_careful(gateway)) {  // only a reconciliation has to wait for an answer
+            options.read_retry_s = 0;
         }
-        gateway.state<LedgerWatch>().nodes.push_back({std::move(remote)});
+        gateway.state<LedgerWatch>().nodes.push_back({tools::Remote(options)});
     }
     check_ledger(gateway);
 }
@@ -307,7 +307,7 @@ void accept_ledger(Gateway& gateway, std::string_view id) {
             tr("a node still has all entries. To give them up, first remove it from `nodes`")
         );
     }
-    node->remote.retry_rate_limited();
+    node->remote = tools::Remote({.nodes = node->remote.url(), .timeout_s = 0});  // with retries
     const LogPosition cut = last_common_checkpoint(gateway, *node, known);
     std::set<std::string> kept;
     for (const ExecutedCommand& command : gateway.outbox().executed_since(cut.size, cut.time)) {

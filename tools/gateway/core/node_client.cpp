@@ -383,7 +383,8 @@ Answer NodeClient::ask(
     auto idle = idle_.extract(nodes);
     guard.unlock();
 
-    tools::Remote remote = idle ? std::move(idle.mapped()) : tools::Remote({.nodes = nodes});
+    tools::Remote remote =
+        idle ? std::move(idle.mapped()) : tools::Remote({.nodes = nodes, .read_retry_s = 0});
     const auto send = [&] {
         return tools::try_call([&] { return learning_time([&] { return request(remote); }); });
     };
@@ -415,6 +416,7 @@ Answer NodeClient::probe() {
     tools::ClientOptions short_timeout = options_;
     guard.unlock();
     short_timeout.timeout_s = 0;  // the client adds five seconds
+    short_timeout.read_retry_s = 0;
     const auto send = [&] {
         return tools::Remote(short_timeout).get("/v1/commands/" + random_id());
     };
@@ -515,9 +517,7 @@ tools::Remote NodeClient::anonymous() const {
     if (suspension_) {
         tools::fail(tools::Cause::unavailable, *suspension_);
     }
-    tools::Remote remote(options_);
-    remote.retry_rate_limited();
-    return remote;
+    return tools::Remote(options_);
 }
 
 Answer NodeClient::dry_run(std::string_view target, std::string_view body) {

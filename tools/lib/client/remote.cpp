@@ -77,6 +77,17 @@ bool cannot_serve(const Result<api::ClientReply>& reply) {
     return !reply || (reply->status >= 502 && reply->status <= 504);
 }
 
+Reply retry_rate_limited(unsigned retry_s, const std::function<Reply()>& send) {
+    constexpr std::chrono::milliseconds pause(200);
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(retry_s);
+    Reply reply = send();
+    while (reply.status == 429 && std::chrono::steady_clock::now() < deadline) {
+        std::this_thread::sleep_for(pause);
+        reply = send();
+    }
+    return reply;
+}
+
 }  // namespace
 
 TimeMs ledger_now_ms() {
@@ -90,7 +101,10 @@ std::string Reply::field(std::string_view name) const {
     return found != fields.end() ? found->second : std::string();
 }
 
-Remote::Remote(const ClientOptions& options) : nodes_(options), timeout_s_(options.timeout_s) {
+Remote::Remote(const ClientOptions& options)
+    : nodes_(options),
+      timeout_s_(options.timeout_s),
+      read_retry_s_(options.read_retry_s) {
     if (!options.token_file.empty()) {
         token_ = try_call([&] { return read_token_file(options.token_file); });
     }
@@ -99,17 +113,17 @@ Remote::Remote(const ClientOptions& options) : nodes_(options), timeout_s_(optio
 Remote::Remote(const ClientOptions& options, const Remote& first)
     : nodes_({.nodes = options.nodes, .timeout_s = options.timeout_s}),
       timeout_s_(options.timeout_s),
-      retries_(first.retries_),
+      read_retry_s_(options.read_retry_s),
       token_(first.token_) {}
 
 Reply Remote::get(std::string_view target, const Fields& fields) {
-    for (int left = retries_;; --left) {
-        auto reply = send("GET", target, {}, {}, fields);
-        if (reply.status != 429 || left == 0) {
-            return reply;
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(200));
-    }
+    return retry_rate_limited(read_retry_s_, [&] { return send("GET", target, {}, {}, fields); });
+}
+
+Reply Remote::query(std::string_view target, std::string_view json, const Fields& fields) {
+    return retry_rate_limited(read_retry_s_, [&] {
+        return post(target, "application/json", json, fields);
+    });
 }
 
 Reply Remote::post(

@@ -31,6 +31,7 @@ struct ClientOptions {
     std::string nodes;            // URLs, separated by commas
     std::string token_file = {};  // empty: no bearer token
     unsigned timeout_s = 30;      // how long a node may wait before it replies
+    unsigned read_retry_s = 20;   // how long a rate-limited read is retried
     std::function<void(const std::string& from, const std::string& to)> on_failover = {};
 };
 
@@ -84,7 +85,11 @@ public:
     // no `on_failover`.
     Remote(const ClientOptions& options, const Remote& first);
 
+    // Reads. While the reply is 429, both retry for `read_retry_s`, and then return that reply.
+    // query() is a POST of JSON that changes nothing, such as a dry run.
     Reply get(std::string_view target, const Fields& fields = {});
+    Reply query(std::string_view target, std::string_view json, const Fields& fields);
+    // Does not retry after a 429.
     Reply post(
         std::string_view target,
         std::string_view content_type,
@@ -108,9 +113,6 @@ public:
         return try_call([&] { return get_list(target, fields); });
     }
 
-    // From now on, a read that meets the rate limit is repeated, for up to 20 seconds.
-    void retry_rate_limited() { retries_ = 100; }
-
     // The node that is asked now.
     const std::string& url() const { return nodes_.url(); }
     unsigned timeout_s() const { return timeout_s_; }
@@ -126,7 +128,7 @@ private:
 
     Nodes nodes_;
     unsigned timeout_s_;
-    int retries_ = 0;
+    unsigned read_retry_s_;
     // empty without a token file, or the error if the file cannot be read
     Caught<std::string> token_;
 };

@@ -697,9 +697,6 @@ void attest(CliContext& tool, const AttestOptions& given) {
         fail("{} is not a batch id: expected 32 hexadecimal digits", given.batch);
     }
     Remote remote(tool);
-    if (given.all) {
-        remote.retry_rate_limited();
-    }
     const auto facts = fetch_ledger_info(remote);
     if (given.all) {
         return attest_all(tool, remote, facts, given);

@@ -373,7 +373,6 @@ void print_standing(const CliContext& tool, const JsonValue& standing, std::ostr
 void print_proposal(
     const CliContext& tool, Remote& remote, const FetchedProposal& seen, std::ostream& out
 ) {
-    remote.retry_rate_limited();
     const int zone = try_call([&] { return zone_of_ledger(remote); }).value_or(0);
     out << action_summary(tool, seen.action, zone) << "\n\n";
     const auto changes = changes_by(remote, seen.action);

@@ -192,7 +192,6 @@ void warn_of_memory(const CliContext& tool, const AuditOptions& options, TreeSiz
         // The audit itself reports a bad token or node.
         ignore_errors([&] {
             Remote remote(tool);
-            remote.retry_rate_limited();
             batches = open_batches(remote, options);
         });
     }

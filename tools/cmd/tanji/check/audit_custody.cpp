@@ -13,9 +13,7 @@
 #include <algorithm>
 #include <array>
 #include <bit>
-#include <chrono>
 #include <ranges>
-#include <thread>
 
 namespace tanji::tools {
 
@@ -104,7 +102,6 @@ CustodyAudit::CustodyAudit(const CliContext& tool, unsigned jobs)
 
 void CustodyAudit::find_oldest_block() {
     Remote& remote = remotes_.front();
-    remote.retry_rate_limited();
     const auto block_at = [&](BlockIndex index) {
         return remote.try_json(fmt::format("/v1/blocks/{}?consistency=local", index));
     };
@@ -149,13 +146,8 @@ const ledger::CustodyLimits* CustodyAudit::limits_before(
 }
 
 CustodyAudit::Shown CustodyAudit::ask(Remote& remote, LeafIndex index, const Leaf& leaf) {
-    constexpr int tries = 100;
     const std::string target = fmt::format("/v1/leaves/{}/receipt?consistency=local", index);
     auto text = remote.try_text(target);
-    for (int i = 1; !text && text.error().code == "rate_limited" && i < tries; ++i) {
-        std::this_thread::sleep_for(std::chrono::milliseconds(100));
-        text = remote.try_text(target);
-    }
     if (!text && text.error().code == "pruned") {
         return std::nullopt;
     }

@@ -8,8 +8,6 @@
 #include "tools/cmd/tanji/check/audit.h"
 
 #include <algorithm>
-#include <chrono>
-#include <thread>
 
 namespace tanji::tools {
 
@@ -307,25 +305,19 @@ NodeBatches::NodeBatches(const CliContext& tool, const AuditDocuments& documents
 Result<std::string> NodeBatches::get(
     const CommandId& batch, std::string_view what, std::string_view form
 ) {
-    constexpr int tries = 100;
     const std::string target = fmt::format("/v1/activities/{}/{}", batch.hex(), what);
     const Fields fields{{"Accept", std::string(form)}, {"Tanji-Purpose", "audit"}};
-    for (int i = 1;; ++i) {
-        auto reply = try_call([&] { return remote_.get(target, fields); });
-        if (!reply) {
-            return error_from(reply.error());
-        }
-        if (reply->ok()) {
-            return std::move(reply->body);
-        }
-        auto refused = error_from(problem_of(*reply));
-        if (refused.error().code != ErrorCode::rate_limited || i == tries) {
-            refused.error().reason =
-                text_of(parse_tolerant_json(reply->body).value_or(JsonValue()), "reason");
-            return refused;
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(100));
+    auto reply = try_call([&] { return remote_.get(target, fields); });
+    if (!reply) {
+        return error_from(reply.error());
     }
+    if (reply->ok()) {
+        return std::move(reply->body);
+    }
+    auto refused = error_from(problem_of(*reply));
+    refused.error().reason =
+        text_of(parse_tolerant_json(reply->body).value_or(JsonValue()), "reason");
+    return refused;
 }
 
 ledger::Evaluator& NodeBatches::evaluator(const BatchHeader& header) {

@@ -44,7 +44,6 @@ std::optional<StatedBatches> read_stated_batches(
     const CliContext& tool, const std::string& year, TreeSize size
 ) {
     Remote remote(tool);
-    remote.retry_rate_limited();
     if (const auto rules = fetch_ledger_info(remote).rules; !publish_figures(rules)) {
         fail(Exit::refused, "a statement needs rules 4, but the ledger has rules {}", rules);
     }

@@ -214,9 +214,8 @@ Delivered deliver(
 
 Delivered simulate(Remote& remote, const ledger::Envelope& envelope, const Fields& fields) {
     auto outbox_entry = pack(envelope);
-    auto reply = remote.post(
+    auto reply = remote.query(
         target_of(outbox_entry, {.dry_run = true, .until_certified = false}, 0),
-        outbox_entry.content_type,
         outbox_entry.body,
         fields
     );

@@ -503,7 +503,6 @@ DecisionEffects effects_of(Remote& remote, std::string_view type, const JsonValu
 
 bool review_decision(const CliContext& tool, std::string_view type, const JsonValue& body) {
     Remote remote(tool);
-    remote.retry_rate_limited();
     if (const auto changes = publication_changes(tool, remote, type, body)) {
         tool.log_info(*changes);
     }

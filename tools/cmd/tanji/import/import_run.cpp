@@ -73,9 +73,7 @@ public:
         : tool_(tool),
           options_(options),
           remote_(tool),
-          gates_(options_, setup_, remote_) {
-        remote_.retry_rate_limited();
-    }
+          gates_(options_, setup_, remote_) {}
 
     const ImportOptions& options() const { return options_; }  // with what the user has answered
     // Returns the name of the operator with which the import has to begin again, if there is one.

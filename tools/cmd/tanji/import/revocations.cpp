@@ -96,7 +96,6 @@ Standing Revocations::standing_of(const CommandId& batch) {
 // Another Remote, because the caller's may send the token of another member.
 JsonValue Revocations::read_own(const CommandId& batch) {
     Remote own(tool_);
-    own.retry_rate_limited();
     return own.get_json("/v1/activities/" + batch.hex(), member_credential(tool_, remote_));
 }
 
@@ -218,7 +217,6 @@ std::optional<std::map<std::string, Revocations::Holder>> Revocations::read_hold
     CliContext custodian = tool_;
     custodian.token_file = token_file_;
     Remote own(custodian);
-    own.retry_rate_limited();
     const Fields purpose{{"Tanji-Purpose", "correction"}};
     std::map<std::string, Holder> holders;
     for (const auto& [batch, numbers] : records) {

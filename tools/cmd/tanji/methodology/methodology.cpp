@@ -246,11 +246,8 @@ Given read_given(const Methodology& methodology, const ComputeOptions& options) 
 void recompute_batch(const CliContext& tool, const std::string& batch) {
     Remote remote(tool);
     // The node reads the records for this, and every such read has to state a purpose.
-    const auto reply = remote.post(
-        "/v1/recompute",
-        "application/json",
-        json_object({{"batch", batch}}),
-        {{"Tanji-Purpose", "tanji recompute"}}
+    const auto reply = remote.query(
+        "/v1/recompute", json_object({{"batch", batch}}), {{"Tanji-Purpose", "tanji recompute"}}
     );
     if (!reply.ok()) {
         throw problem_of(reply);

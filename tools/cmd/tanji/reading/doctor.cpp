@@ -52,7 +52,6 @@ public:
 
     void run(const std::vector<std::string>& gateways, const std::string& dir) {
         is_system_ = dir == "/etc/tanji";
-        remote_.retry_rate_limited();
         ledger_ = remote_.get_json("/v1/ledger");
         for (const std::string& folder : Names{"", dir + "/member/"}) {
             const auto file = parse_json(try_read_file(folder + "founding.json").value_or(""));

@@ -5,9 +5,6 @@
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/present_members.h"
 
-#include <chrono>
-#include <thread>
-
 namespace tanji::tools {
 namespace {
 
@@ -137,14 +134,7 @@ Fields AuthorisedReader::credential() {
 }
 
 JsonValue AuthorisedReader::get(const std::string& target) {
-    constexpr int tries = 100;
-    for (int i = 1;; ++i) {
-        auto value = remote_.try_json(target, credential());
-        if (value || value.error().code != "rate_limited" || i == tries) {
-            return unwrap(std::move(value));
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(200));
-    }
+    return remote_.get_json(target, credential());
 }
 
 void AuthorisedReader::each(

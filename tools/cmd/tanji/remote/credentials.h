@@ -59,7 +59,6 @@ public:
     const std::string& member() const { return member_; }
     Remote& remote() { return remote_; }
 
-    // Retries when it is rate limited.
     JsonValue get(const std::string& target);
     // Calls `take` for each element of a list, page by page, until it fails.
     void each(const std::string& target, const std::function<void(const JsonValue&)>& take);
