@@ -50,7 +50,8 @@ open() {
     admin="http://127.0.0.1:$((port + 2))"
     "${on_that_day[@]}" tanjid start -c "$1" \
         --set "api.listen=127.0.0.1:$port" --set "peers.listen=127.0.0.1:$((port + 1))" \
-        --set "admin.listen=127.0.0.1:$((port + 2))" --set drain.delay_s=0 "${@:2}" >>"$work/node.log" 2>&1 &
+        --set "admin.listen=127.0.0.1:$((port + 2))" --set drain.delay_s=0 --set 'rate.ip=[0,0]' \
+        "${@:2}" >>"$work/node.log" 2>&1 &
     node=$!
     for _ in $(seq 6000); do
         if curl -sf "$TANJI_NODE/readyz" >/dev/null; then return; fi
