@@ -35,7 +35,7 @@ class GatewayCalls {
 public:
     GatewayCalls(const std::string& url, std::string api_key, unsigned timeout_s)
         : url_(api::split_url(url.ends_with('/') ? url : url + "/")),
-          server_({.nodes = url_.server, .timeout_s = timeout_s}),
+          server_({.nodes = url_.server, .timeout_s = timeout_s, .read_retry_s = timeout_s}),
           api_key_(std::move(api_key)) {}
 
     JsonValue ask(const std::string& method, const std::string& path, std::string body = {}) {

@@ -602,7 +602,7 @@ private:
         url = url.substr(0, url.find_last_not_of('/') + 1) + "/.well-known/openid-configuration";
         const auto answer = try_call([&] {
             const auto at = api::split_url(url);
-            Remote issuer({.nodes = at.server, .timeout_s = probe_s_});
+            Remote issuer({.nodes = at.server, .timeout_s = probe_s_, .read_retry_s = 0});
             return issuer.try_text(url.substr(at.server.size())).has_value();
         });
         if (!answer.value_or(false)) {
@@ -619,7 +619,7 @@ private:
         const bool is_path = url.starts_with('/');
         const auto [server, path] =
             api::split_url(is_path ? api::split_url(remote_.url()).server + url : url);
-        Remote gateway({.nodes = server, .timeout_s = probe_s_});
+        Remote gateway({.nodes = server, .timeout_s = probe_s_, .read_retry_s = 0});
         const std::string base = path.ends_with('/') ? path : path + "/";
         const auto about =
             retry_until(deadline, [&] { return gateway.try_json(base + "v1/gateway"); });
