@@ -89,7 +89,11 @@ int pthread_cond_clockwait(pthread_cond_t *condition, pthread_mutex_t *mutex, cl
     return real_clockwait(condition, mutex, clock, &real);
 }
 
+/* A condition variable may use the monotonic clock, as Python's do, and no function reports which.
+   The deadline shows it: no machine has been up for thirty years. */
 int pthread_cond_timedwait(pthread_cond_t *restrict condition, pthread_mutex_t *restrict mutex,
                            const struct timespec *restrict until) {
-    return pthread_cond_clockwait(condition, mutex, CLOCK_REALTIME, until);
+    const time_t thirty_years = 30L * 365 * 86400;
+    const clockid_t clock = until->tv_sec < thirty_years ? CLOCK_MONOTONIC : CLOCK_REALTIME;
+    return pthread_cond_clockwait(condition, mutex, clock, until);
 }

@@ -200,11 +200,11 @@ for form in 's/.*/\U&/' bom; do
     resave $salt "$form"
     import 0 88$rides $salt --raw-salt
     rm -r .local/state/tanji/salts $rides.csv
-    touch -d '1 hour' $salt
+    touch -r said -d '1 hour' $salt  # by the file system's clock, which one_year does not shift
     if [ "$form" = bom ]; then
         import 2 880077 $salt
         has 'no earlier import shows'
-        touch -d '1 hour ago' $salt
+        touch -r said -d '1 hour ago' $salt
     fi
     import 0 880077 $salt
     has 'is read as raw bytes'

@@ -107,10 +107,10 @@ aim() { # SUBJECT YEAR TONNES [UNIT]
     declare_as target "$1" 'signers=[]' "figures=$(jq -nc --arg year "$2" --arg tonnes "$3" --arg unit "${4:-tCO2e}" \
         '[{name: "year", value: $year, unit: ""}, {name: "tonnes", value: $tonnes, $unit}]')"
 }
-product() { # KIND SUBJECT DAYS_LEFT [unverified]
+product() { # KIND SUBJECT DAYS_LEFT [unverified], by the database's clock
     local signed=('signers=[{"member":"certco","role":"verifier"}]' --also-key "$certco")
     [ $# = 3 ] || signed=('signers=[]')
-    declare_as "$1" "$2" 'figures=[]' "until=$(date -d "$3 days" +%F)" "${signed[@]}"
+    declare_as "$1" "$2" 'figures=[]' "until=$(sql "SELECT current_date + $3")" "${signed[@]}"
 }
 aim a 2025 0.003
 aim b 2025 0.002
