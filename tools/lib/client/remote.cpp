@@ -5,6 +5,7 @@
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
+#include "tools/lib/client/ledger_clock.h"
 
 #include <algorithm>
 #include <atomic>
@@ -21,6 +22,8 @@ bool same_name(std::string_view a, std::string_view b) {
 }
 
 std::atomic<TimeMs> clock_behind_node = 0;  // as of the last reply
+std::atomic<TimeMs (*)()> replaced_clock = nullptr;
+std::atomic<bool> is_zone_fixed = false;
 
 // `date` is a header Date: `Sun, 06 Nov 1994 08:49:37 GMT`.
 void note_time(const std::string& date) {
@@ -38,7 +41,9 @@ Reply to_reply(api::ClientReply&& raw) {
     }
     reply.body = std::move(raw.body);
     note_time(reply.field("date"));
-    note_ledger_zone(reply.field("tanji-utc-offset"));
+    if (!is_zone_fixed) {
+        note_ledger_zone(reply.field("tanji-utc-offset"));
+    }
     return reply;
 }
 
@@ -90,7 +95,19 @@ Reply retry_rate_limited(unsigned retry_s, const std::function<Reply()>& send) {
 
 }  // namespace
 
+void fix_ledger_zone(int utc_offset_minutes) {
+    is_zone_fixed = true;
+    use_ledger_zone(utc_offset_minutes);
+}
+
+void use_ledger_clock(TimeMs (*now)()) {
+    replaced_clock = now;
+}
+
 TimeMs ledger_now_ms() {
+    if (const auto now = replaced_clock.load()) {
+        return now();
+    }
     const TimeMs behind = clock_behind_node;
     return now_ms() + (behind > 0 || behind < -ms_per_day ? behind : 0);
 }

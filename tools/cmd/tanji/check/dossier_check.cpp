@@ -118,7 +118,8 @@ std::vector<Trust> trust_of_dossier(const fs::path& folder) {
             "genesis from " + folder.string()
         );
         const auto text = read_file(folder / dossier::alliance, alliance_bytes_max);
-        const auto changes = follow_leaves(read_alliance_leaves(text), trust);
+        const auto changes =
+            follow_leaves(read_alliance_leaves(text), *trust.genesis, trust.pinned);
         return with_changes(std::move(trust), changes);
     } catch (CliError& error) {
         error.message = folder.string() + ": " + error.message;

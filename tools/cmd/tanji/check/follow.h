@@ -1,45 +1,23 @@
-// A light client for the consortium's membership. From a pinned genesis file it derives the current
-// members, keys and quorum policy, reading only the governance leaves. The node only says where to
-// look: leaf 0 must be the pinned genesis, each leaf needs an inclusion proof, each change a
-// decision that the governors signed, and the last policy must certify the checkpoint. The module
-// also follows a ledger to its successor, and tells which leaves that one lost.
+// How the command line follows a pinned ledger: through changes of its consortium, which
+// tools/lib/client/memberships.h proves, and to its successor. The module also saves those proofs
+// as files, and tells which leaves a successor lost.
 
 #pragma once
 
-#include "ledger/carbon/parties/member.h"
 #include "ledger/governance/membership.h"
 #include "ledger/log/checkpoint.h"
-#include "ledger/log/policy.h"
 #include "tools/cmd/tanji/check/proven.h"
 #include "tools/cmd/tanji/check/trust.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/memberships.h"
 #include "tools/lib/client/remote.h"
 
-#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace tanji::tools {
 
-// A ledger before the pinned one, up to the leaf with which its successor began.
-struct EndedLedger {
-    ledger::MembershipHistory membership_history;
-    TreeSize size = 0;
-};
-
-// The leaves that changed a consortium, as a node shows them or a file has kept them. Untrusted
-// until follow_leaves() has verified them.
-struct AllianceLeaves {
-    struct Shown {
-        LeafIndex index = 0;
-        std::string text;
-        std::string proof;  // tlog-proof@v1 for the size of the checkpoint
-    };
-
-    std::string checkpoint;     // signed
-    std::vector<Shown> leaves;  // ascending, the first one is leaf 0
-};
 // {"checkpoint","leaves":[{"leaf_index","leaf","proof"}]}
 std::string to_text(const AllianceLeaves& shown);
 AllianceLeaves read_alliance_leaves(std::string_view json);
@@ -47,20 +25,9 @@ AllianceLeaves read_alliance_leaves(std::string_view json);
 // The policies of all memberships, as a policy file.
 std::string policies_text(const ledger::MembershipHistory& membership_history);
 
-struct FollowResult {
-    ledger::MembershipHistory membership_history;
-    ledger::NoteVerdict checkpoint;       // certified by the newest policy
-    std::vector<EndedLedger> ended;       // the first one first
-    std::vector<ledger::Member> members;  // and their keys, also former ones; without most shops
-    std::vector<ledger::KeyRow> keys;
-    AllianceLeaves proof;  // all this follows from it and the genesis file
-};
-
 // Follows the members, keys and nodes of a pinned ledger up to the newest certified checkpoint of a
 // node. REQUIRES: trust.genesis.
 FollowResult follow_memberships(Remote& remote, const Trust& trust);
-// The same without a node. REQUIRES: trust.genesis.
-FollowResult follow_leaves(AllianceLeaves shown, const Trust& trust);
 
 // Fails with Exit::lost if a successor of this ledger is known that dropped one of these leaves.
 // REQUIRES: the leaves are proven.

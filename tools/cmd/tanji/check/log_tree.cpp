@@ -26,17 +26,6 @@ LeafIndex first_difference(LogTree& one, LogTree& other) {
 
 }  // namespace
 
-ledger::Checkpoint checkpoint_in(std::string_view note) {
-    auto checkpoint = ledger::checkpoint_in(note);
-    if (!checkpoint) {
-        not_proven("the checkpoint is malformed: {}", checkpoint.error().detail);
-    }
-    if (checkpoint->size == 0) {
-        not_proven("the checkpoint is of an empty log");
-    }
-    return std::move(*checkpoint);
-}
-
 LogTree LogTree::open(AuditSource source, std::string name) {
     auto note = source.get("checkpoint");
     return at(std::move(note), std::move(source), std::move(name));

@@ -11,6 +11,7 @@
 #include "ledger/log/merkle.h"
 #include "ledger/log/policy.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/memberships.h"
 #include "tools/lib/client/remote.h"
 
 #include <cstdint>
@@ -69,9 +70,6 @@ BundleFile read_bundle_file(const ReadLogFile& read, std::uint64_t n, TreeSize s
 
 // Clocks of cosigners and of chains may differ by this much.
 inline constexpr std::uint64_t clock_tolerance_s = 60;
-
-// Reads the checkpoint of a signed note. Fails as unproven if it has none.
-ledger::Checkpoint checkpoint_in(std::string_view note);
 
 // A log as its tiles and its newest checkpoint show it. Reads only the tiles that an answer needs,
 // each once. Signatures are not verified.

@@ -11,7 +11,6 @@
 #include "tools/lib/text/edited_text.h"
 
 #include <algorithm>
-#include <cassert>
 
 #include <fmt/ranges.h>
 
@@ -128,20 +127,10 @@ std::string Trust::doubt(TreeSize size) const {
 
 Trust trust_genesis(std::string_view file, std::string source) {
     auto genesis = unwrap(Exit::usage, ledger::read_genesis(file));
-    auto policy = unwrap(Exit::usage, ledger::Policy::parse(genesis.policy()));
     Trust trust;
-    trust.pinned.origin = genesis.origin;
-    trust.pinned.ledger = genesis.ledger;
-    trust.pinned.policies.push_back({0, std::move(policy)});
+    trust.pinned = pinned_by(genesis);
     for (const ledger::KeyRow& row : genesis.keys) {
         trust.keys.emplace(key_id(row.key), row);
-    }
-    for (const ledger::Genesis* before = &genesis; before->succession != nullptr;
-         before = &before->succession->before) {
-        const ledger::Cut& cut = before->succession->plan.cut;
-        trust.pinned.earlier.insert(
-            trust.pinned.earlier.begin(), {.ledger = cut.ledger, .last = cut.block}
-        );
     }
     trust.source = std::move(source);
     trust.genesis = std::move(genesis);
@@ -197,22 +186,6 @@ std::optional<ledger::Genesis> known_successor(const CliContext& tool, const Has
         }
     }
     return std::nullopt;
-}
-
-ledger::Pinned followed(
-    ledger::Pinned pinned, const ledger::MembershipHistory& membership_history
-) {
-    for (const ledger::MembershipRow& row : membership_history.memberships) {
-        if (row.membership.number > 1) {
-            auto policy = ledger::Policy::parse(membership_history.policy(row));
-            assert(policy.has_value());
-            std::erase_if(pinned.policies, [&](const ledger::PinnedPolicy& known) {
-                return known.from == row.policy_from();
-            });
-            pinned.policies.push_back({row.policy_from(), std::move(*policy)});
-        }
-    }
-    return pinned;
 }
 
 std::vector<ledger::NoteKey> note_keys(const ledger::Pinned& pinned) {

@@ -1,7 +1,7 @@
 // The roots of trust for verification, and `tanji trust`. A ledger is pinned by its genesis file,
 // whose SHA-256 is the ledger ID and which determines the first quorum policy. Later policies are
-// pinned only when the log proves them (follow.h), and a log that proves other policies for the
-// same sizes is rejected. Pins are files in the user's configuration; --policy overrides them.
+// pinned only when the log proves them (memberships.h), and a log that proves other policies for
+// the same sizes is rejected. Pins are files in the user's configuration; --policy overrides them.
 
 #pragma once
 
@@ -11,6 +11,7 @@
 #include "ledger/log/leaf.h"
 #include "ledger/log/policy.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/memberships.h"
 
 #include <map>
 #include <optional>
@@ -44,9 +45,6 @@ Trust trust_genesis(std::string_view file, std::string source);
 // The successor that took over from this ledger, if the user knows its file: from --policy or a
 // pin. Nothing if there is none.
 std::optional<ledger::Genesis> known_successor(const CliContext& tool, const Hash& ledger);
-
-// Adds the policies of all later memberships in `membership_history`.
-ledger::Pinned followed(ledger::Pinned pinned, const ledger::MembershipHistory& membership_history);
 
 // All log and cosign keys of these policies.
 std::vector<ledger::NoteKey> note_keys(const ledger::Pinned& pinned);
