@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Checks the gateway's SQL against the list of table owners in docs/architecture.md.
 
-Each table has one owner, and no other module writes it. A write names its table literally, so that this check
-can see it, and an INSERT names its columns. No header has SQL. Schema steps, which are raw strings, are exempt.
+Each table has one owner, a module or a whole folder, and no other writes it. A write names its table literally, so
+that this check can see it, and an INSERT names its columns. No header has SQL. Schema steps, which are raw strings,
+are exempt.
 
     table_owners.py [ROOT]
 """
@@ -36,7 +37,7 @@ def string_faults(text: str, file: str, owners: dict[str, str]) -> Iterator[str]
     for verb, table, columns in writes.findall(text):
         if table not in owners:
             yield f"{verb} names no listed table"
-        elif file != f"tools/gateway/{owners[table]}.cpp" and (file, table) not in writes_to_copies:
+        elif not re.match(rf"tools/gateway/{owners[table]}(/|\.cpp$)", file) and (file, table) not in writes_to_copies:
             yield f"only {owners[table]} may write `{table}`"
         if verb.endswith("INTO") and not columns:
             yield f"{verb} {table} names no columns"

@@ -1,6 +1,15 @@
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/ride_table.h"
 
 #include "tests/gateway_tables/table_test.h"
+#include "tools/gateway/link_table/link_states.h"
+#include "tools/gateway/ride_table/cap_charges.h"
+#include "tools/gateway/ride_table/due_rides.h"
+#include "tools/gateway/ride_table/linked_rides.h"
+#include "tools/gateway/ride_table/lost_rides.h"
+#include "tools/gateway/ride_table/old_rides.h"
+#include "tools/gateway/ride_table/ride_values.h"
+#include "tools/gateway/ride_table/sent_rides.h"
+#include "tools/gateway/ride_table/wanted_rides.h"
 
 #include <array>
 
@@ -21,12 +30,12 @@ ledger::Record ride_of_km(Amount km, char account = 'a') {
 class RideTable : public TableTest {
 public:
     RideTable() {
-        db.upgrade("links", links_part().schema);
+        db.upgrade("links", link_schema());
         db.upgrade("rides", ride_schema());
     }
 
     static std::string values(Amount km) { return km > 0 ? ride_values(ride_of_km(km)) : ""; }
-    std::vector<DueRide> due(Amount km) const { return {{.tag = tag, .wanted = values(km)}}; }
+    std::vector<PlannedRide> due(Amount km) const { return {{.tag = tag, .wanted = values(km)}}; }
     Row stored() { return db.one("SELECT * FROM rides").value(); }
 
     void want(Amount km) {
@@ -151,6 +160,17 @@ TEST_F(RideTable, BatchesMakeExactlyTheDeclaredTransitions) {
     expect_transitions(ride_batch_states(), "ride_batches", insert_batch, transitions);
 }
 
+TEST_F(RideTable, ADueRideTellsNullFromZero) {
+    want(10);
+    const DueRide unsent = due_rides(db, "", "").at(0);
+    EXPECT_FALSE(unsent.index || unsent.counted || unsent.erased_until || unsent.has_consent);
+    issue("first", 10);
+    want(0);
+    const DueRide cancelled = due_rides(db, "", "").at(0);
+    EXPECT_EQ(cancelled.index, 0);
+    EXPECT_FALSE(cancelled.wanted);
+}
+
 TEST_F(RideTable, AVerdictAppliesOnce) {
     issue("first", 10);
     EXPECT_FALSE(decide_ride_batch(db, "first", BatchState::issued, 0));
@@ -262,7 +282,7 @@ TEST_F(RideTable, AVerifiersRevocationOutlastsTheLink) {
     delete_unsent_rides(db, "link");
     EXPECT_TRUE(stored().is_null("link") && is_concealed(stored().text("refused")));
     want(10);
-    EXPECT_EQ(settled_state(stored()), RideState::wrong);
+    EXPECT_EQ(due_rides(db, "", "").at(0).settled_state(), RideState::wrong);
 }
 
 TEST_F(RideTable, AVerifiersRevocationReachesBothRidesOfAPair) {
@@ -274,7 +294,9 @@ TEST_F(RideTable, AVerifiersRevocationReachesBothRidesOfAPair) {
     refuse_counted_rides(db, "first", {0}, 3);
     tag = old_tag;
     want(10);
-    EXPECT_TRUE(is_refused(db.one("SELECT * FROM rides WHERE tag = $1", {tag}).value()));
+    const std::vector<DueRide> rides = due_rides(db, "", "");
+    const auto old = std::ranges::find(rides, tag, &DueRide::tag);
+    EXPECT_TRUE(old != rides.end() && old->is_refused());
 }
 
 TEST_F(RideTable, AnErasedRideKeepsNoValuesAndTakesNone) {

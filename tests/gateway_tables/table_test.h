@@ -30,7 +30,7 @@ public:
 
     // REQUIRES: the table has at most one row.
     std::string state_in(const std::string& table) {
-        const auto row = db.one("SELECT state FROM " + table);
+        const auto row = db.one(fmt::format("SELECT {} AS state FROM {}", state_sql, table));
         return row ? row->text("state") : "deleted";
     }
 
@@ -67,6 +67,7 @@ public:
         }
     }
 
+    std::string state_sql = "state";
     std::string folder = testing::TempDir() + "gateway-XXXXXX";
     Database db{std::string(mkdtemp(folder.data())) + "/gateway.sqlite"};
 };

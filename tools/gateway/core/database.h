@@ -60,6 +60,13 @@ public:
     const std::string& text(std::string_view column) const { return at(column).bytes; }
     // 0 for NULL.
     std::int64_t integer(std::string_view column) const { return at(column).integer; }
+    // Nothing for NULL.
+    std::optional<std::string> optional_text(std::string_view column) const {
+        return is_null(column) ? std::nullopt : std::optional(text(column));
+    }
+    std::optional<std::int64_t> optional_integer(std::string_view column) const {
+        return is_null(column) ? std::nullopt : std::optional(integer(column));
+    }
 
 private:
     const SqlValue& at(std::string_view column) const;

@@ -38,10 +38,14 @@ struct StateMachine {
         return found->state;
     }
 
+    bool allows(State from, State to) const {
+        return std::ranges::count(entry(from).successors, to) > 0;
+    }
+
     // For a transition whose target the caller chooses. Throws std::logic_error unless it is
     // declared.
     void check(State from, State to) const {
-        if (std::ranges::count(entry(from).successors, to) == 0) {
+        if (!allows(from, to)) {
             throw std::logic_error(fmt::format("`{}` cannot become `{}`", name(from), name(to)));
         }
     }

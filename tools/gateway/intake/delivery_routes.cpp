@@ -9,7 +9,8 @@
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/office/approvals.h"
 #include "tools/gateway/office/audit.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/ride_table.h"
+#include "tools/gateway/ride_table/wanted_rides.h"
 
 #include <algorithm>
 #include <array>

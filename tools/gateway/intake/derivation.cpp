@@ -3,7 +3,7 @@
 #include "ledger/base/crypto.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/ride_data/deliveries.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/ride_table.h"
 #include "tools/lib/rides/zone.h"
 #include "tools/lib/table/encoding.h"
 

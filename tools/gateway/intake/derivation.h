@@ -5,6 +5,7 @@
 #pragma once
 
 #include "tools/gateway/ride_data/fact_page.h"
+#include "tools/gateway/ride_table/wanted_rides.h"
 
 #include <cstdint>
 #include <map>

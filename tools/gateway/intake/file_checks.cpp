@@ -3,7 +3,6 @@
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/ride_data/fact_rows.h"
-#include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/rides/day_readings.h"
 #include "tools/lib/rides/zone.h"

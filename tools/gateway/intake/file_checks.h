@@ -5,6 +5,7 @@
 
 #include "tools/gateway/intake/file_delivery.h"
 #include "tools/gateway/intake/file_intake.h"
+#include "tools/gateway/ride_table/wanted_rides.h"
 
 #include <optional>
 #include <string_view>

@@ -7,7 +7,8 @@
 #include "tools/gateway/intake/file_checks.h"
 #include "tools/gateway/intake/pairing.h"
 #include "tools/gateway/links/links.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/ride_table.h"
+#include "tools/gateway/ride_table/wanted_rides.h"
 
 #include <algorithm>
 #include <fstream>

@@ -1,7 +1,6 @@
 #include "tools/gateway/intake/file_intake.h"
 
 #include "tools/gateway/links/links.h"
-#include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/rides/day_readings.h"
 

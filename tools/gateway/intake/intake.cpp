@@ -1,7 +1,8 @@
 #include "tools/gateway/intake/intake.h"
 
 #include "tools/gateway/links/links.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/ride_table.h"
+#include "tools/gateway/ride_table/ride_values.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/rides/day_readings.h"
 
@@ -90,9 +91,9 @@ void refuse_row(OfferedRow& row, std::string reason, Message detail) {
 const CardLink* better_link(const CardLink* best, const CardLink& link, const Fact& fact) {
     const TimeS latest =
         fact.kind == Fact::Kind::meter_day ? fact.start : fact.end + fact.longest_s;
-    const bool reaches = !link.is_renewed && link.since <= latest && link.erased < fact.end &&
-                         fact.end <= link.ended.value_or(time_s_max) &&
-                         link.scene_since(fact.scene) <= latest;
+    const bool reaches =
+        link.state != LinkState::renewed && link.since <= latest && link.kept_since() <= fact.end &&
+        fact.end <= link.ended.value_or(time_s_max) && link.scene_since(fact.scene) <= latest;
     const auto rank = [&](const CardLink& each) {
         return std::tuple(each.since <= fact.end, each.has_consent(fact.end), -each.since);
     };

@@ -3,6 +3,7 @@
 #include "ledger/base/crypto.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/ride_data/ride_holds.h"
+#include "tools/gateway/ride_table/ride_values.h"
 
 #include <algorithm>
 #include <ranges>

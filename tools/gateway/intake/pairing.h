@@ -7,6 +7,7 @@
 
 #include "tools/gateway/ride_data/fact_page.h"
 #include "tools/gateway/ride_data/ride_pairs.h"
+#include "tools/gateway/ride_table/wanted_rides.h"
 
 #include <vector>
 

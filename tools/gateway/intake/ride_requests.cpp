@@ -6,7 +6,8 @@
 #include "tools/gateway/links/card_shapes.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/ride_data/deliveries.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/ride_table.h"
+#include "tools/gateway/ride_table/ride_values.h"
 #include "tools/lib/rides/names.h"
 #include "tools/lib/table/number_column.h"
 

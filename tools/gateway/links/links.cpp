@@ -16,49 +16,6 @@
 namespace tanji::gateway {
 namespace {
 
-constexpr std::string_view links_schema_1 = R"(
-CREATE TABLE tickets (id TEXT PRIMARY KEY, card TEXT NOT NULL, hint TEXT NOT NULL, first_day TEXT,
-    expires BIGINT NOT NULL);
-CREATE INDEX tickets_by_card ON tickets (card);
-CREATE INDEX tickets_by_expiry ON tickets (expires);
-CREATE TABLE terms (digest TEXT PRIMARY KEY, wording TEXT NOT NULL);
-CREATE TABLE links (id TEXT PRIMARY KEY, peer TEXT NOT NULL, account TEXT NOT NULL,
-    card TEXT NOT NULL, hint TEXT NOT NULL, since BIGINT NOT NULL, ended BIGINT, reason TEXT,
-    erased BIGINT, changed BIGINT, terms TEXT NOT NULL, consent TEXT NOT NULL);
-CREATE UNIQUE INDEX links_live ON links (card) WHERE ended IS NULL;
-CREATE INDEX links_by_card ON links (card, ended);
-CREATE INDEX links_by_account ON links (account);
-CREATE INDEX links_by_change ON links (peer, changed, id);
-CREATE INDEX links_by_end ON links (ended) WHERE ended IS NOT NULL;
-CREATE TABLE user_links (id TEXT PRIMARY KEY, peer TEXT NOT NULL, account TEXT NOT NULL,
-    hint TEXT NOT NULL, since BIGINT, ended BIGINT, reason TEXT,
-    erased BIGINT, changed BIGINT, terms TEXT NOT NULL, consent TEXT NOT NULL);
-CREATE INDEX user_links_by_account ON user_links (account);
-CREATE INDEX user_links_by_change ON user_links (peer, changed, id);
-CREATE INDEX user_links_by_end ON user_links (ended) WHERE ended IS NOT NULL
-)";
-
-// For `covers_until` and `scenes`, see ride_data/card_links.h. For `purged`, see
-// purge_ended_links() in provider_side.cpp; links that ended before this step have no facts.
-// Release 0.3.0 inserts into `tickets` without naming the columns, so that table cannot grow.
-constexpr std::string_view links_schema_2 = R"(
-ALTER TABLE links ADD COLUMN covers_until BIGINT;
-ALTER TABLE links ADD COLUMN scenes TEXT;
-ALTER TABLE links ADD COLUMN kind TEXT NOT NULL DEFAULT 'card';
-ALTER TABLE links ADD COLUMN purged BIGINT NOT NULL DEFAULT 0;
-ALTER TABLE user_links ADD COLUMN kind TEXT NOT NULL DEFAULT 'card';
-UPDATE links SET purged = COALESCE(ended, 0) + COALESCE(erased, 0)
-    WHERE ended IS NOT NULL OR erased IS NOT NULL;
-CREATE INDEX links_unpurged ON links (id) WHERE COALESCE(ended, 0) + COALESCE(erased, 0) <> purged;
-CREATE INDEX links_covering ON links (ended) WHERE covers_until IS NOT NULL;
-CREATE TABLE ticket_scenes (id TEXT PRIMARY KEY, kind TEXT NOT NULL, scenes TEXT NOT NULL)
-)";
-
-// `reason` cannot tell `ended_by_staff`, because a withdrawal of consent replaces it.
-constexpr std::string_view links_schema_3 = R"(
-ALTER TABLE links ADD COLUMN ended_by_staff BIGINT;
-ALTER TABLE tickets ADD COLUMN by_staff BIGINT)";
-
 constexpr std::array link_sides = {LinkSide::provider, LinkSide::wallet};
 constexpr std::size_t endings_per_page = 1'000;
 constexpr TimeS endings_grace_s = 120;       // for a restart of the peer
@@ -89,6 +46,10 @@ bool has_reported(Gateway& gateway, const std::string& peer) {
     auto& reports = gateway.state<PeerReports>();
     const std::scoped_lock lock(reports.mutex);
     return reports.members.contains(peer);
+}
+
+Json ending_message(const std::string& id, std::string_view reason) {
+    return json_object({{"link", id}, {"reason", reason}});
 }
 
 // Applies an ending that a peer reports. A member that is its own peer has both rows.
@@ -182,7 +143,7 @@ bool end_if_lost(Gateway& gateway, LinkSide side, const std::string& peer, const
     const std::string message = fmt::format("lost {} {}", peer, id);
     gateway.outbox().forget(message);  // an earlier one that did not arrive
     gateway.outbox().queue_for_peer(
-        message, peer, "end", json_object({{"link", id}, {"reason", "lost"}})
+        message, peer, "end", ending_message(id, link_states().name(LinkState::lost))
     );
     return true;
 }
@@ -419,7 +380,7 @@ void add_links(Gateway& gateway, FieldReader&) {
     gateway.daily("endings", [&gateway] { fetch_all_endings(gateway); });
     gateway.daily("old_links", [&gateway] {
         delete_old_provider_links(gateway, now() - ended_links_kept_s);
-        delete_old_operator_links(gateway, now() - ended_links_kept_s);
+        delete_old_user_links(gateway, now() - ended_links_kept_s);
     });
 }
 
@@ -429,7 +390,8 @@ bool end_link(
     Gateway& gateway, LinkSide side, const std::string& id, std::string_view reason, KnownTo known
 ) {
     const bool is_provider = side == LinkSide::provider;
-    const auto [link, was_live] = is_provider ? store_provider_ending(gateway, id, reason)
+    const std::optional<EndedLink> link = is_provider
+                                              ? end_provider_link(gateway, id, reason)
                                               : store_operator_ending(gateway.db(), id, reason);
     if (!link) {
         return false;
@@ -437,37 +399,44 @@ bool end_link(
     const std::string name = (is_provider ? "provider " : "operator ") + id;
     if (known == KnownTo::this_side) {
         gateway.outbox().queue_for_peer(
-            (was_live ? "end " : "uncover ") + name,
-            link->text("peer"),
+            (link->was_live ? "end " : "uncover ") + name,
+            link->peer,
             "end",
-            json_object({{"link", id}, {"reason", reason}})
+            ending_message(id, reason)
         );
     }
-    if (!was_live) {
+    if (!link->was_live) {
         return false;
     }
-    Json event = is_provider ? json_object({{"link", id}}) : user_link_event(gateway, *link);
+    Json event = is_provider ? json_object({{"link", id}})
+                             : user_link_event(gateway, id, link->peer, link->account);
     gateway.outbox().webhook("link.ended", name, event.add("reason", reason));
-    if (reason == "lost") {
-        alarm_lost_links(gateway, link->text("peer"));
+    const LinkState state = link_state_of(reason);
+    if (state == LinkState::lost) {
+        alarm_lost_links(gateway, link->peer);
     }
     if (!is_provider) {
-        tell_holder_of_ending(gateway, id, reason);
+        tell_holder_of_ending(gateway, id, state);
     }
     gateway.count("links_ended");
     return true;
 }
 
+bool end_link(Gateway& gateway, LinkSide side, const std::string& id, LinkState state) {
+    link_states().check(LinkState::live, state);
+    return end_link(gateway, side, id, link_states().name(state), KnownTo::this_side);
+}
+
 void keep_dispute(
-    Gateway& gateway, const Row& link, const std::string& id, const Dispute& dispute
+    Gateway& gateway, const UserLink& link, const std::string& id, const Dispute& dispute
 ) {
     NewCase fields;
     fields.kind = "not_mine";
-    fields.link = link.text("id");
+    fields.link = link.id;
     fields.day = dispute.day;
-    fields.account = link.text("account");
+    fields.account = link.account;
     const std::int64_t number = open_citizen_case(gateway, id, std::move(fields), dispute.note).id;
-    add_message(gateway, {.kind = "notified", .case_id = number, .peer = link.text("peer")});
+    add_message(gateway, {.kind = "notified", .case_id = number, .peer = link.peer});
 }
 
 std::string keep_terms(Database& db, const std::string& text) {
@@ -489,11 +458,7 @@ void learn_endings(Gateway& gateway) {
 }
 
 Part links_part() {
-    return {
-        .name = "links",
-        .schema = {links_schema_1, links_schema_2, links_schema_3},
-        .add = add_links
-    };
+    return {.name = "links", .schema = link_schema(), .add = add_links};
 }
 
 }  // namespace tanji::gateway

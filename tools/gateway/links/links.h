@@ -17,7 +17,7 @@ namespace tanji::gateway {
 // The last four characters. Staff get no more of a provider's hint, which could be a whole number.
 std::string hint_of_card(const std::string& card);
 
-// --- At a provider, whose table `links` has id, card, account, since, ended and erased ---
+// --- At a provider ---
 
 // A draft of the file that the setting `rides.terms` names.
 std::string_view example_consent(bool is_of_meters);

@@ -1,7 +1,5 @@
 // The wallet operator's side of a link: it checks that the consent is the account holder's,
-// countersigns it and sends it through the outbox. The row in `user_links` is written first,
-// without `since`, so that closing the account also ends a link whose answer is still missing.
-// Phones and counters share the routes.
+// countersigns it and sends it through the outbox. Phones and counters share the routes.
 
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/links/links.h"
@@ -20,31 +18,26 @@ namespace {
 constexpr std::int64_t disputes_a_day = 10;
 constexpr std::size_t day_counts_max = 1'000;  // in a provider's status
 
-Json link_json(const Row& link) {
-    const Json ended = link.is_null("ended") ? Json(nullptr) : Json(link.integer("ended"));
+Json link_json(const UserLink& link) {
     return json_object(
-        {{"id", link.text("id")},
-         {"provider", link.text("peer")},
-         {"kind", link.text("kind")},
-         {"hint", link.text("hint")},
-         {"since", link.integer("since")},
-         {"ended", ended},
-         {"reason", or_null(link.text("reason"))}}
+        {{"id", link.id},
+         {"provider", link.peer},
+         {"kind", link.kind},
+         {"hint", link.hint},
+         {"since", link.since.value()},
+         {"ended", link.ended ? Json(*link.ended) : Json(nullptr)},
+         {"reason", or_null(link.reason)}}
     );
 }
 
-std::optional<Row> find_user_link(Gateway& gateway, const User& user, const std::string& id) {
-    return gateway.db().one(
-        "SELECT id, peer, account, kind, hint, since, ended, reason, terms FROM user_links "
-        "WHERE id = $1 AND account = $2",
-        {id, user.account}
-    );
+std::optional<UserLink> link_of_user(Gateway& gateway, const User& user, const std::string& id) {
+    return find_user_link(gateway.db(), "WHERE id = $1 AND account = $2", {id, user.account});
 }
 
-Row link_in_path(Gateway& gateway, const User& user, const Call& call) {
+UserLink link_in_path(Gateway& gateway, const User& user, const Call& call) {
     const std::string id = call.parameter("id");
-    auto link = CommandId::from_hex(id) ? find_user_link(gateway, user, id) : std::nullopt;
-    if (!link || link->is_null("since")) {
+    auto link = CommandId::from_hex(id) ? link_of_user(gateway, user, id) : std::nullopt;
+    if (!link || !link->since) {
         throw link_refusal("link_unknown");
     }
     return *std::move(link);
@@ -73,13 +66,14 @@ std::string kind_of_ticket(const JsonValue& details) {
 }
 
 // The account's latest link of what seems to be the ticket's card. Only the provider knows cards.
-std::optional<Row> former_user_link(
+std::optional<UserLink> former_user_link(
     Database& db, const std::string& account, const std::string& provider, const JsonValue& details
 ) {
-    return db.one(
-        "SELECT since, reason, erased FROM user_links WHERE account = $1 AND peer = $2 "
-        "AND hint = $3 AND kind = $4 AND since IS NOT NULL AND COALESCE(reason, '') <> 'renewed' "
-        "ORDER BY COALESCE(ended, $5) DESC, since DESC LIMIT 1",
+    return find_user_link(
+        db,
+        "WHERE account = $1 AND peer = $2 AND hint = $3 AND kind = $4 AND since IS NOT NULL"
+        " AND COALESCE(reason, '') <> 'renewed' ORDER BY COALESCE(ended, $5) DESC, since DESC "
+        "LIMIT 1",
         {account, provider, text_of(details, "hint"), kind_of_ticket(details), time_s_max}
     );
 }
@@ -99,13 +93,13 @@ Json preview_link(Gateway& gateway, const User& user, const Call& call) {
     );
     const auto former =
         former_user_link(gateway.db(), user.account, provider_of_ticket(ticket), details);
-    if (former && is_interruption(former->text("reason"))) {
+    if (former && is_interruption(former->state)) {
         const std::string day =
-            text_of_day(day_of(std::max(former->integer("since"), former->integer("erased"))));
+            text_of_day(day_of(std::max(former->since.value(), former->erased.value_or(0))));
         const std::string first_day = text_of(details, "first_day");
         preview.add("resumes_from", first_day.empty() ? day : std::min(day, first_day));
     }
-    if (flag_of(details, "linked") && !(former && former->is_null("reason"))) {
+    if (flag_of(details, "linked") && (!former || former->ended)) {
         preview.add("moves", true);
     }
     if (const JsonValue& title = member_of(details, "activity"); !title.is_null()) {
@@ -128,38 +122,33 @@ void queue_consent(Gateway& gateway, const Consent& consent, const std::string& 
         // A restored provider may know neither when the former link began, nor its erasure.
         const auto former =
             former_user_link(gateway.db(), consent.account, consent.provider, details);
-        const bool resumes = former && is_interruption(former->text("reason"));
+        const bool resumes = former && is_interruption(former->state);
         const TimeS live_since =
-            former && former->is_null("reason")
-                ? std::max(former->integer("since"), former->integer("erased") + 1)
+            former && !former->ended
+                ? std::max(former->since.value(), former->erased.value_or(0) + 1)
                 : 0;
         const bool reaches_back = resumes || (former && !consent.first_day.empty());
-        const TimeS since = resumes ? former->integer("since") : 0;
-        const TimeS erased = reaches_back ? former->integer("erased") : 0;
-        const std::int64_t added = gateway.db().run(
-            "INSERT INTO user_links (id, peer, account, hint, terms, consent, kind, erased) "
-            "VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
-            {id,
-             consent.provider,
-             consent.account,
-             text_of(details, "hint"),
-             consent.terms,
-             envelope,
-             kind_of_ticket(details),
-             erased > 0 ? erased : SqlValue()}
-        );
-        if (added > 0) {
+        const TimeS since = resumes ? former->since.value() : 0;
+        const std::optional<TimeS> erased = reaches_back ? former->erased : std::nullopt;
+        const UserLink link{
+            .id = id,
+            .peer = consent.provider,
+            .account = consent.account,
+            .kind = kind_of_ticket(details),
+            .hint = text_of(details, "hint"),
+            .terms = consent.terms,
+            .erased = erased,
+        };
+        if (insert_user_link(gateway.db(), link, envelope)) {
+            const Json known = json_object(
+                {{"since", since}, {"erased", erased.value_or(0)}, {"live_since", live_since}}
+            );
             gateway.outbox().forget(message);  // the refusal of an earlier attempt
             gateway.outbox().queue_for_peer(
                 message,
                 consent.provider,
                 "link",
-                json_object(
-                    {{"consent", Json::raw(envelope)},
-                     {"former",
-                      json_object({{"since", since}, {"erased", erased}, {"live_since", live_since}}
-                      )}}
-                ),
+                json_object({{"consent", Json::raw(envelope)}, {"former", known}}),
                 {.handler = "linked", .note = id}
             );
         }
@@ -168,22 +157,14 @@ void queue_consent(Gateway& gateway, const Consent& consent, const std::string& 
 
 void store_link_answer(Gateway& gateway, const Answer& answer, const std::string& id) {
     if (answer.status >= 500) {  // the provider may have the link, and the user cannot end it
-        end_link(gateway, LinkSide::wallet, id, "lost");
+        end_link(gateway, LinkSide::wallet, id, LinkState::lost);
     } else if (!answer.ok()) {
-        gateway.db().run("DELETE FROM user_links WHERE id = $1 AND since IS NULL", {id});
-    } else if (const auto link = gateway.db().one(
-                   "UPDATE user_links SET since = $2, changed = $3 WHERE id = $1 "
-                   "RETURNING id, peer, account, hint, kind",
-                   {id, number_of(answer.json, "since"), now()}
+        delete_refused_link(gateway.db(), id);
+    } else if (const auto link = accept_user_link(
+                   gateway.db(), id, static_cast<TimeS>(number_of(answer.json, "since"))
                )) {
-        // A provider that has lost the former link cannot report its renewal.
-        gateway.db().run(
-            "UPDATE user_links SET reason = 'renewed' WHERE account = $1 AND peer = $2 AND hint = "
-            "$3 "
-            "AND kind = $4 AND reason IN ('lost', 'account_unknown')",
-            {link->text("account"), link->text("peer"), link->text("hint"), link->text("kind")}
-        );
-        gateway.outbox().webhook("link.created", "operator " + id, user_link_event(gateway, *link));
+        const Json event = user_link_event(gateway, id, link->peer, link->account);
+        gateway.outbox().webhook("link.created", "operator " + id, event);
         gateway.count("links_created");
     }
 }
@@ -193,22 +174,22 @@ Json send_consent(Gateway& gateway, const User& user, const Consent& consent) {
     const std::string id = link_of_ticket(consent.ticket);
     const std::string message = "link " + id;
     try {
-        if (!find_user_link(gateway, user, id)) {
+        if (!link_of_user(gateway, user, id)) {
             queue_consent(gateway, consent, message);
         }
     } catch (const Problem&) {
-        if (!find_user_link(gateway, user, id)) {  // else a duplicate request has used the ticket
+        if (!link_of_user(gateway, user, id)) {  // else a duplicate request has used the ticket
             throw;
         }
     }
-    auto link = find_user_link(gateway, user, id);
-    if (link && link->is_null("since") && link->is_null("ended")) {
+    auto link = link_of_user(gateway, user, id);
+    if (link && !link->since && !link->ended) {
         if (const Answer answer = gateway.outbox().deliver(message); !answer.ok()) {
             throw link_refusal(answer.code());
         }
-        link = find_user_link(gateway, user, id);
+        link = link_of_user(gateway, user, id);
     }
-    if (!link || !link->is_null("ended")) {
+    if (!link || link->ended) {
         throw link_refusal("ticket_unknown");
     }
     return link_json(*link);
@@ -291,23 +272,26 @@ Json rides_in_status(const JsonValue& status) {
 
 // Asks the link's provider. If that has ended the link, or has lost it with a restored backup, it
 // ends here too, and `link` is read again.
-Json ask_rides_of_link(Gateway& gateway, const User& user, Row& link, bool wants_days) {
-    const std::string id = link.text("id");
+Json ask_rides_of_link(Gateway& gateway, const User& user, UserLink& link, bool wants_days) {
+    const std::string id = link.id;
     Json rides = nullptr;
-    if (link.is_null("ended") || may_keep_cover(link.text("reason"))) {
-        const std::string& peer = link.text("peer");
+    if (!link.ended || may_keep_cover(link.state)) {
+        const std::string& peer = link.peer;
         const Json request = json_object({{"link", id}, {"days", wants_days}});
         const Answer status = wants_days
                                   ? gateway.outbox().ask_peer_for_page(peer, "status", request)
                                   : gateway.outbox().ask_peer(peer, "status", request);
+        const std::string_view lost = link_states().name(LinkState::lost);
         const std::string reason = status.code() == "link_unknown"
-                                       ? "lost"
+                                       ? std::string(lost)
                                        : FieldReader(status.json).text_or("reason", "", 32);
-        if (!reason.empty() && (status.ok() || reason == "lost")) {
-            gateway.db().transaction([&] { end_link(gateway, LinkSide::wallet, id, reason); });
-            link = find_user_link(gateway, user, id).value_or(link);
+        if (!reason.empty() && (status.ok() || reason == lost)) {
+            gateway.db().transaction([&] {
+                end_link(gateway, LinkSide::wallet, id, reason, KnownTo::this_side);
+            });
+            link = link_of_user(gateway, user, id).value_or(link);
         }
-        if (status.ok() && (link.is_null("ended") || number_of(status.json, "covers_until") > 0)) {
+        if (status.ok() && (!link.ended || number_of(status.json, "covers_until") > 0)) {
             rides = rides_in_status(status.json);
         }
     }
@@ -315,10 +299,10 @@ Json ask_rides_of_link(Gateway& gateway, const User& user, Row& link, bool wants
 }
 
 Json user_link_status(Gateway& gateway, const User& user, const Call& call, bool wants_days) {
-    Row link = link_in_path(gateway, user, call);
+    UserLink link = link_in_path(gateway, user, call);
     const Json rides = ask_rides_of_link(gateway, user, link, wants_days);
     const auto terms =
-        gateway.db().one("SELECT wording FROM terms WHERE digest = $1", {link.text("terms")});
+        gateway.db().one("SELECT wording FROM terms WHERE digest = $1", {link.terms});
     return link_json(link).add({{"text", terms ? terms->text("wording") : ""}, {"rides", rides}});
 }
 
@@ -335,7 +319,7 @@ Json show_user_link(Gateway& gateway, const User& user, const Call& call) {
 
 Json end_user_link(Gateway& gateway, const User& user, const Call& call) {
     call.fields().finish();
-    const std::string id = link_in_path(gateway, user, call).text("id");
+    const std::string id = link_in_path(gateway, user, call).id;
     need_right_to_withdraw(gateway, call, user);
     gateway.db().transaction([&] { withdraw_link(gateway, id); });
     return link_json(link_in_path(gateway, user, call));
@@ -343,7 +327,7 @@ Json end_user_link(Gateway& gateway, const User& user, const Call& call) {
 
 // The same complaint has the same id, so a retry reaches the provider once.
 Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
-    const Row link = link_in_path(gateway, user, call);
+    const UserLink link = link_in_path(gateway, user, call);
     FieldReader in = call.fields();
     const Dispute dispute = read_dispute(in);
     if (dispute.day > to_text(civil_from_day(today()))) {
@@ -351,7 +335,7 @@ Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
     }
     in.finish();
     Json message = json_object(
-        {{"link", link.text("id")},
+        {{"link", link.id},
          {"day", dispute.day},
          {"note", or_null(dispute.note)},
          {"batch", or_null(dispute.batch)},
@@ -360,9 +344,7 @@ Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
     const std::string id = gateway.mac({"dispute", message.text()}).substr(0, link_id_digits);
     message.add("dispute", id);
     gateway.db().transaction([&] {
-        if (gateway.outbox().queue_for_peer(
-                "dispute " + id, link.text("peer"), "dispute", message
-            )) {
+        if (gateway.outbox().queue_for_peer("dispute " + id, link.peer, "dispute", message)) {
             const std::string person = gateway.mac({"disputes", user.account}).substr(0, 16);
             gateway.limit("disputes:" + person, 1, disputes_a_day);
             keep_dispute(gateway, link, id, dispute);
@@ -377,7 +359,7 @@ void take_back_link(Gateway& gateway, const std::string& peer, const JsonValue& 
     const Consent consent = read_consent(in.value("consent"), std::nullopt);
     const std::string hint = in.text("hint", 16);
     const TimeS since = in.integer("since", 0, time_s_max);
-    const std::string reason = in.text_or("reason", "lost", 32);
+    const std::string reason = in.text_or("reason", link_states().name(LinkState::lost), 32);
     if (in.has_errors() || consent.provider != peer) {
         throw link_refusal("consent_not_signed");
     }
@@ -387,19 +369,16 @@ void take_back_link(Gateway& gateway, const std::string& peer, const JsonValue& 
     Database& db = gateway.db();
     db.transaction([&] {
         db.lock("erasure " + consent.account);
-        const std::int64_t added = db.run(
-            "INSERT INTO user_links (id, peer, account, hint, terms, consent, kind, since) "
-            "VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
-            {id,
-             peer,
-             consent.account,
-             hint,
-             consent.terms,
-             to_text(consent.envelope),
-             kind_of_ticket(found),
-             since}
-        );
-        if (added == 0) {
+        const UserLink link{
+            .id = id,
+            .peer = peer,
+            .account = consent.account,
+            .kind = kind_of_ticket(found),
+            .hint = hint,
+            .terms = consent.terms,
+            .since = since,
+        };
+        if (!insert_user_link(db, link, to_text(consent.envelope))) {
             return;
         }
         if (view && view->state != "closed") {
@@ -444,7 +423,7 @@ bool take_back_links(Gateway& gateway, const std::string& peer, std::span<const 
     return ids.empty();
 }
 
-void tell_holder_of_ending(Gateway& gateway, const std::string& id, std::string_view reason) {
+void tell_holder_of_ending(Gateway& gateway, const std::string& id, LinkState state) {
     const auto link = gateway.db().one(
         "SELECT account, hint FROM user_links JOIN users USING (account) "
         "WHERE id = $1 AND since IS NOT NULL AND closes_at IS NULL",
@@ -455,18 +434,18 @@ void tell_holder_of_ending(Gateway& gateway, const std::string& id, std::string_
     }
     const std::string hint = hint_of_card(link->text("hint"));
     NewMessage message{.kind = "link_ended", .account = link->text("account")};
-    if (is_interruption(reason)) {
+    if (is_interruption(state)) {
         message.kind = "link_lost";
         message.text =
             tr("A system fault has unlinked your card or meter ending in {}. Link it again soon, "
                "so that its earlier records can still earn points",
                hint);
-    } else if (reason == "provider") {
+    } else if (state == LinkState::unlinked) {
         message.text =
             tr("The provider has unlinked your card or meter ending in {}. If you did not ask for "
                "this, contact support",
                hint);
-    } else if (reason == "replaced") {
+    } else if (state == LinkState::replaced) {
         message.text =
             tr("Your card or meter ending in {} is now linked to another account. Its earlier "
                "records still earn points here. If you did not ask for this, contact support",
@@ -477,17 +456,20 @@ void tell_holder_of_ending(Gateway& gateway, const std::string& id, std::string_
     add_message(gateway, message);
 }
 
-Json user_link_event(Gateway& gateway, const Row& link) {
+Json user_link_event(
+    Gateway& gateway, const std::string& id, const std::string& peer, const std::string& account
+) {
     User unknown{};
-    unknown.account = link.text("account");
-    return user_json(user_of_account(gateway, unknown.account).value_or(unknown))
-        .add({{"link", link.text("id")}, {"provider", link.text("peer")}});
+    unknown.account = account;
+    return user_json(user_of_account(gateway, account).value_or(unknown))
+        .add({{"link", id}, {"provider", peer}});
 }
 
 Json links_of(Gateway& gateway, std::string_view account) {
-    const auto links = gateway.db().all(
-        "SELECT id, peer, kind, hint, since, ended, reason FROM user_links WHERE account = $1 "
-        "AND since IS NOT NULL AND (ended IS NULL OR ended > $2) ORDER BY since, id",
+    const auto links = find_user_links(
+        gateway.db(),
+        "WHERE account = $1 AND since IS NOT NULL AND (ended IS NULL OR ended > $2)"
+        " ORDER BY since, id",
         {account, now() - endings_repeat_s}
     );
     return json_array(links, link_json);
@@ -498,13 +480,14 @@ Json rides_by_link(Gateway& gateway, const User& user) {
     // itself.
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(2);
     Json all = json_object({});
-    for (Row& link : gateway.db().all(
-             "SELECT * FROM user_links WHERE account = $1 AND since IS NOT NULL AND (ended IS NULL "
+    for (UserLink& link : find_user_links(
+             gateway.db(),
+             "WHERE account = $1 AND since IS NOT NULL AND (ended IS NULL "
              "OR (ended > $2 AND reason IN ('provider', 'replaced'))) ORDER BY since DESC LIMIT 8",
              {user.account, now() - endings_repeat_s}
          )) {
         const Json rides = ask_rides_of_link(gateway, user, link, false);
-        all.add(link.text("id"), rides);
+        all.add(link.id, rides);
         if (std::chrono::steady_clock::now() > deadline) {
             break;
         }
@@ -516,61 +499,28 @@ Json link_with_days(Gateway& gateway, const User& user, const Call& call) {
     return user_link_status(gateway, user, call, true);
 }
 
-StoredEnding store_operator_ending(Database& db, const std::string& id, std::string_view reason) {
-    auto link = db.one(
-        "UPDATE user_links SET ended = $2, changed = $2, reason = $3"
-        " WHERE id = $1 AND ended IS NULL RETURNING id, peer, account",
-        {id, now(), reason}
-    );
-    const bool was_live = link.has_value();
-    if (!was_live && !may_keep_cover(reason)) {
-        link = db.one(
-            "UPDATE user_links SET changed = $2, reason = $3"
-            " WHERE id = $1 AND (reason IN ('provider', 'replaced')"
-            " OR (reason IN ('lost', 'account_unknown')"
-            " AND $3 IN ('user', 'renewed'))) RETURNING id, peer, account",
-            {id, now(), reason}
-        );
-    }
-    return {link, was_live};
-}
-
 void withdraw_link(Gateway& gateway, const std::string& id) {
-    end_link(gateway, LinkSide::wallet, id, "user");
+    end_link(gateway, LinkSide::wallet, id, LinkState::withdrawn);
 }
 
 void end_links_of(Gateway& gateway, std::string_view account) {
-    for (const Row& link : gateway.db().all(
-             "SELECT id FROM user_links WHERE account = $1 AND (ended IS NULL OR reason IN "
-             "('provider', 'replaced'))",
-             {account}
-         )) {
-        end_link(gateway, LinkSide::wallet, link.text("id"), "closed");
+    for (const UserLink& link : find_user_links(gateway.db(), "WHERE account = $1", {account})) {
+        if (!link.ended || may_keep_cover(link.state)) {
+            end_link(gateway, LinkSide::wallet, link.id, LinkState::closed);
+        }
     }
 }
 
 void forget_rides_of(Gateway& gateway, std::string_view account, TimeS at) {
     gateway.db().lock(fmt::format("erasure {}", account));  // see take_back_link()
-    for (const Row& link : gateway.db().all(
-             "UPDATE user_links SET erased = $2, changed = $3 WHERE account = $1 "
-             "AND COALESCE(erased, 0) < $2 RETURNING id, peer",
-             {account, at, now()}
-         )) {
+    for (const UserLink& link : store_account_erasure(gateway.db(), account, at)) {
         gateway.outbox().queue_for_peer(
-            fmt::format("forget {} {}", link.text("id"), at),
-            link.text("peer"),
+            fmt::format("forget {} {}", link.id, at),
+            link.peer,
             "forget",
-            json_object({{"link", link.text("id")}, {"erased", at}})
+            json_object({{"link", link.id}, {"erased", at}})
         );
     }
-}
-
-void delete_old_operator_links(Gateway& gateway, TimeS ended_before) {
-    gateway.delete_in_pages(
-        "DELETE FROM user_links WHERE id IN"
-        " (SELECT id FROM user_links WHERE ended < $1 LIMIT 1000)",
-        ended_before
-    );
 }
 
 void add_operator_links(Gateway& gateway) {

@@ -3,6 +3,7 @@
 
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
+#include "tools/gateway/link_table/card_links.h"
 #include "tools/gateway/links/card_shapes.h"
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/links/links.h"
@@ -13,7 +14,7 @@
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/ride_data/fact_page.h"
 #include "tools/gateway/ride_data/ride_rules.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/linked_rides.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/table/number_column.h"
 
@@ -74,9 +75,10 @@ NamedCard read_named_card(Gateway& gateway, const Call& call, FieldReader& in) {
 }
 
 // The card's links, beginning with the latest.
-std::vector<Row> links_of_card(Database& db, const std::string& card) {
-    return db.all(
-        "SELECT * FROM links WHERE card = $1 ORDER BY COALESCE(ended, $2) DESC,"
+std::vector<CardLink> links_of_card(Database& db, const std::string& card) {
+    return find_card_links(
+        db,
+        "WHERE card = $1 ORDER BY COALESCE(ended, $2) DESC,"
         " CASE WHEN reason = 'renewed' THEN 1 ELSE 0 END, since DESC",
         {card, time_s_max}
     );
@@ -87,19 +89,19 @@ bool has_live_link(Database& db, const std::string& card) {
 }
 
 // Whether the link has ended without a decision to stop counting the card's rides.
-bool is_continuable(const Row& link) {
-    return is_interruption(link.text("reason")) || link.text("reason") == "renewed";
+bool is_continuable(const CardLink& link) {
+    return is_interruption(link.state) || link.state == LinkState::renewed;
 }
 
 // When a new link of the card begins. Refuses a first day that reaches into one of `others`.
-TimeS start_of_link(const std::vector<Row>& others, const std::string& first_day) {
+TimeS start_of_link(const std::vector<CardLink>& others, const std::string& first_day) {
     const auto date = parse_date(first_day);
     if (!date) {
         return now();
     }
     const TimeS start = start_of_day(day_from_civil(*date), tools::ledger_zone());
-    for (const Row& link : others) {
-        if (link.is_null("ended") || link.integer("ended") >= start) {
+    for (const CardLink& link : others) {
+        if (!link.ended || *link.ended >= start) {
             throw link_refusal("first_day_taken");
         }
     }
@@ -139,15 +141,15 @@ Json issue_ticket(Gateway& gateway, Call& call) {
         }
         audit_object(gateway, call, link);
         gateway.charge(call, "tickets");
-        std::vector<Row> others = links_of_card(gateway.db(), digest);
-        const std::optional<Row> last =
+        std::vector<CardLink> others = links_of_card(gateway.db(), digest);
+        const std::optional<CardLink> last =
             others.empty() ? std::nullopt : std::optional(others.front());
         std::erase_if(others, is_continuable);  // only the consent will name the account
         start_of_link(others, text_of_day(first_day));
-        if (last && (last->text("reason") == "provider" || !last->is_null("ended_by_staff"))) {
+        if (last && (last->state == LinkState::unlinked || last->is_ended_by_staff)) {
             const Json preview = json_object(
                 {{"hint", card.hint},
-                 {"ended", last->integer("ended")},
+                 {"ended", last->ended.value()},
                  {"first_day", or_null(text_of_day(first_day))}}
             );
             need_approval(
@@ -176,16 +178,16 @@ void need_unlinking_approval(
     Gateway& gateway,
     const Call& call,
     const std::string& key,
-    const std::vector<Row>& links,
+    const std::vector<CardLink>& links,
     TimeS until
 ) {
     std::int64_t rides = 0;
-    for (const Row& link : links) {
-        rides += count_unsent_rides(gateway.db(), link.text("id"), until);
+    for (const CardLink& link : links) {
+        rides += count_unsent_rides(gateway.db(), link.id, until);
     }
     if (rides > 0) {
         const Json preview =
-            json_object({{"hint", links.front().text("hint")}, {"until", until}, {"rides", rides}});
+            json_object({{"hint", links.front().hint}, {"until", until}, {"rides", rides}});
         need_approval(
             gateway,
             call,
@@ -212,32 +214,30 @@ Json end_links_of_card(Gateway& gateway, Call& call) {
     gateway.db().transaction([&] {
         ended.clear();
         gateway.db().run("DELETE FROM tickets" + where, {key});
-        const auto live =
-            gateway.db().all("SELECT * FROM links" + where + " AND ended IS NULL", {key});
+        const auto live = find_card_links(gateway.db(), where + " AND ended IS NULL", {key});
         need_unlinking_approval(gateway, call, key, live, until);
-        for (const Row& link : live) {
-            gateway.db().run(
-                "UPDATE links SET covers_until = $2, ended_by_staff = $3"
-                " WHERE id = $1 AND ended IS NULL",
-                {link.text("id"),
-                 until > 0 ? std::min(until, now()) : SqlValue(),
-                 call.staff ? call.staff->number : SqlValue()}
+        for (const CardLink& link : live) {
+            prepare_provider_ending(
+                gateway.db(),
+                link.id,
+                until > 0 ? std::optional(std::min(until, now())) : std::nullopt,
+                call.staff ? std::optional(call.staff->number) : std::nullopt
             );
-            if (end_link(gateway, LinkSide::provider, link.text("id"), "provider")) {
-                ended.push_back(link.text("id"));
-                audit_object(gateway, call, link.text("id"));
+            if (end_link(gateway, LinkSide::provider, link.id, LinkState::unlinked)) {
+                ended.push_back(link.id);
+                audit_object(gateway, call, link.id);
             }
         }
         if (ended.empty() && until == 0) {
-            const auto covering = gateway.db().all(
-                "SELECT * FROM links" + where +
-                    " AND (covers_until > 0 OR reason IN ('lost', 'account_unknown'))",
+            const auto covering = find_card_links(
+                gateway.db(),
+                where + " AND (covers_until > 0 OR reason IN ('lost', 'account_unknown'))",
                 {key}
             );
             need_unlinking_approval(gateway, call, key, covering, until);
-            for (const Row& link : covering) {
-                audit_object(gateway, call, link.text("id"));
-                end_link(gateway, LinkSide::provider, link.text("id"), "user");
+            for (const CardLink& link : covering) {
+                audit_object(gateway, call, link.id);
+                end_link(gateway, LinkSide::provider, link.id, LinkState::withdrawn);
             }
         }
     });
@@ -277,19 +277,18 @@ struct FormerLink {
 struct LinkStart {
     TimeS since = 0;
     TimeS erased = 0;
-    std::optional<Row> continued = {};  // whose rides the new link takes over
-    bool resumes = false;               // an interrupted link
+    std::optional<CardLink> continued = {};  // whose rides the new link takes over
+    bool resumes = false;                    // an interrupted link
 };
 
 // Whether all these links had ended by then. An ending that was learned just after a restore
 // happened at some time in the lost period.
-bool had_all_ended(Gateway& gateway, const std::vector<Row>& links, TimeS time) {
+bool had_all_ended(Gateway& gateway, const std::vector<CardLink>& links, TimeS time) {
     const auto lost = last_restore(gateway);
-    return std::ranges::all_of(links, [&](const Row& link) {
-        const TimeS ended = link.is_null("ended") ? time_s_max : link.integer("ended");
+    return std::ranges::all_of(links, [&](const CardLink& link) {
+        const TimeS ended = link.ended.value_or(time_s_max);
         const bool is_relearned = lost && ended <= lost->until + relearning_s;
-        return ended <= time ||
-               (is_relearned && std::max(link.integer("since"), lost->from) <= time);
+        return ended <= time || (is_relearned && std::max(link.since, lost->from) <= time);
     });
 }
 
@@ -300,27 +299,27 @@ LinkStart plan_link_start(
     const std::string& peer,
     const Consent& consent,
     const FormerLink& former,
-    std::vector<Row> links
+    std::vector<CardLink> links
 ) {
-    const auto is_own = [&](const Row& link) {
-        return link.text("account") == consent.account && link.text("peer") == peer;
+    const auto is_own = [&](const CardLink& link) {
+        return link.account.hex() == consent.account && link.peer == peer;
     };
     LinkStart start{.erased = former.erased};
     if (!links.empty() && is_own(links.front())) {
-        const Row& latest = links.front();
-        const bool is_renewal_lost = latest.text("reason") == "renewed" && former.since > 0;
-        start.resumes = is_renewal_lost || is_interruption(latest.text("reason"));
-        start.erased = std::max(start.erased, latest.integer("erased"));
-        if (start.resumes || latest.is_null("ended")) {
+        const CardLink& latest = links.front();
+        const bool is_renewal_lost = latest.state == LinkState::renewed && former.since > 0;
+        start.resumes = is_renewal_lost || is_interruption(latest.state);
+        start.erased = std::max(start.erased, latest.erased.value_or(0));
+        if (start.resumes || !latest.ended) {
             start.continued = latest;
         }
     }
-    std::erase_if(links, [&](const Row& link) {
+    std::erase_if(links, [&](const CardLink& link) {
         return start.resumes && is_own(link) && is_continuable(link);
     });
     start.since = start_of_link(links, consent.first_day);
     if (start.continued) {
-        start.since = std::min(start.since, start.continued->integer("since"));
+        start.since = std::min(start.since, start.continued->since);
     } else if (former.since > 0 && had_all_ended(gateway, links, former.since)) {
         start.since = std::min(start.since, former.since);
         start.resumes = true;
@@ -375,21 +374,18 @@ TimeS store_link(
     db.lock("cards of " + consent.account);
     // With a spare ticket, a clerk could take the card from its new holder.
     db.run("DELETE FROM tickets WHERE card = $1 AND by_staff = 1", {card});
-    const std::vector<Row> links = links_of_card(db, card);
+    const std::vector<CardLink> links = links_of_card(db, card);
     const LinkStart start = plan_link_start(gateway, peer, consent, former, links);
     if (start.continued) {
-        const std::string& older = start.continued->text("id");
+        const std::string& older = start.continued->id;
         delete_unsent_rides(db, older, scenes);
-        scenes = terms.renewed_scenes(scenes, CardLink(*start.continued));
+        scenes = terms.renewed_scenes(scenes, *start.continued);
         move_rides(db, older, id);
-        end_link(gateway, LinkSide::provider, older, "renewed");
-    } else if (!links.empty() && links.front().is_null("ended")) {
-        const std::string& older = links.front().text("id");
-        const TimeS until = std::min(start.since, now()) - 1;
-        db.run(
-            "UPDATE links SET covers_until = $2 WHERE id = $1 AND ended IS NULL", {older, until}
-        );
-        end_link(gateway, LinkSide::provider, older, "replaced");
+        end_link(gateway, LinkSide::provider, older, LinkState::renewed);
+    } else if (!links.empty() && !links.front().ended) {
+        const std::string& older = links.front().id;
+        prepare_provider_ending(db, older, std::min(start.since, now()) - 1);
+        end_link(gateway, LinkSide::provider, older, LinkState::replaced);
     }
     const auto cards = db.all(
         "SELECT id FROM links WHERE account = $1 AND ended IS NULL AND kind = $2",
@@ -398,21 +394,19 @@ TimeS store_link(
     if (std::ssize(cards) >= cards_per_account_max) {
         throw link_refusal("too_many_cards");
     }
-    db.run(
-        "INSERT INTO links (id, peer, account, card, hint, since, terms, consent, changed, kind,"
-        " scenes, erased) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)",
-        {id,
-         peer,
-         consent.account,
-         card,
-         ticket.text("hint"),
-         start.since,
-         consent.terms,
-         to_text(consent.envelope),
-         now(),
-         ticket.text("kind"),
-         scenes,
-         start.erased > 0 ? start.erased : SqlValue()}
+    insert_card_link(
+        db,
+        {.id = id,
+         .peer = peer,
+         .account = consent.account,
+         .card = card,
+         .hint = ticket.text("hint"),
+         .kind = ticket.text("kind"),
+         .scenes = scenes,
+         .terms = consent.terms,
+         .consent = to_text(consent.envelope),
+         .since = start.since,
+         .erased = start.erased > 0 ? std::optional(start.erased) : std::nullopt}
     );
     if (start.continued) {
         purge_facts_of(gateway, consent.account);
@@ -460,24 +454,23 @@ Json accept_consent(Gateway& gateway, const PeerCall& call) {
 }
 
 // The link that the message names, if it is the sender's.
-Row link_of_peer(Gateway& gateway, const PeerCall& call) {
-    auto link = gateway.db().one(
-        "SELECT id, card, account, reason, covers_until FROM links WHERE id = $1 AND peer = $2",
-        {FieldReader(call.message).hex("link", link_id_digits), call.from}
-    );
-    if (!link) {
+CardLink link_of_peer(Gateway& gateway, const PeerCall& call) {
+    const std::string id = FieldReader(call.message).hex("link", link_id_digits);
+    const auto links =
+        find_card_links(gateway.db(), "WHERE id = $1 AND peer = $2", {id, call.from});
+    if (links.empty()) {
         throw link_refusal("link_unknown");
     }
-    return *std::move(link);
+    return links.front();
 }
 
 // How many of the link's recent rides have each outcome, by day. It names no station or time.
-Json count_link_days(Database& db, const Row& link) {
+Json count_link_days(Database& db, const CardLink& link) {
     std::set<std::string> ids;
     for (const Row& row : db.all(
              "SELECT id FROM links WHERE card = $1 AND account = $2 AND (id = $3 OR reason = "
              "'renewed')",
-             {link.text("card"), link.text("account"), link.text("id")}
+             {link.card, link.account.hex(), link.id}
          )) {
         ids.insert(row.text("id"));
     }
@@ -490,7 +483,7 @@ Json count_link_days(Database& db, const Row& link) {
     for (const Row& row : run_in_bulk(
              db,
              "SELECT day, account, facts FROM fact_days WHERE account = $1 AND day IN ({})",
-             {blob_of(UserId::from_hex(link.text("account")).value())},
+             {blob_of(link.account)},
              days
          )) {
         for (const facts::Fact& fact : facts_in(row)) {
@@ -527,12 +520,12 @@ Json count_link_days(Database& db, const Row& link) {
 }
 
 Json report_link_status(Gateway& gateway, const PeerCall& call) {
-    const Row link = link_of_peer(gateway, call);
-    const LinkRides rides = rides_of_link(gateway.db(), link.text("id"));
+    const CardLink link = link_of_peer(gateway, call);
+    const LinkRides rides = rides_of_link(gateway.db(), link.id);
     const bool wants_days = FieldReader(call.message).boolean("days", false);
     return json_object(
-        {{"reason", or_null(link.text("reason"))},
-         {"covers_until", link.integer("covers_until")},
+        {{"reason", or_null(link.reason)},
+         {"covers_until", link.covers_until.value_or(0)},
          {"days", wants_days ? count_link_days(gateway.db(), link) : Json(nullptr)},
          {"unsent", rides.unsent},
          {"unsent_grams", std::max<Amount>(rides.unsent_grams, 0)},
@@ -567,7 +560,7 @@ Json report_consents(Gateway& gateway, const PeerCall& call) {
 }
 
 Json report_dispute(Gateway& gateway, const PeerCall& call) {
-    const std::string link = link_of_peer(gateway, call).text("id");
+    const std::string link = link_of_peer(gateway, call).id;
     FieldReader in(call.message);
     in.text("link");
     const std::string id = in.hex("dispute", link_id_digits);
@@ -602,10 +595,10 @@ Json report_dispute(Gateway& gateway, const PeerCall& call) {
 }
 
 // REQUIRES: inside a transaction.
-void delete_uncovered_rides(Gateway& gateway, const Row& link) {
+void delete_uncovered_rides(Gateway& gateway, const std::string& link, const std::string& account) {
     lock_facts(gateway.db());
-    delete_unsent_rides(gateway.db(), link.text("id"));
-    purge_facts_of(gateway, link.text("account"));
+    delete_unsent_rides(gateway.db(), link);
+    purge_facts_of(gateway, account);
 }
 
 }  // namespace
@@ -622,92 +615,69 @@ bool void_ticket(Database& db, const std::string& id) {
     return db.run("DELETE FROM tickets WHERE id = $1", {id}) > 0;
 }
 
-StoredEnding store_provider_ending(
+std::optional<EndedLink> end_provider_link(
     Gateway& gateway, const std::string& id, std::string_view reason
 ) {
-    auto link = gateway.db().one(
-        "UPDATE links SET ended = $2, changed = $2, reason = $3"
-        " WHERE id = $1 AND ended IS NULL RETURNING id, peer, account, card",
-        {id, now(), reason}
-    );
-    const bool was_live = link.has_value();
-    if (!was_live && !may_keep_cover(reason)) {
-        link = gateway.db().one(
-            "UPDATE links SET changed = $2, reason = $3, covers_until = NULL"
-            " WHERE id = $1 AND (covers_until IS NOT NULL OR (reason IN ('lost', 'account_unknown')"
-            " AND $3 IN ('user', 'renewed'))) RETURNING id, peer, account",
-            {id, now(), reason}
-        );
-    }
-    if (link && reason != "renewed") {
-        delete_uncovered_rides(gateway, *link);
+    const LinkState state = link_state_of(reason);
+    std::optional<EndedLink> link = store_provider_ending(gateway.db(), id, reason);
+    if (link && state != LinkState::renewed) {
+        delete_uncovered_rides(gateway, id, link->account);
     }
     // The withdrawal covers the account's earlier links of this card too.
-    if (was_live && reason == "user") {
-        for (const Row& earlier : gateway.db().all(
-                 "SELECT id FROM links WHERE card = $1 AND account = $2 AND covers_until IS NOT "
-                 "NULL",
-                 {link->text("card"), link->text("account")}
+    if (link && link->was_live && state == LinkState::withdrawn) {
+        for (const CardLink& earlier : find_card_links(
+                 gateway.db(),
+                 "WHERE card = (SELECT card FROM links WHERE id = $1) AND account = $2"
+                 " AND covers_until IS NOT NULL",
+                 {id, link->account}
              )) {
-            end_link(gateway, LinkSide::provider, earlier.text("id"), reason);
+            end_link(gateway, LinkSide::provider, earlier.id, state);
         }
     }
-    return {link, was_live};
+    return link;
 }
 
 void end_links_of_unknown_account(Gateway& gateway, std::string_view account) {
     gateway.db().transaction([&] {
-        for (const Row& link :
-             gateway.db().all("SELECT id FROM links WHERE account = $1", {account})) {
-            end_link(gateway, LinkSide::provider, link.text("id"), "account_unknown");
+        for (const CardLink& link :
+             find_card_links(gateway.db(), "WHERE account = $1", {account})) {
+            end_link(gateway, LinkSide::provider, link.id, LinkState::account_unknown);
         }
     });
 }
 
 void forget_link(Gateway& gateway, const std::string& peer, const std::string& id, TimeS at) {
     Database& db = gateway.db();
-    const auto named = db.one(
-        "SELECT card, account FROM links WHERE id = $1 AND peer = $2 AND COALESCE(erased, 0) < $3",
-        {id, peer, at}
+    const std::vector<CardLink> named = find_card_links(
+        db, "WHERE id = $1 AND peer = $2 AND COALESCE(erased, 0) < $3", {id, peer, at}
     );
-    if (!named) {
+    if (named.empty()) {
         return;
     }
     lock_facts(db);
-    // A link that renewed this one meanwhile has its rides.
-    for (const Row& link : db.all(
-             "UPDATE links SET erased = $3, since = CASE WHEN since > $3 THEN since ELSE $3 + 1 "
-             "END, covers_until = CASE WHEN covers_until > $3 THEN covers_until END "
-             "WHERE card = $1 AND account = $2 AND COALESCE(erased, 0) < $3 RETURNING id",
-             {named->text("card"), named->text("account"), at}
-         )) {
-        forget_rides(db, link.text("id"), at);
-        delete_cases_of_link(gateway, link.text("id"));
+    for (const CardLink& link : store_card_erasure(db, named.front(), at)) {
+        forget_rides(db, link.id, at);
+        delete_cases_of_link(gateway, link.id);
     }
-    purge_facts_of(gateway, named->text("account"));
+    purge_facts_of(gateway, named.front().account.hex());
 }
 
-// This release purges in the transaction that ends or erases a link, but 0.3.0 does not. Either
-// changes the sum of the link's two times, and so enters it into the index `links_unpurged`.
+// This release purges in the transaction that ends or erases a link, but 0.3.0 does not.
 void purge_ended_links(Gateway& gateway) {
     Database& db = gateway.db();
-    for (const Row& due :
-         db.all("SELECT id FROM links WHERE COALESCE(ended, 0) + COALESCE(erased, 0) <> purged"
-                " LIMIT 1000")) {
+    for (const std::string& id : unpurged_links(db)) {
         db.transaction([&] {
             lock_facts(db);
-            for (const Row& link : db.all(
-                     "UPDATE links SET purged = COALESCE(ended, 0) + COALESCE(erased, 0)"
-                     " WHERE id = $1 RETURNING account, erased",
-                     {due.text("id")}
-                 )) {
-                // Release 0.3.0 takes no lock, so a page may have added rides during its erasure.
-                if (!link.is_null("erased")) {
-                    forget_rides(db, due.text("id"), link.integer("erased"));
-                    delete_cases_of_link(gateway, due.text("id"), link.integer("erased") + 1);
-                }
-                purge_facts_of(gateway, link.text("account"));
+            const std::optional<CardLink> link = mark_link_purged(db, id);
+            if (!link) {
+                return;
             }
+            // Release 0.3.0 takes no lock, so a page may have added rides during its erasure.
+            if (link->erased) {
+                forget_rides(db, id, *link->erased);
+                delete_cases_of_link(gateway, id, link->kept_since());
+            }
+            purge_facts_of(gateway, link->account.hex());
         });
     }
 }
@@ -716,12 +686,8 @@ void delete_old_provider_links(Gateway& gateway, TimeS ended_before) {
     // An ended link covers earlier rides only while the wallet shows it, so that the holder can
     // withdraw that consent.
     gateway.db().transaction([&] {
-        for (const Row& link : gateway.db().all(
-                 "UPDATE links SET covers_until = NULL"
-                 " WHERE covers_until IS NOT NULL AND ended < $1 RETURNING id, account",
-                 {now() - endings_repeat_s}
-             )) {
-            delete_uncovered_rides(gateway, link);
+        for (const CardLink& link : end_old_covers(gateway.db(), now() - endings_repeat_s)) {
+            delete_uncovered_rides(gateway, link.id, link.account.hex());
         }
     });
     gateway.delete_in_pages(
@@ -729,10 +695,7 @@ void delete_old_provider_links(Gateway& gateway, TimeS ended_before) {
         now()
     );
     gateway.db().run("DELETE FROM ticket_scenes WHERE id NOT IN (SELECT id FROM tickets)");
-    gateway.delete_in_pages(
-        "DELETE FROM links WHERE id IN (SELECT id FROM links WHERE ended < $1 LIMIT 1000)",
-        ended_before
-    );
+    delete_old_card_links(gateway, ended_before);
 }
 
 void add_provider_links(Gateway& gateway) {

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "tools/gateway/core/gateway.h"
-#include "tools/gateway/ride_data/card_links.h"
+#include "tools/gateway/link_table/card_links.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,9 @@
 #include "tools/gateway/ride_batches/capped_rides.h"
 
 #include "ledger/carbon/activities/cap_windows.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/cap_charges.h"
+#include "tools/gateway/ride_table/ride_table.h"
+#include "tools/gateway/ride_table/ride_values.h"
 
 #include <algorithm>
 #include <ranges>
@@ -34,54 +36,53 @@ using CappedScenes = std::map<std::string, CappedScene>;
 
 // Replays the account's windows, and then corrects its capped rides in the order of their ends.
 Resends resends_of_account(
-    std::vector<Row> rides, const std::string& account, CappedScenes& scenes
+    std::vector<ChargedRide> rides, const std::string& account, CappedScenes& scenes
 ) {
-    if (std::ranges::all_of(rides, [](const Row& ride) { return ride.is_null("capped"); })) {
+    if (std::ranges::all_of(rides, [](const ChargedRide& ride) { return !ride.capped; })) {
         return {};
     }
-    std::erase_if(rides, [&](const Row& ride) { return !scenes.contains(ride.text("scene")); });
+    std::erase_if(rides, [&](const ChargedRide& ride) { return !scenes.contains(ride.scene); });
     tools::ImportedRecord evaluated;
-    const auto evaluate = [&](const Row& ride, std::string_view column) {
-        RideEvaluator& evaluator = scenes.at(ride.text("scene")).evaluator;
+    const auto evaluate = [&](const ChargedRide& ride, const std::optional<std::string>& values) {
+        RideEvaluator& evaluator = scenes.at(ride.scene).evaluator;
         evaluated = {};
-        evaluated.record = ride_record(ride.text("tag"), ride.text(column));
-        const bool is_unknown = ride.is_null(column) || is_concealed(ride.text(column));
+        evaluated.record = ride_record(ride.tag, values.value_or(""));
+        const bool is_unknown = !values || is_concealed(*values);
         const auto choice = is_unknown ? std::nullopt : evaluator.evaluate(evaluated);
         return choice ? evaluator.documents(*choice).methodology : nullptr;
     };
-    std::ranges::sort(rides, {}, [](const Row& ride) {
-        return std::tuple(ride.integer("ended"), ride.text("tag"));
+    std::ranges::sort(rides, {}, [](const ChargedRide& ride) {
+        return std::tie(ride.ended, ride.tag);
     });
     ledger::WindowMap windows;
-    for (const Row& ride : rides) {
-        if (const auto* const version = evaluate(ride, "counted")) {
-            raise_windows(*version, evaluated.record, ride.integer("charged"), windows);
+    for (const ChargedRide& ride : rides) {
+        if (const auto* const version = evaluate(ride, ride.counted)) {
+            raise_windows(*version, evaluated.record, ride.charged, windows);
         }
-        if (const auto* const version = evaluate(ride, "sent")) {
+        if (const auto* const version = evaluate(ride, ride.sent)) {
             raise_windows(*version, evaluated.record, evaluated.micrograms, windows);
         }
     }
     Resends resends;
-    std::string batch;
-    for (const Row& ride : rides) {
-        const bool may_resend =
-            !ride.is_null("capped") && ride_state_of(ride) == RideState::issued &&
-            ride.integer("correctable_until") > now() && !ride.is_null("live") &&
-            (batch.empty() || batch == ride.text("batch"));
-        const auto* const version = may_resend ? evaluate(ride, "counted") : nullptr;
+    std::optional<std::string> batch;
+    for (const ChargedRide& ride : rides) {
+        const bool may_resend = ride.capped && ride.state == RideState::issued &&
+                                ride.correctable_until && *ride.correctable_until > now() &&
+                                ride.has_consent && (!batch || batch == ride.batch);
+        const auto* const version = may_resend ? evaluate(ride, ride.counted) : nullptr;
         if (version == nullptr ||
-            begins_before(*version, evaluated.record, scenes.at(ride.text("scene")).kept_since)) {
+            begins_before(*version, evaluated.record, scenes.at(ride.scene).kept_since)) {
             continue;
         }
         ledger::WindowMap after = windows;
-        lower_windows(*version, evaluated.record, ride.integer("charged"), after);
+        lower_windows(*version, evaluated.record, ride.charged, after);
         const Date date = date_of(*version, evaluated.record);
         const Amount expected =
             charge(*version, evaluated.micrograms, account, evaluated.record.tag.hex(), date, after)
                 .micrograms;
-        if (expected > ride.integer("charged") && expected != ride.integer("capped")) {
-            resends[ride.text("tag")] = expected;
-            batch = ride.text("batch");
+        if (expected > ride.charged && expected != ride.capped) {
+            resends[ride.tag] = expected;
+            batch = ride.batch;
             windows = std::move(after);
         }
     }
@@ -95,10 +96,9 @@ Resends find_resends(Database& db, const std::vector<RideRulesPtr>& current_scen
     for (const RideRulesPtr& rules : current_scenes) {
         scenes.try_emplace(rules->scene.key, *rules);
     }
-    const auto is_changing = [&](const Row& ride) {
-        return !ride.is_null("counted") &&
-               (ride_state_of(ride) == RideState::due ||
-                ride_state_of(ride) == RideState::revoking || !scenes.contains(ride.text("scene")));
+    const auto is_changing = [&](const ChargedRide& ride) {
+        return ride.counted && (ride.state == RideState::due || ride.state == RideState::revoking ||
+                                !scenes.contains(ride.scene));
     };
     Resends resends;
     std::vector<std::string> done;
@@ -106,7 +106,7 @@ Resends find_resends(Database& db, const std::vector<RideRulesPtr>& current_scen
          db.all("SELECT account FROM cap_checks EXCEPT"
                 " SELECT substr(counted, 1, 32) FROM rides WHERE old_batch IS NOT NULL")) {
         const std::string& account = row.text("account");
-        const std::vector<Row> rides = rides_of_account(db, account);
+        const std::vector<ChargedRide> rides = rides_of_account(db, account);
         Resends found = resends_of_account(rides, account, scenes);
         if (found.empty() && std::ranges::none_of(rides, is_changing)) {
             done.push_back(account);

@@ -13,7 +13,12 @@
 #include "tools/gateway/ride_batches/ride_verdicts.h"
 #include "tools/gateway/ride_data/reject_counts.h"
 #include "tools/gateway/ride_data/ride_holds.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/cap_charges.h"
+#include "tools/gateway/ride_table/due_rides.h"
+#include "tools/gateway/ride_table/linked_rides.h"
+#include "tools/gateway/ride_table/old_rides.h"
+#include "tools/gateway/ride_table/ride_table.h"
+#include "tools/gateway/ride_table/ride_values.h"
 #include "tools/lib/client/compose.h"
 #include "tools/lib/rides/closed_accounts.h"
 #include "tools/lib/rides/plausibility.h"
@@ -29,14 +34,14 @@
 namespace tanji::gateway {
 namespace {
 
-using DueRides = std::vector<DueRide>;
+using PlannedRides = std::vector<PlannedRide>;
 
 // Removes and returns the next batch of `rides`, which are sorted by account. It has about `size`
 // rides, or half of all if the rest would be small, and never more than `max`. A batch's totals
 // can become public, so as far as `max` allows, both the batch and the rest are k-anonymous. With
 // `may_wait`, more rides are to come, and it takes none rather than all.
-DueRides take_batch(
-    DueRides& rides, std::size_t size, std::size_t max, std::uint64_t k, bool may_wait
+PlannedRides take_batch(
+    PlannedRides& rides, std::size_t size, std::size_t max, std::uint64_t k, bool may_wait
 ) {
     std::vector<std::pair<std::size_t, Int128>> people;  // where their rides end, and the sum
     for (std::size_t i = 0; i < rides.size(); ++i) {
@@ -63,7 +68,7 @@ DueRides take_batch(
     }
     const auto last =
         rides.begin() + static_cast<std::ptrdiff_t>(may_wait && end == rides.size() ? 0 : end);
-    DueRides taken(std::move_iterator(rides.begin()), std::move_iterator{last});
+    PlannedRides taken(std::move_iterator(rides.begin()), std::move_iterator{last});
     rides.erase(rides.begin(), last);
     return taken;
 }
@@ -109,23 +114,23 @@ private:
     EarningPeriods read_periods() const;
     // False if rides changed under it, or became due in another way. Then another pass is needed.
     bool send_all();
-    bool changes_terms(const Row& row, const ledger::Record& wanted) const;
+    bool changes_terms(const DueRide& due, const ledger::Record& wanted) const;
     bool needs_new_plan(const Answer& refusal, const RideGroup& group);
-    void plan_page(const std::vector<Row>& page);
-    void drop_forbidden(const Row& row);
+    void plan_page(std::span<const DueRide> page);
+    void drop_forbidden(const DueRide& due);
     void send_planned(bool is_last);
-    void send(const RideGroup& group, DueRides rides);
-    bool keep_correctable(const client::Batch& old, DueRides& rides);
-    void submit(const RideGroup& group, const ledger::BatchHeader& header, DueRides rides);
+    void send(const RideGroup& group, PlannedRides rides);
+    bool keep_correctable(const client::Batch& old, PlannedRides& rides);
+    void submit(const RideGroup& group, const ledger::BatchHeader& header, PlannedRides rides);
     std::string signed_batch(
         const std::string& id,
         const std::vector<tools::ImportedRecord>& records,
         const RideGroup& group,
         const ledger::BatchHeader& header
     ) const;
-    void revoke(const std::string& batch, std::span<const DueRide> rides);
+    void revoke(const std::string& batch, std::span<const PlannedRide> rides);
     void queue_and_deliver(const std::string& id, const Submission& submission);
-    void settle(std::span<const DueRide> rides, RideState state);
+    void settle(std::span<const PlannedRide> rides, RideState state);
     void alarm_refusal(const Answer& answer) const;
 
     Gateway& gateway_;
@@ -136,7 +141,7 @@ private:
     RideRulesPtr rules_;
     std::optional<RideEvaluator> evaluator_;
     EarningPeriods periods_;
-    std::map<RideGroup, DueRides> planned_;  // each by account
+    std::map<RideGroup, PlannedRides> planned_;  // each by account
     std::set<Day> uncovered_;
     RideRefusals refusals_;
     std::set<std::string> unrevocable_;  // tags of records that count nothing
@@ -163,25 +168,24 @@ void RideRun::send_in_passes() {
 // Whether a correction moves the ride into another period of the programme's earning terms. The
 // ledger pays a correction by its old batch's terms, so such a ride is revoked and then submitted
 // as a new one. That is not done if its deadline is near, or its record cannot be revoked.
-bool RideRun::changes_terms(const Row& row, const ledger::Record& wanted) const {
-    const std::string& tag = row.text("tag");
-    return !is_concealed(row.text("counted")) &&
-           periods_.start_of(ride_record(tag, row.text("counted")).end) !=
-               periods_.start_of(wanted.end) &&
-           rules_->days_left(wanted.start, wanted.end) >= 1 && !unrevocable_.contains(tag);
+bool RideRun::changes_terms(const DueRide& due, const ledger::Record& wanted) const {
+    const std::string& counted = due.counted.value();
+    return !is_concealed(counted) &&
+           periods_.start_of(ride_record(due.tag, counted).end) != periods_.start_of(wanted.end) &&
+           rules_->days_left(wanted.start, wanted.end) >= 1 && !unrevocable_.contains(due.tag);
 }
 
 // Applies the erasure or the end of this ride's link.
-void RideRun::drop_forbidden(const Row& row) {
+void RideRun::drop_forbidden(const DueRide& due) {
     db_.transaction([&] {
         lock_facts(db_);
-        if (row.integer("ended") <= row.integer("erased")) {
-            forget_rides(db_, row.text("link"), row.integer("erased"));
+        if (due.is_erased()) {
+            forget_rides(db_, due.link.value(), due.erased_until.value());
         } else {
-            delete_unsent_rides(db_, row.text("link"));
-            is_complete_ = is_complete_ && row.is_null("counted");
+            delete_unsent_rides(db_, due.link.value());
+            is_complete_ = is_complete_ && !due.counted;
         }
-        purge_facts_of(gateway_, row.text(row.is_null("account") ? "person" : "account"));
+        purge_facts_of(gateway_, due.account.value_or(due.person));
     });
 }
 
@@ -193,30 +197,30 @@ void RideRun::drop_forbidden(const Row& row) {
 //     no `wanted`                 a revocation: the group has only the old batch
 //
 // Values that the verifier has refused count as not wanted. Held and paired rides stay due.
-void RideRun::plan_page(const std::vector<Row>& page) {
+void RideRun::plan_page(std::span<const DueRide> page) {
     const Amount grams = gateway_.state<RideSetup>().settings.daily_grams;
     const DayTotals heavy = heavy_days(db_, page, grams * micrograms_per_gram);
     const std::map<std::string, RideHold> held = held_rides(gateway_, page);
     const std::set<std::string> paired =
         has_ride_pairs(db_) ? paired_tags(db_, tags_of(page)) : std::set<std::string>();
-    std::map<RideState, DueRides> settled;
-    for (const Row& row : page) {
-        DueRide ride{row.text("tag"), row.text("wanted"), row.integer("n")};
-        ride.ledger_tag = row.text("ledger_tag");
-        const bool is_counted = !row.is_null("counted");
-        RideGroup group{0, is_counted ? row.text("batch") : "", {}, {}};
+    std::map<RideState, PlannedRides> settled;
+    for (const DueRide& due : page) {
+        PlannedRide ride{due.tag, due.wanted.value_or(""), due.index.value_or(0)};
+        ride.ledger_tag = due.ledger_tag.value_or("");
+        const bool is_counted = due.counted.has_value();
+        RideGroup group{0, is_counted ? due.batch.value() : "", {}, {}};
         if (is_counted && rules_->is_of_meters()) {
             group.age_rank = ~read_u64(from_hex(group.old_batch).value());  // IDs begin with a time
         }
-        if (row.integer("ended") <= row.integer("erased")) {
-            drop_forbidden(row);
+        if (due.is_erased()) {
+            drop_forbidden(due);
             continue;
         }
         const bool waits = held.contains(ride.tag) || paired.contains(ride.tag);
-        const bool has_room = resends_.contains(ride.tag) && !row.is_null("live") && !waits;
-        const std::optional<RideState> state = is_refused(row) && unrevocable_.contains(ride.tag)
+        const bool has_room = resends_.contains(ride.tag) && due.has_consent && !waits;
+        const std::optional<RideState> state = due.is_refused() && unrevocable_.contains(ride.tag)
                                                    ? RideState::wrong
-                                                   : settled_state(row);
+                                                   : due.settled_state();
         if (state && !(has_room && state == RideState::issued)) {
             settled[*state].push_back(std::move(ride));
             continue;
@@ -224,9 +228,9 @@ void RideRun::plan_page(const std::vector<Row>& page) {
         if (waits) {
             continue;
         }
-        if (!ride.wanted.empty() && !is_refused(row)) {
-            if (row.is_null("live")) {
-                drop_forbidden(row);
+        if (due.wanted && !due.is_refused()) {
+            if (!due.has_consent) {
+                drop_forbidden(due);
                 continue;
             }
             tools::ImportedRecord evaluated;
@@ -243,16 +247,15 @@ void RideRun::plan_page(const std::vector<Row>& page) {
                 continue;
             }
             ride.micrograms = evaluated.micrograms;
-            if (!is_counted || !changes_terms(row, record)) {
+            if (!is_counted || !changes_terms(due, record)) {
                 group.region = record.region;
                 group.month = civil_from_day(day);
                 group.month.day = 1;
                 group.documents = *documents;
                 group.terms = periods_.start_of(record.end);
-                group.is_resent = !is_counted && !row.is_null("batch");
+                group.is_resent = !is_counted && due.batch;
                 group.is_heavy =
-                    !has_room &&
-                    heavy.contains({row.text("person"), tools::day_of_total(record.end)});
+                    !has_room && heavy.contains({due.person, tools::day_of_total(record.end)});
             }
         }
         planned_[group].push_back(std::move(ride));
@@ -278,7 +281,7 @@ void RideRun::send_planned(bool is_last) {
             if (!is_last && rides.size() < size + size / 2) {
                 break;
             }
-            DueRides batch = take_batch(rides, size, max, rules_->k_anonymity, !is_last);
+            PlannedRides batch = take_batch(rides, size, max, rules_->k_anonymity, !is_last);
             const std::size_t records = batch.size();
             if (records == 0) {
                 break;
@@ -297,7 +300,7 @@ bool RideRun::send_all() {
     uncovered_.clear();
     refusals_.clear();
     for (auto page = due_rides(db_, scene_, ""); !page.empty() && !gateway_.is_stopping();
-         page = due_rides(db_, scene_, page.back().text("person"))) {
+         page = due_rides(db_, scene_, page.back().person)) {
         plan_page(page);
         send_planned(false);
     }
@@ -317,7 +320,7 @@ bool RideRun::send_all() {
     return is_complete_;
 }
 
-void RideRun::send(const RideGroup& group, DueRides rides) try {
+void RideRun::send(const RideGroup& group, PlannedRides rides) try {
     if (rides.empty() || gateway_.is_stopping()) {
         return;
     }
@@ -341,11 +344,11 @@ void RideRun::send(const RideGroup& group, DueRides rides) try {
 // Keeps only the rides whose records in `old` can still be corrected or revoked, and returns
 // whether there are any. If the ledger has erased a record, its ride is erased too. If the record
 // no longer counts, the next pass submits its ride as a new one.
-bool RideRun::keep_correctable(const client::Batch& old, DueRides& rides) {
+bool RideRun::keep_correctable(const client::Batch& old, PlannedRides& rides) {
     const RecordIndexes erased = record_indexes(old.erased);
     const RecordIndexes released = record_indexes(old.released);
-    DueRides gone;
-    std::erase_if(rides, [&](const DueRide& ride) {
+    PlannedRides gone;
+    std::erase_if(rides, [&](const PlannedRide& ride) {
         if (erased.contains(ride.index) && !ride.wanted.empty()) {
             db_.transaction([&] { erase_rides(gateway_, old.id, {ride.index}); });
             return true;
@@ -407,10 +410,12 @@ bool RideRun::needs_new_plan(const Answer& refusal, const RideGroup& group) {
 // Submits one batch or correction. The ledger refuses a whole batch for one bad record, and would
 // log that refusal. So this repeats the dry run, and each time removes the rides that it objects
 // to, until the rest passes.
-void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, DueRides rides) {
+void RideRun::submit(
+    const RideGroup& group, const ledger::BatchHeader& header, PlannedRides rides
+) {
     constexpr std::string_view target = "/v1/activities";
     std::vector<tools::ImportedRecord> records;
-    for (const DueRide& ride : rides) {
+    for (const PlannedRide& ride : rides) {
         tools::ImportedRecord& evaluated = records.emplace_back();
         evaluated.record =
             ride_record(ride.ledger_tag.empty() ? ride.tag : ride.ledger_tag, ride.wanted);
@@ -465,7 +470,7 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
                 return local_day(each.record.start, rules_->methodology.utc_offset_minutes);
             };
             const Day first = day(std::ranges::min(records, {}, day));
-            DueRides late;
+            PlannedRides late;
             drop([&](std::size_t i) {
                 const bool is_late = day(records[i]) == first;
                 if (is_late) {
@@ -522,9 +527,9 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
 }
 
 // A record that never counted, such as a capped one, cannot be revoked. Bisection finds it.
-void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
+void RideRun::revoke(const std::string& batch, std::span<const PlannedRide> rides) {
     std::vector<std::uint32_t> records;
-    for (const DueRide& ride : rides) {
+    for (const PlannedRide& ride : rides) {
         records.push_back(static_cast<std::uint32_t>(ride.index));
     }
     const std::string id = tools::new_id(now() * ms_per_s).hex();
@@ -535,14 +540,14 @@ void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
     const Answer dry_run = gateway_.node().dry_run("/v1/commands", body);
     need_reconciled(gateway_, "rides");
     // A ride that is revoked although it is wanted (see changes_terms()) needs another pass.
-    is_complete_ = is_complete_ && std::ranges::all_of(rides, [](const DueRide& ride) {
+    is_complete_ = is_complete_ && std::ranges::all_of(rides, [](const PlannedRide& ride) {
                        return ride.wanted.empty();
                    });
     if (dry_run.code() == "index_invalid" && rides.size() > 1) {
         revoke(batch, rides.first(rides.size() / 2));
         revoke(batch, rides.subspan(rides.size() / 2));
     } else if (dry_run.code() == "index_invalid" || dry_run.code() == "batch_state") {
-        for (const DueRide& ride : rides) {
+        for (const PlannedRide& ride : rides) {
             if (ride.wanted.empty()) {
                 settle({&ride, 1}, RideState::cancelled);
             } else {
@@ -573,7 +578,7 @@ void RideRun::queue_and_deliver(const std::string& id, const Submission& submiss
 }
 
 // Calls settle_due_rides(), and counts the rides that earn nothing.
-void RideRun::settle(std::span<const DueRide> rides, RideState state) {
+void RideRun::settle(std::span<const PlannedRide> rides, RideState state) {
     if (rides.empty()) {
         return;
     }
@@ -632,10 +637,7 @@ void send_due_rides(Gateway& gateway) {
     steps.run([&] { derive_due(gateway); });
     setup.invalidate();
     reconcile(gateway, "rides");
-    std::set<std::string> due_scenes;
-    for (const Row& row : first_due_rides(db)) {
-        due_scenes.insert(row.text("scene"));
-    }
+    std::map<std::string, TimeS> due_scenes = first_due_rides(db);
     if (!due_scenes.empty()) {
         learn_endings(gateway);
     }
@@ -653,7 +655,7 @@ void send_due_rides(Gateway& gateway) {
             current_scenes.push_back(setup.rules(gateway, scene.key));
         });
     }
-    for (const std::string& scene : due_scenes) {
+    for (const std::string& scene : std::views::keys(due_scenes)) {
         gateway.alarm(
             "scene_unknown",
             scene,

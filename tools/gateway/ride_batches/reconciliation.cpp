@@ -4,6 +4,10 @@
 #include "tools/gateway/intake/pairing.h"
 #include "tools/gateway/ride_batches/ride_verdicts.h"
 #include "tools/gateway/ride_data/ride_holds.h"
+#include "tools/gateway/ride_table/cap_charges.h"
+#include "tools/gateway/ride_table/due_rides.h"
+#include "tools/gateway/ride_table/lost_rides.h"
+#include "tools/gateway/ride_table/sent_rides.h"
 
 #include <algorithm>
 #include <unordered_map>
@@ -76,10 +80,7 @@ void rewind_rides(Gateway& gateway, const LedgerCut& cut) {
 class RideReconciliation {
 public:
     explicit RideReconciliation(Gateway& gateway) : gateway_(gateway), db_(gateway.db()) {
-        std::map<std::string, TimeS> first_due;  // by scene
-        for (const Row& row : first_due_rides(db_)) {
-            first_due[row.text("scene")] = row.integer("ended");
-        }
+        std::map<std::string, TimeS> first_due = first_due_rides(db_);
         for (const RideRulesPtr& rules : gateway.state<RideSetup>().last_valid_rules(gateway)) {
             since_ = std::min(since_, rules->kept_since());
             TimeS& due =

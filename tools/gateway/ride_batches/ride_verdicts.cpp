@@ -4,7 +4,9 @@
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/ride_data/fact_page.h"
 #include "tools/gateway/ride_data/ride_holds.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/cap_charges.h"
+#include "tools/gateway/ride_table/ride_table.h"
+#include "tools/gateway/ride_table/sent_rides.h"
 
 #include <algorithm>
 

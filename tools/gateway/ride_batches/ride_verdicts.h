@@ -5,7 +5,8 @@
 
 #include "tools/gateway/core/ledger_reads.h"
 #include "tools/gateway/ride_data/ride_rules.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/lost_rides.h"
+#include "tools/gateway/ride_table/ride_table.h"
 
 namespace tanji::gateway {
 

@@ -4,7 +4,9 @@
 #include "tools/gateway/ride_data/deliveries.h"
 #include "tools/gateway/ride_data/fact_rows.h"
 #include "tools/gateway/ride_data/ride_holds.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/ride_table.h"
+#include "tools/gateway/ride_table/ride_values.h"
+#include "tools/gateway/ride_table/wanted_rides.h"
 #include "tools/lib/base/format.h"
 
 #include <algorithm>
@@ -152,8 +154,9 @@ void FactPage::read_days(std::vector<AccountDay> days) {
         const CardLink* const old = link(fact.link);
         const CardLink* next = nullptr;
         for (const CardLink* const other : accounts_[fact.account]) {
-            if (old != nullptr && old->is_renewed && other->card == old->card &&
-                !other->is_renewed && other->since <= std::max(old->since, other->erased + 1) &&
+            if (old != nullptr && old->state == LinkState::renewed && other->card == old->card &&
+                other->state != LinkState::renewed &&
+                other->since <= std::max(old->since, other->kept_since()) &&
                 other->ended.value_or(time_s_max) >= old->ended) {
                 next = other;
             }

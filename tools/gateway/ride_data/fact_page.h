@@ -15,11 +15,11 @@
 
 #pragma once
 
-#include "tools/gateway/ride_data/card_links.h"
+#include "tools/gateway/link_table/card_links.h"
 #include "tools/gateway/ride_data/due_days.h"
 #include "tools/gateway/ride_data/reject_counts.h"
-#include "tools/gateway/ride_data/ride_table.h"
 #include "tools/gateway/ride_data/ride_valuer.h"
+#include "tools/gateway/ride_table/ride_table.h"
 #include "tools/lib/facts/derive.h"
 
 #include <cstdint>

@@ -3,7 +3,8 @@
 
 #include "tools/gateway/ride_data/fact_page.h"
 #include "tools/gateway/ride_data/ride_pairs.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/ride_table.h"
+#include "tools/gateway/ride_table/ride_values.h"
 #include "tools/lib/base/format.h"
 
 #include <algorithm>
@@ -103,7 +104,7 @@ void FactPage::purge(const std::vector<Fact*>& facts) {
         std::erase_if(fact->statements, [&](const auto& each) { return !exists(each.delivery); });
         const CardLink* const of_fact = link(fact->link);
         const StoredRide* const stored = ride(fact->tag);
-        const bool is_erased = (of_fact != nullptr && fact->end <= of_fact->erased) ||
+        const bool is_erased = (of_fact != nullptr && fact->end < of_fact->kept_since()) ||
                                (stored != nullptr && stored->state == RideState::erased);
         const bool is_needed = fact->kind == Fact::Kind::entry
                                    ? needed_entries.contains({fact->link, fact->end})

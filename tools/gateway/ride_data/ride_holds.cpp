@@ -1,6 +1,7 @@
 #include "tools/gateway/ride_data/ride_holds.h"
 
 #include "tools/gateway/core/recovery.h"
+#include "tools/gateway/ride_table/ride_values.h"
 
 #include <ranges>
 
@@ -119,7 +120,7 @@ void review_ride_holds(
 ) {
     StoredHolds changed;
     std::vector<SqlValues> ended;
-    std::vector<DueRide> revealed;
+    std::vector<PlannedRide> revealed;
     std::map<std::string, std::string> unsent;
     for (const Row& ride : run_in_bulk(
              db,
@@ -144,7 +145,8 @@ void review_ride_holds(
         if (!wanted.empty() && hold.moved_to == journey_of(wanted)) {
             hold.moved_to.clear();
         }
-        const bool agrees = concealed(on_ledger) == (is_refused(ride) ? "" : concealed(wanted));
+        const bool is_revoked = is_refused(wanted, ride.text("refused"));
+        const bool agrees = concealed(on_ledger) == (is_revoked ? "" : concealed(wanted));
         hold.is_doubted = hold.is_doubted && !agrees && !restated.contains(tag);
         if (agrees) {
             hold.restated.clear();
@@ -188,32 +190,33 @@ void share_ride_holds(Database& db, std::span<const RidePair> pairs) {
     review_ride_holds(db, tags);
 }
 
-std::map<std::string, RideHold> held_rides(Gateway& gateway, const std::vector<Row>& due) {
+std::map<std::string, RideHold> held_rides(Gateway& gateway, std::span<const DueRide> due) {
     Database& db = gateway.db();
     const StoredHolds holds = has_ride_holds(db) ? read_holds(db, tags_of(due)) : StoredHolds();
     const std::optional<LostPeriod> open = recovery_hold(gateway);
     std::map<std::string, RideHold> held;
-    for (const Row& ride : due) {
-        const std::string& tag = ride.text("tag");
-        const auto hold = holds.find(tag);
+    for (const DueRide& ride : due) {
+        const auto hold = holds.find(ride.tag);
         if (hold != holds.end() &&
             (hold->second.is_doubted ||
-             (is_careful(gateway) && hold->second.has_undone(ride.text("wanted"))))) {
-            held[tag] = RideHold::until_restated;
-        } else if (open && ride.integer("ended") <= open->until) {
-            held[tag] = RideHold::until_finished;
+             (is_careful(gateway) && ride.wanted && hold->second.has_undone(*ride.wanted)))) {
+            held[ride.tag] = RideHold::until_restated;
+        } else if (open && ride.ended <= open->until) {
+            held[ride.tag] = RideHold::until_finished;
         }
     }
     return held;
 }
 
-void release_rides(Database& db, const std::vector<Row>& due) {
+void release_rides(Database& db, std::span<const DueRide> due) {
     StoredHolds holds = read_holds(db, tags_of(due));
-    for (const Row& ride : due) {
-        StoredHold& hold = holds[ride.text("tag")];
+    for (const DueRide& ride : due) {
+        StoredHold& hold = holds[ride.tag];
         hold.is_doubted = false;
-        remove_values(hold.undone, ride.text("wanted"));
-        remove_values(hold.restated, ride.text("wanted"));
+        if (ride.wanted) {
+            remove_values(hold.undone, *ride.wanted);
+            remove_values(hold.restated, *ride.wanted);
+        }
     }
     write_holds(db, holds);
 }

@@ -16,7 +16,9 @@
 #pragma once
 
 #include "tools/gateway/ride_data/ride_pairs.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/due_rides.h"
+#include "tools/gateway/ride_table/lost_rides.h"
+#include "tools/gateway/ride_table/wanted_rides.h"
 
 #include <map>
 #include <set>
@@ -50,9 +52,9 @@ enum class RideHold : std::uint8_t {
     until_restated,  // the second or third
 };
 // The held ones among a page of due_rides(), by tag.
-std::map<std::string, RideHold> held_rides(Gateway& gateway, const std::vector<Row>& due);
+std::map<std::string, RideHold> held_rides(Gateway& gateway, std::span<const DueRide> due);
 // A person has decided that the `wanted` of these due rides is right.
-void release_rides(Database& db, const std::vector<Row>& due);
+void release_rides(Database& db, std::span<const DueRide> due);
 
 // Deletes the holds of erased and deleted rides. It needs no lock.
 void delete_orphaned_holds(Database& db);

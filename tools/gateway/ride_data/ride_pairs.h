@@ -8,7 +8,7 @@
 
 #pragma once
 
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/wanted_rides.h"
 
 #include <set>
 #include <span>

@@ -1,6 +1,6 @@
 #include "tools/gateway/ride_data/ride_valuer.h"
 
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/ride_values.h"
 #include "tools/lib/rides/plausibility.h"
 #include "tools/lib/table/encoding.h"
 

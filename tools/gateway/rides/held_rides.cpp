@@ -3,6 +3,7 @@
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/ride_data/deliveries.h"
 #include "tools/gateway/ride_data/ride_holds.h"
+#include "tools/gateway/ride_table/due_rides.h"
 
 #include <algorithm>
 
@@ -28,10 +29,10 @@ std::int64_t delivery_of_ride(FactPage& page, const std::string& tag) {
     return best.second;
 }
 
-// Visits the held rides that differ from the ledger, as rows of due_rides(), a page at a time.
+// Visits the held rides that differ from the ledger, a page at a time.
 void each_held_group(
     Gateway& gateway,
-    const std::function<void(const RideRules&, HeldGroup, const std::vector<Row>&)>& visit
+    const std::function<void(const RideRules&, HeldGroup, std::span<const DueRide>)>& visit
 ) {
     Database& db = gateway.db();
     if (!gateway.has("rides") || (!recovery_hold(gateway) && !has_ride_holds(db))) {
@@ -41,20 +42,20 @@ void each_held_group(
     for (const RideRulesPtr& rules : gateway.state<RideSetup>().all_rules(gateway)) {
         const std::string& scene = rules->scene.key;
         for (auto due = due_rides(db, scene, ""); !due.empty();
-             due = due_rides(db, scene, due.back().text("person"))) {
+             due = due_rides(db, scene, due.back().person)) {
             const std::map<std::string, RideHold> held = held_rides(gateway, due);
             const auto tags = std::views::keys(held);
             FactPage page(gateway);
             page.load({}, {tags.begin(), tags.end()});
-            std::map<HeldGroup, std::vector<Row>> groups;
-            for (const Row& ride : due) {
-                const std::string& tag = ride.text("tag");
-                if (!held.contains(tag) || settled_state(ride)) {
+            std::map<HeldGroup, std::vector<DueRide>> groups;
+            for (const DueRide& ride : due) {
+                const std::string& tag = ride.tag;
+                if (!held.contains(tag) || ride.settled_state()) {
                     continue;
                 }
                 const HeldGroup group{held.at(tag), delivery_of_ride(page, tag)};
                 // A ride whose facts were deleted stays held: missing facts revoke nothing.
-                if (group != HeldGroup(RideHold::until_restated, 0) || !ride.is_null("wanted")) {
+                if (group != HeldGroup(RideHold::until_restated, 0) || ride.wanted) {
                     groups[group].push_back(ride);
                 }
             }
@@ -65,23 +66,20 @@ void each_held_group(
     }
 }
 
-void add_held_ride(HeldRides& sum, const Row& ride, const EarningPeriods& periods) {
-    const auto points = [&](std::string_view column) {
-        return periods.points_for(
-            ride.integer(column) / micrograms_per_gram, ride.integer("ended")
-        );
+void add_held_ride(HeldRides& sum, const DueRide& ride, const EarningPeriods& periods) {
+    const auto points = [&](Amount micrograms) {
+        return periods.points_for(micrograms / micrograms_per_gram, ride.ended);
     };
-    const Int128 change = (ride.is_null("wanted") || is_refused(ride) ? 0 : points("micrograms")) -
-                          (ride.is_null("counted") ? 0 : points("micrograms_before"));
+    const Int128 change = (ride.wanted && !ride.is_refused() ? points(ride.micrograms) : 0) -
+                          (ride.counted ? points(ride.micrograms_before) : 0);
     ++sum.count;
     (change > 0 ? sum.points_added : sum.points_taken) += std::max(change, -change);
 }
 
 // The last day on which the ledger accepts a command for the ride.
-Day deadline_of_ride(const Row& ride, const RideRules& rules) {
-    const TimeS end = ride.integer("ended");
-    return ride.is_null("counted") ? today() + rules.days_left(end, end)
-                                   : day_of(end) + rules.correction_days - 1;
+Day deadline_of_ride(const DueRide& ride, const RideRules& rules) {
+    return ride.counted ? day_of(ride.ended) + rules.correction_days - 1
+                        : today() + rules.days_left(ride.ended, ride.ended);
 }
 
 std::map<HeldGroup, HeldRides> sum_held_rides(Gateway& gateway, std::optional<Day>& deadline) {
@@ -91,7 +89,7 @@ std::map<HeldGroup, HeldRides> sum_held_rides(Gateway& gateway, std::optional<Da
         if (periods.empty()) {
             periods = earning_periods(gateway);
         }
-        for (const Row& ride : rides) {
+        for (const DueRide& ride : rides) {
             add_held_ride(sums[group], ride, periods.at(rules.scene.key));
             deadline = std::min(deadline.value_or(INT32_MAX), deadline_of_ride(ride, rules));
         }

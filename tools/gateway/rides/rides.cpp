@@ -17,7 +17,7 @@
 #include "tools/gateway/ride_batches/daily_run.h"
 #include "tools/gateway/ride_batches/reconciliation.h"
 #include "tools/gateway/ride_batches/ride_verdicts.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/ride_table.h"
 #include "tools/gateway/rides/ending_versions.h"
 #include "tools/gateway/rides/held_rides.h"
 #include "tools/gateway/rides/summary.h"

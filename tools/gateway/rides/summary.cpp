@@ -3,7 +3,7 @@
 #include "tools/gateway/core/jobs.h"
 #include "tools/gateway/ride_data/fact_page.h"
 #include "tools/gateway/ride_data/ride_rules.h"
-#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/ride_table/ride_table.h"
 #include "tools/gateway/rides/ending_versions.h"
 #include "tools/gateway/today/summary.h"
 #include "tools/lib/base/format.h"

@@ -1,6 +1,7 @@
 // What staff do when a person withdraws a consent, or wants a keyless account closed. A service key
 // can neither erase nor close, so the gateway only supplies the balances for the signing page.
 
+#include "tools/gateway/link_table/user_links.h"
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/office/approvals.h"
@@ -23,12 +24,12 @@ std::size_t withdraw_links_of(
     Gateway& gateway, const Call& call, const std::string& account, const std::string& only
 ) {
     std::vector<std::string> ids;
-    for (const Row& link : gateway.db().all(
-             "SELECT id FROM user_links WHERE account = $1 AND $2 IN ('', id) "
-             "AND COALESCE(reason, '') NOT IN ('user', 'renewed', 'closed') ORDER BY id",
-             {account, only}
+    for (const UserLink& link : find_user_links(
+             gateway.db(), "WHERE account = $1 AND $2 IN ('', id) ORDER BY id", {account, only}
          )) {
-        ids.push_back(link.text("id"));
+        if (link_states().allows(link.state, LinkState::withdrawn)) {
+            ids.push_back(link.id);
+        }
     }
     if (!ids.empty()) {
         const Json preview = json_object({{"links", ids}});

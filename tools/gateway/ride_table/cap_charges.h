@@ -1,0 +1,52 @@
+// What each ride uses of its methodology's caps, and the table `cap_checks` of the accounts whose
+// caps may have room again (ride_batches/capped_rides.h).
+
+#pragma once
+
+#include "tools/gateway/ride_table/due_rides.h"
+#include "tools/gateway/ride_table/ride_table.h"
+
+#include <cstddef>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace tanji::gateway {
+
+// Copies into `charged` and `capped` what each record uses of the caps, and whether a cap withheld
+// some of it, as of the batch's first `leaves`.
+void store_cap_charges(
+    Database& db, const std::string& batch, std::span<const BatchRecord> records, std::size_t leaves
+);
+// Enters the accounts for which these rides count, before they are corrected or revoked.
+void request_cap_checks(Database& db, std::span<const PlannedRide> rides);
+// The same for the rides that a batch corrects, before its verdict is applied to them.
+void request_cap_checks(Database& db, const std::string& batch);
+void finish_cap_checks(Database& db, const std::vector<std::string>& accounts);
+// Makes an issued ride due with the same values, because its cap has room again.
+void reopen_capped_ride(Database& db, const std::string& tag);
+// Notes what such a ride should count now that it is sent, so that it is not resent for the same
+// expectation.
+void expect_cap_charge(Database& db, const std::string& tag, Amount micrograms);
+
+// A ride in any state, as far as it concerns its account's caps.
+struct ChargedRide {
+    explicit ChargedRide(const Row& row);
+
+    std::string tag;
+    std::string scene;
+    TimeS ended;
+    RideState state;
+    std::optional<std::string> sent;
+    std::optional<std::string> counted;
+    std::optional<std::string> batch;
+    std::optional<TimeS> correctable_until;  // of that batch
+    Amount charged;
+    std::optional<Amount> capped;
+    bool has_consent;
+};
+// The rides of all the account's links.
+std::vector<ChargedRide> rides_of_account(Database& db, const std::string& account);
+
+}  // namespace tanji::gateway

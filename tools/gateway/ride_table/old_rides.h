@@ -1,0 +1,24 @@
+// The retention of rides and their batches. It deletes nothing that a command or correction can
+// still concern.
+
+#pragma once
+
+#include "tools/gateway/ride_table/ride_table.h"
+
+#include <optional>
+#include <string>
+
+namespace tanji::gateway {
+
+// Deletes a page of the rides that ended in [from, before), of one scene or of all. A ride stays
+// while a command concerns it, or its batch can be corrected. Returns the next page's `from`, or
+// nothing if it deleted none.
+std::optional<TimeS> delete_page_of_rides(
+    Database& db, TimeS from, TimeS before, const std::optional<std::string>& scene
+);
+// Keeps those that have no verdict, or can be corrected.
+void delete_ride_batches_before(Database& db, TimeS sent_before);
+// Deletes the digests of the files that release 0.3.0 has read.
+void delete_file_digests_before(Database& db, TimeS read_before);
+
+}  // namespace tanji::gateway
