@@ -95,7 +95,7 @@ tanji_headers(headers)
 # What tests call millions of times.
 set(tanji_hot consensus proof anchor anchors ledger replica)
 if(TANJI_FUZZ)
-    list(APPEND tanji_hot text table)
+    list(APPEND tanji_hot characters text table)
 endif()
 
 # A library is one or more whole folders; what it may include is checked by tests/layering.cmake.
@@ -253,7 +253,7 @@ target_link_libraries(anchors PUBLIC ledger anchor PRIVATE files client Threads:
 add_custom_target(version_source
     COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUTPUT=${PROJECT_BINARY_DIR}
             -DNEXT=${PROJECT_VERSION} -DRELEASE=${tanji_is_release} -DANONYMOUS=$<CONFIG:Debug>
-            -P ${PROJECT_SOURCE_DIR}/tools/lib/version/version.cmake
+            -P ${PROJECT_SOURCE_DIR}/common/version/version.cmake
     BYPRODUCTS ${PROJECT_BINARY_DIR}/version.cpp ${PROJECT_BINARY_DIR}/package_version.cmake
     COMMENT "Looking up the version" VERBATIM)
 add_library(version STATIC ${PROJECT_BINARY_DIR}/version.cpp)
@@ -271,7 +271,7 @@ tanji_library(node
     node/archive tools/cmd/tanjid)
 target_link_libraries(node
     PUBLIC api client replica cluster files anchors
-    PRIVATE text version rocks_store RocksDB::rocksdb cereal::cereal OpenSSL::SSL PkgConfig::toml
+    PRIVATE characters text version rocks_store RocksDB::rocksdb cereal::cereal OpenSSL::SSL PkgConfig::toml
             PkgConfig::systemd PkgConfig::libzstd spdlog::spdlog prometheus-cpp::core Threads::Threads)
 
 tanji_embed(node docs/systemd/tanjid.service systemd_unit)
@@ -306,9 +306,13 @@ foreach(program tanjid tanjid-demo)
     target_link_libraries(${program} PRIVATE $<$<CONFIG:Release>:PkgConfig::jemalloc>)
 endforeach()
 
-# Messages, and files that people edit. The node reads those too, so it uses only the C library.
+# Files that people edit. The node reads those too, so it uses only the C library.
+tanji_library(characters common/characters)
+target_link_libraries(characters PUBLIC proof)
+
+# Translated messages, also about such files.
 tanji_library(text tools/lib/text)
-target_link_libraries(text PUBLIC proof)
+target_link_libraries(text PUBLIC proof PRIVATE characters)
 # The strings of a PO file are those of C++, so its entries become initialisers.
 target_include_directories(text PRIVATE ${PROJECT_BINARY_DIR}/embedded)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS tools/lib/text/zh.po)
@@ -456,7 +460,7 @@ endif()
 
 # One command each for what nobody should do by hand.
 file(GLOB_RECURSE tanji_sources CONFIGURE_DEPENDS
-    api/*.h api/*.cpp consensus/*.h consensus/*.cpp ledger/*.h ledger/*.cpp
+    api/*.h api/*.cpp common/*.h common/*.cpp consensus/*.h consensus/*.cpp ledger/*.h ledger/*.cpp
     node/*.h node/*.cpp tests/*.h tests/*.cpp tools/*.h tools/*.cpp)
 add_custom_target(format
     COMMAND clang-format-19 -i ${tanji_sources}

@@ -1,5 +1,6 @@
 #include "node/health_monitor.h"
 
+#include "common/version/version.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/governance/terms.h"
 #include "ledger/state/execution/parsed_command.h"
@@ -7,7 +8,6 @@
 #include "node/setup/key_expiry.h"
 #include "node/setup/member_file.h"
 #include "node/storage/directory.h"
-#include "tools/lib/version/version.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

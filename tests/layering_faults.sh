@@ -31,6 +31,7 @@ refuses tools/gateway/links '#include "tools/gateway/wallet/wallet.h"' 'must not
 refuses tools/lib/rides 'void warn() { std::cerr << 1; }' 'no std::cerr in a library'
 refuses tools/lib/rides 'void stop() { std::exit(2); }' 'no exit( in a library'
 refuses tools/lib/rides '#include <CLI/CLI.hpp>' 'its home is'
+refuses node/setup '#include "tools/lib/text/message.h"' 'must not know tools/lib/text'
 refuses tools/lib/new '' 'has no rule'
 refuses ledger/carbon/points 'double rate;' 'no double where every node must agree'
 
@@ -40,6 +41,7 @@ refuses_rule() {
     checker=$changed refuses consensus '' "$2"
 }
 
+refuses_rule 's|^layer(node/setup |&tools/lib/text |' 'names tools/lib/text'
 refuses_rule 's/^part(gateway links /&wallet /' 'names tools/gateway/wallet'
 refuses_rule 's/^part(gateway verdicts .*/part(gateway links wallet)/' 'has two rules'
 

@@ -1,9 +1,9 @@
 #include "node/setup/config.h"
 
+#include "common/characters/characters.h"
 #include "node/base/file.h"
 #include "node/setup/config_keys.h"
 #include "node/setup/setup.h"
-#include "tools/lib/text/edited_text.h"
 
 #include <algorithm>
 #include <cctype>
@@ -160,26 +160,38 @@ bool is_service_variable(std::string_view name, std::string_view value) {
            (name.ends_with("_PORT") && value.contains("://"));
 }
 
+std::string character_fault(const characters::Character& found) {
+    return fmt::format(
+        "line {}, column {} has {} (U+{:04X})", found.line, found.column, kind_of(found), found.code
+    );
+}
+
 class ConfigReader {
 public:
     void read_file_text(const std::string& bytes, const std::string& source) {
-        const auto text = decode_text(bytes);
+        const auto text = characters::decode(bytes);
         if (!text) {
-            return fault(source, text.error().english);
+            return fault(
+                source,
+                fmt::format(
+                    "the encoding is unclear at line {}, column {}: save the file as UTF-8",
+                    text.error().line,
+                    text.error().column
+                )
+            );
         }
         try {
             const toml::table file = toml::parse(*text, source);
             walk(file, "", source);
-            if (const Message cause = find_invisible(*text); !errors_.empty() && !cause.empty()) {
-                fault(source, cause.english);
+            const auto invisible = characters::first_invisible_outside_comments(*text);
+            if (!errors_.empty() && invisible) {
+                fault(source, character_fault(*invisible));
             }
         } catch (const toml::parse_error& error) {
             const auto [line, column] = error.source().begin;
-            const Message what(std::string(error.description()));
-            fault(
-                location_of(source, error.source()),
-                with_cause(what, find_mistyped(*text, line, column)).english
-            );
+            const auto mistyped = characters::mistyped_at(*text, {line, column});
+            const std::string cause = mistyped ? "; " + character_fault(*mistyped) : "";
+            fault(location_of(source, error.source()), std::string(error.description()) + cause);
         }
     }
 

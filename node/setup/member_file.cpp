@@ -1,10 +1,10 @@
 #include "node/setup/member_file.h"
 
+#include "common/characters/characters.h"
 #include "ledger/base/ids.h"
 #include "ledger/base/json.h"
 #include "ledger/log/checkpoint.h"
 #include "node/base/file.h"
-#include "tools/lib/text/edited_text.h"
 
 #include <algorithm>
 #include <array>
@@ -139,7 +139,7 @@ Result<MemberFile> read_member_file_at(const std::string& path) {
     if (!text) {
         return refuse(ErrorCode::internal, "there is no file {}", path);
     }
-    auto file = read_member_file(decode_lines(*text));
+    auto file = read_member_file(characters::decode_lines(*text));
     if (!file) {
         return refuse(
             ErrorCode::internal, "{}: {} {}", path, file.error().pointer, file.error().detail

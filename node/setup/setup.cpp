@@ -1,12 +1,12 @@
 #include "node/setup/setup.h"
 
+#include "common/characters/characters.h"
 #include "ledger/governance/successor.h"
 #include "ledger/log/checkpoint.h"
 #include "ledger/log/sample.h"
 #include "ledger/state/execution/decoded_block.h"
 #include "node/base/file.h"
 #include "node/setup/member_file.h"
-#include "tools/lib/text/edited_text.h"
 
 #include <algorithm>
 #include <array>
@@ -378,7 +378,7 @@ Result<SigningKey> read_key(const std::string& path) {
     if (pem->starts_with('{')) {
         return refuse(ErrorCode::internal, "{}: a node needs a PEM key, not a signer", path);
     }
-    auto key = SigningKey::from_pem(decode_lines(*pem));
+    auto key = SigningKey::from_pem(characters::decode_lines(*pem));
     if (!key) {
         key.error().detail = fmt::format("{}: {}", path, key.error().detail);
     }

@@ -1,11 +1,11 @@
 // The entry point of `tanji-gateway`. Its subcommands are in commands.h, and its manual page
 // and shell completions are generated from their declarations. A usage error exits with status 2.
 
+#include "common/version/version.h"
 #include "tools/cmd/gateway/commands.h"
 #include "tools/cmd/manual/help_formatter.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/gateway/backup/backups.h"
-#include "tools/lib/version/version.h"
 
 #include <csignal>
 #include <iostream>

@@ -1,10 +1,10 @@
 #include "tools/cmd/tanji/command_line.h"
 
+#include "common/version/version.h"
 #include "tools/cmd/manual/help_formatter.h"
 #include "tools/cmd/tanji/founding/commands.h"
 #include "tools/cmd/tanji/reading/reading.h"
 #include "tools/cmd/tanji/replica/replica.h"
-#include "tools/lib/version/version.h"
 
 #include <algorithm>
 

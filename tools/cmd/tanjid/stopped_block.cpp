@@ -6,6 +6,7 @@
 #include "node/service/stopped_block.h"
 
 #include "api/client/client.h"
+#include "common/version/version.h"
 #include "ledger/base/json.h"
 #include "ledger/ledger.h"
 #include "ledger/log/batch.h"
@@ -21,7 +22,6 @@
 #include "tools/cmd/tanjid/commands.h"
 #include "tools/cmd/tanjid/config_commands.h"
 #include "tools/cmd/tanjid/stopped_node.h"
-#include "tools/lib/version/version.h"
 
 #include <algorithm>
 #include <iostream>

@@ -1,7 +1,7 @@
 #include "tools/cmd/terminal/subcommand.h"
 
+#include "common/version/version.h"
 #include "tools/cmd/manual/manual.h"
-#include "tools/lib/version/version.h"
 
 #include <type_traits>
 

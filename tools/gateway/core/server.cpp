@@ -8,12 +8,12 @@
 #include "api/server/server.h"
 
 #include "api/server/credentials.h"
+#include "common/version/version.h"
 #include "ledger/base/text.h"
 #include "tools/gateway/core/database_watch.h"
 #include "tools/gateway/core/registry.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/present_members.h"
-#include "tools/lib/version/version.h"
 
 #include <csignal>
 #include <cstdio>

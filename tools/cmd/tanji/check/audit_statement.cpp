@@ -1,11 +1,11 @@
 #include "tools/cmd/tanji/check/audit_statement.h"
 
+#include "common/version/version.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/parties/scheme.h"
 #include "tools/cmd/tanji/check/form.h"
 #include "tools/cmd/tanji/check/wording.h"
 #include "tools/lib/base/files.h"
-#include "tools/lib/version/version.h"
 
 #include <array>
 #include <filesystem>

@@ -1,5 +1,6 @@
 #include "tools/cmd/tanji/dossier/dossier_page.h"
 
+#include "common/version/version.h"
 #include "ledger/anchor/chain_reference.h"
 #include "ledger/anchor/evm_proof.h"
 #include "ledger/carbon/activities/commands.h"
@@ -16,7 +17,6 @@
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/remote.h"
-#include "tools/lib/version/version.h"
 
 #include <algorithm>
 #include <array>

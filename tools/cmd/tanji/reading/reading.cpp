@@ -1,5 +1,6 @@
 #include "tools/cmd/tanji/reading/reading.h"
 
+#include "common/version/version.h"
 #include "ledger/base/json.h"
 #include "tools/cmd/tanji/activities/activities.h"
 #include "tools/cmd/tanji/activities/row_list.h"
@@ -12,7 +13,6 @@
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/remote.h"
-#include "tools/lib/version/version.h"
 
 #include <algorithm>
 #include <array>
