@@ -333,6 +333,7 @@ def old_proofs(story):
     for member in ARCHIVING:
         assert "audit: ok" in story.tanji("audit", story.url_of(member))
     assert ask(story.url_of("registry") + "/log/tile/entries/000")[0] == 410
+    story.tanji("trust", "update", story.url_of("registry"))  # a till needs the decisions to follow the membership
 
     account = story.records[story.erased]["record"]["account"]
     lists = [f"/v1/activities/{story.old_batch}/{what}" for what in ("records", "allocations")]

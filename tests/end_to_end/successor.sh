@@ -136,7 +136,10 @@ ends_with 78 "no successor file" tanjid witness follow city/genesis.json -c watc
 follow two.json log.example/drill-2
 # Whoever got no answer before the loss sends it again. It must not be signed anew, and executed twice.
 tanji submit sent.json --json | grep -q '"replayed":true' || fail "the outcome of a kept command is not known"
+proves_refusal wallet/wallet.key
+has 'the pinned ledger has a successor'
 tanji trust update >/dev/null 2>&1 || fail "the successor does not follow from the pinned ledger"
+proves_refusal wallet/wallet.key
 tanji trust list | grep -q "$(ledger_of two.json)" || fail "the successor is not pinned"
 tanji verify kept.json second.json >/dev/null 2>&1 || fail "an old receipt does not stay good"
 ends_with 9 "proven then, but lost" tanji verify lost.json

@@ -93,9 +93,17 @@ tanji verify before.json
 replace registry 4 5 4
 publish between
 await node_5_leads
+# A governor replaces the key with which it signs the next decision.
+said 0 key new --out ev-2.key
+said 0 key request ev-2.key --member ev --purpose command --purpose governor --node "$(api 0)"
+said 0 key add ev-2.request.json --node "$(api 0)" --key ev/ev.key --yes
+said 0 key revoke "$(tanji key show ev/ev.key --json | jq -r .keyid)" --reason replaced --node "$(api 0)" --key ev-2.key --yes
+mv ev-2.key ev/ev.key
 replace wallet 3 6 5
 publish after
 
+# A till follows the changes by itself.
+proves_refusal metro/metro.key --node "$(api 0)"
 refuses 'run tanji trust update' after.json
 tanji trust update "$(api 0)"
 tanji verify before.json between.json after.json

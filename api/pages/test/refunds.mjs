@@ -222,6 +222,7 @@ try {
   await shop('offer', 'publish', 'shop.mug', '--title', '杯子', '--title-en', 'Mug', '--limit', '9/day', ...terms);
   await shop('offer', 'publish', 'shop.cinema', '--title', '电影票', ...terms);
   await shop('voucher', 'secret');
+  await shop('trust', 'add', `${alliance.folder}/genesis.json`);
   await stockAndLimit();
   await vouchers();
   const lost = await lostAnswer();

@@ -2,6 +2,7 @@
 
 #include "common/version/version.h"
 #include "tools/cmd/manual/help_formatter.h"
+#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/founding/commands.h"
 #include "tools/cmd/tanji/reading/reading.h"
 #include "tools/cmd/tanji/replica/replica.h"
@@ -171,16 +172,17 @@ CommandLine::CommandLine(CliContext& tool)
             }
     )->description("print the version");
     for (const auto describe :
-         {register_keys,       register_trust,    register_commands,    register_import,
-          register_activities, register_accounts, register_opening,     register_credits,
-          register_offers,     register_redeem,   register_pickup,      register_sale,
-          register_refunds,    register_till,     register_sales,       register_vouchers,
-          register_month,      register_publish,  register_membership,  register_methodologies,
-          register_members,    register_roles,    register_shops,       register_proposals,
-          register_schemes,    register_terms,    register_event_keys,  register_nodes,
-          register_rules,      register_reading,  register_verify,      register_dossier,
-          register_audit,      register_watch,    register_mirror,      register_replica,
-          register_anchors,    register_bench,    register_inventories, register_declarations}) {
+         {register_keys,          register_trust,      register_commands, register_resume,
+          register_import,        register_activities, register_accounts, register_opening,
+          register_credits,       register_offers,     register_redeem,   register_pickup,
+          register_sale,          register_refunds,    register_till,     register_sales,
+          register_vouchers,      register_month,      register_publish,  register_membership,
+          register_methodologies, register_members,    register_roles,    register_shops,
+          register_proposals,     register_schemes,    register_terms,    register_event_keys,
+          register_nodes,         register_rules,      register_reading,  register_verify,
+          register_dossier,       register_audit,      register_watch,    register_mirror,
+          register_replica,       register_anchors,    register_bench,    register_inventories,
+          register_declarations}) {
         describe(all);
     }
     register_doctor(all);

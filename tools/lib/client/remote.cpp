@@ -6,6 +6,7 @@
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/ledger_clock.h"
+#include "tools/lib/client/node_urls.h"
 
 #include <algorithm>
 #include <atomic>
@@ -51,23 +52,6 @@ using std::chrono::steady_clock;
 
 constexpr std::uint32_t ready_ms_max = 2'000;  // a node that hangs takes connections all the same
 constexpr std::chrono::seconds probe_interval(10);  // without a request
-
-std::vector<std::string> urls_in(std::string_view list) {
-    std::vector<std::string> urls;
-    for (std::size_t begin = 0; begin <= list.size();) {
-        const std::size_t end = std::min(list.find(',', begin), list.size());
-        std::string_view url = list.substr(begin, end - begin);
-        while (url.starts_with(' ')) {
-            url.remove_prefix(1);
-        }
-        while (url.ends_with('/') || url.ends_with(' ')) {
-            url.remove_suffix(1);
-        }
-        urls.emplace_back(url);
-        begin = end + 1;
-    }
-    return urls;
-}
 
 Result<api::Client> client_of(const std::string& url, std::uint32_t timeout_ms) {
     return api::Client::open({.url = url, .timeout_ms = timeout_ms, .ca_file = {}});
@@ -287,7 +271,7 @@ std::string query_value(std::string_view text) {
     return encoded;
 }
 
-Nodes::Nodes(const ClientOptions& options) : urls_(urls_in(options.nodes)), options_(options) {
+Nodes::Nodes(const ClientOptions& options) : urls_(node_urls_in(options.nodes)), options_(options) {
     const auto wrong = std::ranges::find_if_not(urls_, is_url);
     wrong_ = wrong != urls_.end() ? std::optional(*wrong) : std::nullopt;
 }

@@ -6,7 +6,6 @@
 #include "ledger/log/batch.h"
 #include "ledger/log/entry.h"
 #include "ledger/log/sample.h"
-#include "tools/lib/client/documents.h"
 
 #include <algorithm>
 #include <cstring>
@@ -231,13 +230,6 @@ Int128 Recheck::points_without(const std::vector<std::pair<std::uint32_t, std::u
         points += is_in(excepted, record.index) ? 0 : record.said;
     }
     return points;
-}
-
-Recheck recheck(Remote& remote, const std::string& batch, const JsonValue& header) {
-    auto stored = read_records(remote, batch, "tanji attest");
-    auto methodology = load_methodology(&remote, text_of(header, "methodology"));
-    auto factors = load_factors(&remote, text_of(header, "factors"));
-    return recheck(std::move(stored), header, methodology, factors);
 }
 
 Recheck recheck(

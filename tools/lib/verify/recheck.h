@@ -83,10 +83,8 @@ struct Recheck {
     ) const;
 };
 
-// Reads the records and documents of a batch and recomputes it. Needs a token that may read
-// records. `header` is what the provider signed. The caller fills in the sample.
-Recheck recheck(Remote& remote, const std::string& batch, const JsonValue& header);
-// The same for a caller that has read them. Fails as unproven if a record cannot be computed.
+// Recomputes a batch. `header` is what the provider signed. The caller fills in the sample. Fails
+// as unproven if a record cannot be computed.
 Recheck recheck(
     std::vector<ServedRecord> stored,
     const JsonValue& header,

@@ -2,6 +2,7 @@
 
 #include "tools/cmd/tanji/activities/activity.h"
 #include "tools/cmd/tanji/activities/row_list.h"
+#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/cmd/tanji/remote/print.h"
 #include "tools/cmd/terminal/subcommand.h"
@@ -292,8 +293,12 @@ void show_sample(const CliContext& tool, const std::string& batch, const std::st
     if (has_grants(facts)) {
         fail("a batch of grants has no sample: use --method all or --method program");
     }
+    const auto proven = prove_facts(pinned_verifier(tool, remote).get(), remote, batch, facts);
     const auto draw = draw_from(tool, remote, facts, {.file = draw_key});
     auto records = read_records(remote, batch, "tanji show sample");
+    if (proven) {
+        check_records(*proven, records);
+    }
     const auto sample = draw ? first_sample(*draw, records) : draw_sample_of(remote, batch);
     auto methodology = load_methodology(&remote, text_of(header_of(facts), "methodology"));
     Rows rows{heading(methodology)};

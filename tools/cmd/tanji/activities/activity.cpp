@@ -161,6 +161,22 @@ JsonValue read_batch_facts(const CliContext& tool, Remote& remote, const std::st
     return facts;
 }
 
+std::optional<ProvenBatch> prove_facts(
+    ReceiptVerifier* verifier, Remote& remote, const std::string& batch, const JsonValue& facts
+) {
+    if (verifier == nullptr) {
+        return std::nullopt;
+    }
+    ProvenBatch proven = prove_batch(*verifier, batch, getter_of(remote));
+    const JsonValue::Array& leaves = list_of(facts, "leaves");
+    if (text_of(facts, "id") != batch || text_of(facts, "scheme") != proven.header.scheme ||
+        to_canonical_text(header_of(facts)) != to_canonical_text(proven.header_json) ||
+        leaves.empty() || to_canonical_text(leaves.front()) != std::to_string(proven.leaf_index)) {
+        fail(Exit::unproven, tr("the node's reply contradicts its receipt"));
+    }
+    return proven;
+}
+
 std::string issued_text(const JsonValue& result, bool is_grant) {
     if (is_grant) {
         return amount_text(result, "points") + " points";

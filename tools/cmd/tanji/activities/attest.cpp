@@ -2,7 +2,8 @@
 // (recheck.h), and refuses to accept differing records or a sample that fails the sampling plan.
 // Without one, the verifier has to state what was checked. The verdict carries the SHA-256 of a
 // report; a generated report is salted, and saved before the verdict is sent. From rules 4 on it
-// names its method, which says that people checked records only if the verifier says so.
+// names its method, which says that people checked records only if the verifier says so. On a
+// pinned ledger, it first proves the batch and its records (proven_batch.h).
 
 #include "tools/cmd/tanji/activities/attest.h"
 
@@ -12,10 +13,12 @@
 #include "ledger/carbon/parties/scheme.h"
 #include "tools/cmd/tanji/activities/activities.h"
 #include "tools/cmd/tanji/activities/activity.h"
+#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/client/documents.h"
 #include "tools/lib/client/remote.h"
 #include "tools/lib/verify/objections.h"
 #include "tools/lib/verify/recheck.h"
@@ -146,7 +149,21 @@ Findings read_batch(
     const JsonValue& header,
     Findings findings
 ) {
-    auto checked = try_call([&] { return recheck(remote, options.batch, header); });
+    auto records = read_records(remote, options.batch, "tanji attest");
+    const auto methodology = load_methodology(&remote, text_of(header, "methodology"));
+    const auto factors = load_factors(&remote, text_of(header, "factors"));
+    // A failed proof is the node's fault, and so no reason to reject the batch.
+    if (const auto& proven = findings.proven) {
+        check_records(*proven, records);
+        if (methodology.digest != proven->header.methodology_digest ||
+            factors.digest() != proven->header.factors_digest) {
+            fail(
+                Exit::unproven, tr("the node's methodology or factors are not those of the batch")
+            );
+        }
+    }
+    auto checked =
+        try_call([&] { return recheck(std::move(records), header, methodology, factors); });
     if (!checked && options.reject && checked.error().cause == Exit::unproven) {
         tool.log_info(to_text(checked.error()));
         findings.sampled = std::min(number_of(header, "count"), ledger::sample_min);
@@ -228,10 +245,15 @@ void check_no_review_is_due(
 // Reads and recomputes the batch if there is a token. Fails if the findings do not allow the
 // verdict. `batch` is the node's reply about the batch.
 Findings gather_findings(
-    const CliContext& tool, Remote& remote, const AttestOptions& options, const JsonValue& batch
+    const CliContext& tool,
+    Remote& remote,
+    const AttestOptions& options,
+    const JsonValue& batch,
+    std::optional<ProvenBatch> proven
 ) {
     const JsonValue& header = header_of(batch);
     Findings findings;
+    findings.proven = std::move(proven);
     findings.is_grant = has_grants(batch);
     if (options.method.empty() || options.method == "sample") {
         findings.draw = draw_from(
@@ -671,15 +693,20 @@ void warn_of_unreplaced(
 }
 
 PreparedVerdict prepare_verdict(
-    const CliContext& tool, Remote& remote, const LedgerInfo& facts, const AttestOptions& given
+    const CliContext& tool,
+    Remote& remote,
+    ReceiptVerifier* verifier,
+    const LedgerInfo& facts,
+    const AttestOptions& given
 ) {
     const auto batch = read_batch_facts(tool, remote, given.batch);
+    auto proven = prove_facts(verifier, remote, given.batch, batch);
     AttestOptions options = adapted(given, batch, facts.rules);
     check_people(options, batch, reviewers_for(remote, batch));
     if (name_attestation_method(facts.rules)) {
         check_objections(tool, remote, options, batch);
     }
-    Findings findings = gather_findings(tool, remote, options, batch);
+    Findings findings = gather_findings(tool, remote, options, batch, std::move(proven));
     Report report = report_of(options, findings);
     Draft draft = draft_of(options, findings, report.digest, facts.rules);
     return {std::move(options), std::move(findings), std::move(report), std::move(draft)};
@@ -698,10 +725,15 @@ void attest(CliContext& tool, const AttestOptions& given) {
     }
     Remote remote(tool);
     const auto facts = fetch_ledger_info(remote);
-    if (given.all) {
-        return attest_all(tool, remote, facts, given);
+    const auto verifier = pinned_verifier(tool, remote);
+    if (!verifier && !given.send.dry_run) {
+        warn_of_missing_pin(tool);
     }
-    const auto [options, findings, report, draft] = prepare_verdict(tool, remote, facts, given);
+    if (given.all) {
+        return attest_all(tool, remote, verifier.get(), facts, given);
+    }
+    const auto [options, findings, report, draft] =
+        prepare_verdict(tool, remote, verifier.get(), facts, given);
     if (findings.is_supposed) {
         return simulate_verdict(tool, remote, facts, draft);
     }

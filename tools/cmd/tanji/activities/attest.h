@@ -14,14 +14,15 @@ namespace tanji::tools {
 
 // What a verdict is based on.
 struct Findings {
-    std::uint64_t sampled = 0;       // number of reviewed records
-    std::optional<Draw> draw;        // from rules 3 on; from rules 4 on only for a sample
-    IndexRanges looked;              // then these are the records
-    IndexRanges wrong;               // and these of them were wrong
-    std::optional<Recheck> checked;  // empty if the verifier checked without this program
-    std::string error;               // why the records could not be recomputed
-    bool is_supposed = false;        // unchecked: allows a dry run, but no signature
-    bool is_grant = false;           // the batch is one of grants, and its provider attests it
+    std::optional<ProvenBatch> proven;  // empty if the ledger is not pinned
+    std::uint64_t sampled = 0;          // number of reviewed records
+    std::optional<Draw> draw;           // from rules 3 on; from rules 4 on only for a sample
+    IndexRanges looked;                 // then these are the records
+    IndexRanges wrong;                  // and these of them were wrong
+    std::optional<Recheck> checked;     // empty if the verifier checked without this program
+    std::string error;                  // why the records could not be recomputed
+    bool is_supposed = false;           // unchecked: allows a dry run, but no signature
+    bool is_grant = false;              // the batch is one of grants, and its provider attests it
 };
 
 // The report that the verdict refers to: the verifier's own, or one made from the recomputation.
@@ -37,9 +38,14 @@ struct PreparedVerdict {
     Report report;
     Draft draft;
 };
-// Reads and checks the batch `given.batch`. Fails if the findings do not allow the verdict.
+// Reads and checks the batch `given.batch`. Fails if the findings do not allow the verdict, or if
+// there is a verifier and the node cannot prove header, records and results.
 PreparedVerdict prepare_verdict(
-    const CliContext& tool, Remote& remote, const LedgerInfo& facts, const AttestOptions& given
+    const CliContext& tool,
+    Remote& remote,
+    ReceiptVerifier* verifier,
+    const LedgerInfo& facts,
+    const AttestOptions& given
 );
 
 // What people checked, as far as the verifier said so.
@@ -56,7 +62,11 @@ void warn_of_unreplaced(
 // Accepts each waiting batch that passes its checks. The others keep waiting, and fail the command
 // at its end.
 void attest_all(
-    const CliContext& tool, Remote& remote, const LedgerInfo& facts, const AttestOptions& options
+    const CliContext& tool,
+    Remote& remote,
+    ReceiptVerifier* verifier,
+    const LedgerInfo& facts,
+    const AttestOptions& options
 );
 
 }  // namespace tanji::tools

@@ -109,7 +109,11 @@ std::vector<CommandReply> send_verdicts(
 }  // namespace
 
 void attest_all(
-    const CliContext& tool, Remote& remote, const LedgerInfo& facts, const AttestOptions& options
+    const CliContext& tool,
+    Remote& remote,
+    ReceiptVerifier* verifier,
+    const LedgerInfo& facts,
+    const AttestOptions& options
 ) {
     if (tool.token_file.empty()) {
         fail("--all recomputes the records: give the verifier's token with --token-file");
@@ -126,7 +130,7 @@ void attest_all(
     const auto prepare = [&](Remote& node, const std::string& batch) {
         AttestOptions named = options;
         named.batch = batch;
-        return try_call([&] { return prepare_verdict(brief, node, facts, named); });
+        return try_call([&] { return prepare_verdict(brief, node, verifier, facts, named); });
     };
     std::future<Caught<PreparedVerdict>> ahead;  // another thread recomputes every second batch
     for (std::size_t i = 0; i < waiting.size(); ++i) {

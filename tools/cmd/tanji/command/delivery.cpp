@@ -187,7 +187,7 @@ Delivered deliver(
         if (reply) {
             Delivered delivered = read_answer(outbox_entry, *reply);
             if (!is_retryable(delivered)) {
-                if (!delivery.dry_run) {
+                if (!delivery.dry_run && !delivery.stays_in_outbox) {
                     forget(outbox_entry.id);
                 }
                 delivered.wants_certificate = delivery.until_certified && !delivery.dry_run;

@@ -39,6 +39,7 @@ struct Delivered {
     std::string detail_zh;
     std::string reason;
     bool wants_certificate = false;  // the caller asked to wait for a certificate
+    bool is_pinned = false;          // a reply that says `certified` has been verified
 
     bool applied() const { return status >= 200 && status < 300; }
 };
@@ -46,7 +47,8 @@ struct Delivered {
 struct Delivery {
     bool dry_run = false;
     bool until_certified = false;
-    unsigned certificate_s = 30;  // how long the node may wait for the certificate
+    unsigned certificate_s = 30;   // how long the node may wait for the certificate
+    bool stays_in_outbox = false;  // after a final answer, until the caller has verified it
 };
 
 // Saves the entry in the outbox and sends it. Retries while there is no reply or a retryable one,

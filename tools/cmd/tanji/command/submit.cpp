@@ -508,33 +508,10 @@ void send_all(
     conclude(all);
 }
 
-void resume(CliContext& tool) {
-    const auto parcels = load_outbox();
-    Remote remote(tool);
-    std::vector<Delivered> all;
-    for (const OutboxEntry& outbox_entry : parcels) {
-        auto delivered = try_call([&] { return deliver(tool, remote, outbox_entry, {}); });
-        if (!delivered) {
-            print_outcomes(tool, all);
-            throw delivered.error();
-        }
-        all.push_back(std::move(*delivered));
-    }
-    if (all.empty()) {
-        tool.log_info("the outbox is empty");
-        return;
-    }
-    print_outcomes(tool, all);
-    conclude(all);
-}
-
 void register_commands(Group& top) {
     register_submit(top);
     register_send_typed(top);
     register_cosign(top);
-    top.add("resume", "retry commands whose outcome is unknown")
-        .examples("tanji resume")
-        .run(resume);
 }
 
 void cosign(CliContext& tool, const SubmitOptions& options) {

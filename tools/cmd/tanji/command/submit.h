@@ -1,7 +1,7 @@
 // The subcommands for raw commands: `tanji submit` sends commands or envelopes from a file, `send`
-// builds any type from NAME=VALUE fields, `cosign` adds a signature to a saved envelope after
-// showing it, and `resume` retries the outbox. All commands of a file are read and signed before
-// the first is sent, but they are not executed atomically.
+// builds any type from NAME=VALUE fields, and `cosign` adds a signature to a saved envelope after
+// showing it. All commands of a file are read and signed before the first is sent, but they are not
+// executed atomically.
 
 #pragma once
 
@@ -27,6 +27,5 @@ void send_all(
 void cosign(CliContext& tool, const SubmitOptions& options);
 // Shows what a saved envelope contains, without signing it.
 void show_envelope(const CliContext& tool, const std::string& file);
-void resume(CliContext& tool);
 
 }  // namespace tanji::tools

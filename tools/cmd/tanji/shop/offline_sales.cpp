@@ -1,6 +1,7 @@
 #include "tools/cmd/tanji/shop/offline_sales.h"
 
 #include "ledger/base/text.h"
+#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
@@ -48,6 +49,8 @@ public:
             return unknown(accepted, redemption.error());
         }
         if (contains(redemption->commands, accepted.command)) {
+            const auto command = CommandId::from_hex(accepted.command).value_or(CommandId{});
+            check_applied(tool_, counter_.remote, command);
             return confirmed(accepted);
         }
         if (redemption->state != "reserved") {
@@ -59,8 +62,15 @@ public:
             .pickup = pickup_proof(*redemption, parse_presented_code(accepted.code)),
         };
         // Rules 1 know no offline sales, and refuse this body.
-        const auto sent = send(confirm.draft(newest_rules));
-        sent.applied() ? confirmed(accepted) : report(accepted, refusal_of(sent));
+        Draft draft = confirm.draft(newest_rules);
+        draft.id = new_id(now_ms());
+        OfflineSale sending = accepted;
+        sending.command = draft.id->hex();
+        list_.save(sending);  // so that an unknown outcome is not taken for another till's sale
+        SendOptions options;
+        options.until.clear();
+        const auto sent = send_proven(tool_, counter_.remote, counter_.facts, draft, options);
+        is_applied(*sent) ? confirmed(accepted) : report(accepted, refusal_of(*sent));
     }
 
 private:
@@ -76,8 +86,15 @@ private:
         if (kept == parcels->end()) {
             return false;
         }
-        const auto delivered = deliver(tool_, counter_.remote, *kept, {});
-        return delivered.applied();
+        return is_applied(deliver_proven(tool_, counter_.remote, *kept, "", {}));
+    }
+
+    // Fails if it is applied, but still lacks the certificate that a pin requires.
+    static bool is_applied(const Delivered& confirmation) {
+        if (confirmation.applied()) {
+            conclude({confirmation});
+        }
+        return confirmation.applied();
     }
 
     Delivered send(Draft draft) {

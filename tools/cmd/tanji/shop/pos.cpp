@@ -9,8 +9,10 @@
 #include "tools/cmd/tanji/shop/offline_sales.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/format.h"
+#include "tools/lib/client/node_urls.h"
 
 #include <algorithm>
+#include <chrono>
 #include <map>
 
 namespace tanji::tools {
@@ -29,6 +31,15 @@ CliError key_ended(const MemberAccess& access) {
         tr("this till is closed since {}: ask the owner of {}", at, access.member),
         name
     );
+}
+
+std::string goods_fields(const JsonValue& reply) {
+    std::string text;
+    for (const char* name : {"merchant", "offer", "title", "quantity", "points"}) {
+        const JsonValue* value = reply.find(name);
+        text += (value != nullptr ? to_canonical_text(*value) : "") + '\n';
+    }
+    return text;
 }
 
 // The sales of a local day or month, with their sums.
@@ -298,6 +309,53 @@ PosSession open_pos(const CliContext& tool, Remote& remote) {
 client::Redemption fetch_redemption(PosSession& counter, const CommandId& redemption) {
     const auto reply =
         counter.remote.get_json("/v1/redemptions/" + redemption.hex(), counter.access.fields);
+    return client::read_redemption(reply, counter.facts.rules);
+}
+
+bool compare_goods(
+    const CliContext& tool,
+    const Remote& remote,
+    const std::string& target,
+    const Fields& fields,
+    const JsonValue& said
+) {
+    constexpr std::chrono::seconds probe_timeout(1);
+    std::string differing;
+    for (const std::string& url : node_urls_in(tool.node)) {
+        const ClientOptions other{.nodes = url, .timeout_s = 0, .read_retry_s = 0};
+        if (url == remote.url() || !Nodes(other).answer_within(probe_timeout)) {
+            continue;
+        }
+        const auto reply = Remote(other, remote).try_json(target, fields);
+        if (reply && goods_fields(*reply) == goods_fields(said)) {
+            return true;
+        }
+        differing = reply || reply.error().cause == Exit::not_found ? url : differing;
+    }
+    if (!differing.empty()) {
+        fail(
+            Exit::unproven,
+            tr("{} and {} name different goods, so one of them is wrong. Hand over nothing",
+               remote.url(),
+               differing)
+        );
+    }
+    if (!remote.url().contains("://127.0.0.1:") && !remote.url().contains("://localhost:")) {
+        tool.log_info(
+            tr("warning: only {} vouches for offer and quantity: list another member's node in "
+               "--node",
+               remote.url())
+        );
+    }
+    return false;
+}
+
+client::Redemption fetch_agreed_redemption(
+    const CliContext& tool, PosSession& counter, const CommandId& redemption
+) {
+    const std::string target = "/v1/redemptions/" + redemption.hex();
+    const JsonValue reply = counter.remote.get_json(target, counter.access.fields);
+    compare_goods(tool, counter.remote, target, counter.access.fields, reply);
     return client::read_redemption(reply, counter.facts.rules);
 }
 

@@ -40,6 +40,22 @@ struct PosSession {
 PosSession open_pos(const CliContext& tool, Remote& remote);
 client::Redemption fetch_redemption(PosSession& counter, const CommandId& redemption);
 
+// No receipt proves to a merchant which goods were reserved, so one node could relabel a cheap
+// order. This compares `said`, the current node's reply for `target`, with the other nodes of
+// --node until one agrees about the goods. Fails as unproven if all that answer differ. Warns if
+// none answers, unless the current node runs on this machine. Returns whether one agrees.
+bool compare_goods(
+    const CliContext& tool,
+    const Remote& remote,
+    const std::string& target,
+    const Fields& fields,
+    const JsonValue& said
+);
+// fetch_redemption() and compare_goods().
+client::Redemption fetch_agreed_redemption(
+    const CliContext& tool, PosSession& counter, const CommandId& redemption
+);
+
 client::Offer fetch_offer(Remote& remote, const std::string& offer);
 
 // `10:42`, with the date unless it is today. In the time zone of the ledger.

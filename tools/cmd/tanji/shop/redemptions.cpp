@@ -4,6 +4,7 @@
 #include "ledger/base/text.h"
 #include "ledger/carbon/points/offer.h"
 #include "ledger/log/command.h"
+#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/cmd/tanji/shop/pos.h"
 #include "tools/cmd/tanji/shop/secrets.h"
@@ -151,7 +152,7 @@ void print_handover_hint(
 ) {
     if (flag_of(confirmed.outcome, "certified")) {
         tool.log_info("certified: the code in " + file + " may be handed over");
-    } else {
+    } else if (!confirmed.is_pinned || !confirmed.wants_certificate) {
         tool.log_info(fmt::format(
             "hand over the code in {} when `tanji show voucher {}` says released",
             file,
@@ -330,7 +331,7 @@ void register_refund_redemption(Group& top) {
         "--units", "how many units return to the stock; default: those that --points pays for"
     );
     const auto& reason = command.text("--reason", "why");
-    const auto& send = command.include(add_send_options);
+    const auto& send = command.include(add_proven_options);
     command.run([&](CliContext& tool) {
         const auto shown = parse_presented_code(id);
         const auto points = read_points(given_points);
@@ -361,7 +362,8 @@ void register_refund_redemption(Group& top) {
             sale && warn_of_refund(tool, remote, *sale, points, stock == "return", units);
         if (const auto earlier =
                 sends ? unanswered_refund(shown.redemption, points) : std::nullopt) {
-            const Delivered again = deliver(tool, remote, *earlier, delivery_of(send));
+            const Delivered again =
+                deliver_proven(tool, remote, *earlier, send.until, delivery_of(send));
             save_receipt(again, send.save);
             // The node refuses a command after its time, also one that it has executed.
             const bool is_old = again.code == "command_expired";
@@ -370,9 +372,7 @@ void register_refund_redemption(Group& top) {
                     tr("this repeats refund {}, whose answer was lost: no second refund is made",
                        again.id.hex())
                 );
-                if (!is_old) {
-                    conclude_step(tool, again, send);
-                }
+                is_old ? check_applied(tool, remote, again.id) : conclude_step(tool, again, send);
                 return;
             }
         }
@@ -381,7 +381,7 @@ void register_refund_redemption(Group& top) {
             fail(Exit::usage, tr("nothing was refunded"));
         }
         const client::RedemptionRefund refund{shown.redemption.hex(), points, units, stock, reason};
-        const auto sent = send_draft(tool, remote, facts, refund.draft(), send);
+        const auto sent = send_proven(tool, remote, facts, refund.draft(), send);
         if (sent) {
             conclude_step(tool, *sent, send);
         }
@@ -400,7 +400,14 @@ void confirm_redemption(CliContext& tool, const ConfirmOptions& options) {
         write_file(options.voucher_file, voucher.to_json(), true);
     }
     const client::RedemptionConfirm confirm{options.redemption, points, voucher.commitment()};
-    const auto confirmed = send_alone(tool, confirm.draft(client::first_rules), options.send);
+    Remote remote(tool);
+    const auto facts = fetch_ledger_info(remote);
+    const auto confirmed =
+        send_proven(tool, remote, facts, confirm.draft(client::first_rules), options.send);
+    if (confirmed) {
+        print_outcomes(tool, {*confirmed});
+        print_state(tool, *confirmed, options.send);
+    }
     if (is_applied(confirmed, options.send)) {
         print_handover_hint(tool, options.voucher_file, voucher, *confirmed);
     }

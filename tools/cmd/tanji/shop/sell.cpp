@@ -4,6 +4,7 @@
 // unanswered or uncertified confirmation is resent from the outbox. It retries during a leader
 // election, and can fall back to an offline sale (offline_sales.h).
 
+#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/shop/offline_sales.h"
 #include "tools/cmd/tanji/shop/pos.h"
@@ -20,12 +21,9 @@
 namespace tanji::tools {
 namespace {
 
-// Short, because a customer is waiting.
-inline constexpr unsigned pos_timeout_s = 3;
-
 // Sends a confirmation. Without --until it waits some seconds for the certificate, for a person who
 // reads the answer. A sale that gets none in that time stays in the outbox, so that the same code
-// asks for it again. With --json the reply comes as soon as the ledger has the sale.
+// asks for it again. With --json and no pin, the reply comes as soon as the ledger has the sale.
 Delivered send_sale(
     const CliContext& tool, Remote& remote, const OutboxEntry& outbox_entry, const SendOptions& send
 ) {
@@ -35,8 +33,8 @@ Delivered send_sale(
         delivery.until_certified = true;
         delivery.certificate_s = pos_timeout_s;
     }
-    auto sale = deliver(tool, remote, outbox_entry, delivery);
-    if (!is_for_people) {
+    auto sale = deliver_proven(tool, remote, outbox_entry, send.until, delivery);
+    if (!is_for_people || sale.is_pinned) {
         return sale;
     }
     // Programs for earlier releases get 0 for a sale that the ledger has, certified or not.
@@ -235,20 +233,17 @@ void print_voucher(const CliContext& tool, const Voucher& voucher, bool sealed, 
     );
 }
 
-// The same for a sale that the ledger had already.
+// The same for a confirmation that was sent again.
 void reprint_voucher(
-    const CliContext& tool,
-    const Sale& sale,
-    const client::Redemption& redemption,
-    bool is_certified
+    const CliContext& tool, const Sale& sale, const JsonValue& confirmation, bool is_certified
 ) {
-    const auto& given = redemption.voucher;
-    if (!given) {
+    const std::string commitment = text_of(confirmation, "voucher");
+    if (commitment.empty()) {
         return;
     }
     const auto voucher = try_call([&] { return voucher_for(sale); });
-    if (voucher && *voucher && given->commitment == (*voucher)->commitment().hex()) {
-        print_voucher(tool, **voucher, given->sealed.has_value(), is_certified);
+    if (voucher && *voucher && commitment == (*voucher)->commitment().hex()) {
+        print_voucher(tool, **voucher, !text_of(confirmation, "sealed").empty(), is_certified);
     }
 }
 
@@ -258,16 +253,18 @@ std::optional<Delivered> ask_again(
     const CliContext& tool, PosSession& counter, const Sale& sale, const OutboxEntry& lost
 ) {
     const SendOptions& send = sale.options.confirm.send;
+    const auto redemption = fetch_agreed_redemption(tool, counter, sale.shown.redemption);
     auto delivered = send_sale(tool, counter.remote, lost, send);
     if (!delivered.applied()) {
         return std::nullopt;
     }
-    const auto redemption = fetch_redemption(counter, sale.shown.redemption);
     if (tool.json) {
         print_outcomes(tool, {delivered});
     } else {
-        print_sale(tool, delivered, send, redemption, redemption.confirmed);
-        reprint_voucher(tool, sale, redemption, flag_of(delivered.outcome, "certified"));
+        const auto payload = unwrap(Exit::usage, ledger::read_envelope(lost.body)).payload;
+        const JsonValue body = unwrap(Exit::usage, ledger::read_command(payload)).body;
+        print_sale(tool, delivered, send, redemption, amount_of(body, "points"));
+        reprint_voucher(tool, sale, body, flag_of(delivered.outcome, "certified"));
     }
     return delivered;
 }
@@ -279,7 +276,7 @@ void sell_here(const CliContext& tool, PosSession& counter, const Sale& sale) {
             return conclude({*sold});
         }
     }
-    const auto redemption = fetch_redemption(counter, sale.shown.redemption);
+    const auto redemption = fetch_agreed_redemption(tool, counter, sale.shown.redemption);
     check_code(redemption, sale.shown);
     check_voucher_secret(tool);
     auto voucher = voucher_for(sale);
@@ -363,7 +360,8 @@ void sell_with_retries(CliContext& tool, const Sale& sale) {
     const auto give_up = steady_clock::now() + std::chrono::seconds(tool.timeout_s);
     for (;;) {
         auto sold = try_call([&] { return sell_and_settle(tool, sale); });
-        const bool answered = sold || sold.error().cause != Exit::unavailable;
+        const bool answered =
+            sold || sold.error().cause != Exit::unavailable || sold.error().reason == proof_failed;
         if (answered || is_in_outbox(sale.command) || steady_clock::now() + pause > give_up) {
             return unwrap(sold);
         }
@@ -388,7 +386,7 @@ void sell(CliContext& tool, const SellOptions& options) {
     auto sold = try_call([&] {
         has_line ? sell_with_retries(tool, sale) : fail(Exit::unavailable, "no node answers");
     });
-    if (sold || sold.error().cause != Exit::unavailable) {
+    if (sold || sold.error().cause != Exit::unavailable || sold.error().reason == proof_failed) {
         return unwrap(sold);
     }
     if (!sale.shown.secret || sale.points == 0) {
@@ -441,16 +439,7 @@ void register_sale(Group& top) {
             "if no node answers, accept codes on trust up to this sum; needs --points"
         )
         .or_env("TANJI_OFFLINE_POINTS");
-    add_delivery_options(command, confirm.send);
-    confirm.send.until.clear();
-    command
-        .option(
-            "--until",
-            &confirm.send.until,
-            "committed: do not wait for the members' signatures; certified: exit status 7 "
-            "if they did not sign in time; default: wait 3 seconds for them"
-        )
-        .one_of({"committed", "certified"});
+    add_proven_options(command, confirm.send);
 }
 
 }  // namespace tanji::tools

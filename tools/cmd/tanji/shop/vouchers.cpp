@@ -4,6 +4,7 @@
 // reach a node in plain text. secrets.h has the cryptography.
 
 #include "ledger/base/crypto.h"
+#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/shop/pos.h"
 #include "tools/cmd/tanji/shop/secrets.h"
@@ -125,7 +126,12 @@ Known find_by_code(const CliContext& tool, Remote& remote, const std::string& co
         );
     }
     known.voucher = unwrap(std::move(found));
-    const auto terms = fetch_offer(remote, text_of(known.voucher, "offer")).terms;
+    const std::string target = "/v1/offers/" + text_of(known.voucher, "offer");
+    const JsonValue offer = remote.get_json(target);
+    if (compare_goods(tool, remote, "/v1/vouchers/" + known.commitment, {}, known.voucher)) {
+        compare_goods(tool, remote, target, {}, offer);
+    }
+    const auto terms = client::read_offer(offer, client::first_rules).terms;
     known.title = tool.text({terms.title_en, terms.title_zh});
     return known;
 }
@@ -206,7 +212,7 @@ void register_use_voucher(Group& vouchers) {
     Subcommand command = vouchers.add("use", "mark a code as used");
     command.examples("tanji voucher use G4G8-YQC5-WSBP --key till.pem");
     const auto& subject = command.required("CODE");
-    const auto& send = command.include(add_send_options);
+    const auto& send = command.include(add_proven_options);
     command.run([&](CliContext& tool) {
         Remote remote(tool);
         const auto known = find_by_code(tool, remote, subject);
@@ -214,17 +220,17 @@ void register_use_voucher(Group& vouchers) {
         const auto facts = fetch_ledger_info(remote);
         const Json body = json_object({{"voucher", known.commitment}});
         const Draft draft{.type = "voucher.use", .id = new_id(now_ms()), .body = body.text()};
-        const auto sent = send_draft(tool, remote, facts, draft, send);
+        const auto sent = send_proven(tool, remote, facts, draft, send);
         if (sent && sent->code == "voucher_used") {
             // Another till was faster.
             if (auto again = try_call([&] { return find_by_code(tool, remote, subject); })) {
                 return check_usable(*again);
             }
         }
-        if (sent && sent->applied()) {
+        outcome_of(sent);
+        if (sent) {
             print_success(tool, known, tr("used"));
         }
-        outcome_of(sent);
     });
 }
 

@@ -1,0 +1,152 @@
+#!/usr/bin/env bash
+# A verifier and a shop use a dishonest node (lying_proxy.py). Once they have pinned the ledger, `tanji` signs no
+# verdict and reports no sale, refund or used voucher that the node has not proved.
+#
+#     tests/end_to_end/lying_node.sh FOLDER_OF_THE_PROGRAMS
+set -euo pipefail
+# shellcheck source=tests/end_to_end/helpers
+. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+prepare_one_node "$@"
+
+tanjid cluster new --members wallet --guests metro,certco,cafe --origin log.example/lies --out city --loopback \
+    --port "$port" --rules latest --scheme sz-ph --role metro:provider:metro-shenzhen:operator \
+    --role certco:verifier:metro-shenzhen --role wallet:programme:green-points --role cafe:merchant >/dev/null 2>&1
+start_one_node -c city/wallet/node.toml --set drain.delay_s=0 --set 'rate.ip=[0,0]' --set 'rate.member=[0,0]'
+liar=http://127.0.0.1:$((port + 5))
+lie() { echo "$@" >lie; }
+lie none
+python3 "$here/lying_proxy.py" $((port + 5)) "$port" &
+proxy=$!
+trap 'kill "$proxy"; cleanup_one_node' EXIT
+await curl -sf "$liar/v1/ledger"
+
+wallet=(--key city/wallet/wallet.key)
+governors=("${wallet[@]}" --also-key city/metro/metro.key --also-key city/certco/certco.key --yes)
+said 0 publish factors "$packs/factors.json" "${governors[@]}"
+said 0 publish methodology "$packs/metro-shenzhen.json" --scheme sz-ph "${governors[@]}"
+said 0 publish programme "$packs/green-points.json" "${governors[@]}"
+(umask 077 && openssl rand -hex 32 >salt.hex && tanjid token add --member certco --scope read \
+    --data-dir city/wallet/data >certco.token 2>/dev/null)
+keys=(--key city/metro/metro.key --operator-key city/wallet/wallet.key --account-salt salt.hex)
+for key in city/event-*.hex; do keys+=(--event-key "$key"); done
+size() { curl -sf "$TANJI_NODE/v1/ledger" | jq .size; }
+
+# report NAME: imports twenty rides of yesterday, and sets `batch`.
+report() {
+    local day
+    day=$(date -d yesterday +%F)
+    {
+        echo operator,rider,ride,start,end,km
+        for i in $(seq 20); do echo "SZMC,$1-$i,$1-$i,$day 08:00,$day 09:00,20"; done
+    } >"$1.csv"
+    said 0 import "$1.csv" --methodology metro-shenzhen@1 --region 440305 --programme green-points "${keys[@]}" \
+        --open-accounts --yes
+    batch=$(tanji list batch --filter state=submitted --json | jq -rs 'max_by(.leaves[0]).id')
+}
+
+# --- Verdicts. Without a pin, the verifier signs for a batch that it has not seen.
+certco=(--key city/certco/certco.key --token-file certco.token --yes --node "$liar")
+report first
+harmless=$batch
+report unseen
+lie other_batch "$harmless"
+said 0 attest "$batch" --accept --method all "${certco[@]}"
+has 'warning: this ledger is not pinned'
+
+said 0 trust add city/genesis.json
+report second
+before=$(size)
+while IFS=: read -r words why; do
+    lie "$words"
+    said 4 attest "$batch" --accept --method all "${certco[@]}"
+    has "$why"
+    said 4 attest "$batch" --reject --method all "${certco[@]}"
+    said 4 show sample "$batch" "${certco[@]}"
+done <<LIES
+other_batch $harmless:contradicts its receipt
+other_records $harmless:records are not those of batch
+capped:results are not those of batch
+other_ledger:not the pinned one
+LIES
+lie capped
+said 4 attest --all --accept --method all "${certco[@]}"
+[ "$(size)" = "$before" ] || fail "a verdict was signed"
+lie none
+said 0 attest --all --accept --method all "${certco[@]}"
+lacks warning
+
+# --- Sales, by a till whose key the genesis file lacks.
+said 0 offer publish cafe.coffee --title Coffee --price 10 --key city/cafe/cafe.key
+said 0 key new --out till.key
+said 0 key request till.key --member cafe --purpose till --refund-limit 100
+said 0 key add till.request.json --key city/cafe/cafe.key
+said 0 voucher secret
+till=(--key till.key --node "$liar")
+account=$(tanji account of first-1 --account-salt salt.hex)
+reserve() {
+    code=$(tanji redeem cafe.coffee --account "$account" --instruction first.csv "${wallet[@]}" --json |
+        jq -er .pickup_code)
+}
+is_unknown() {
+    said 5 "$@"
+    has "outcome_unknown: $liar did not prove the outcome"
+    lacks '^(sold|used|ON TRUST):|applied'
+}
+
+reserve
+lie swallow
+XDG_CONFIG_HOME=$work/unpinned said 0 confirm "$code" "${till[@]}"
+has '^sold: 1 × Coffee'
+has 'warning: this ledger is not pinned'
+lie none
+said 0 confirm "$code" "${till[@]}"
+lacks warning
+
+# The command stays in the outbox, so an honest answer completes the same sale.
+for words in swallow replay no_quorum changed_leaf more_points refused; do
+    reserve
+    lie "$words"
+    before=$(size)
+    is_unknown confirm "$code" "${till[@]}"
+    is_unknown confirm "$code" "${till[@]}" --points 10 --offline-points 100
+    is_unknown resume --node "$liar"
+    said 5 confirm "$code" "${till[@]}" --json
+    lie none
+    said 0 confirm "$code" "${till[@]}"
+    has '^sold: 1 × Coffee, 10 points'
+    [ "$(size)" = $((before + 1)) ] || fail "$words: not exactly one confirmation"
+done
+
+reserve
+lie relabel
+said 4 confirm "$code" --key till.key --node "$liar,$TANJI_NODE"
+has 'name different goods'
+lie other_ledger
+said 4 confirm "$code" "${till[@]}"
+has 'not the pinned one'
+lie uncertified
+said 7 confirm "$code" "${till[@]}" --json
+said 7 confirm "$code" "${till[@]}"
+has '^NOT YET'
+lie none
+said 0 confirm "$code" --key till.key --node "$liar,$TANJI_NODE"
+has '^sold: 1 × Coffee'
+
+# --- Vouchers and refunds.
+reserve
+voucher=$(tanji confirm "$code" "${till[@]}" --voucher --json | jq -er .result.voucher)
+lie swallow
+is_unknown voucher use "$voucher" "${till[@]}"
+said 0 resume
+has 'voucher.use +applied .* yes'
+is_unknown refund "$code" --points 4 "${till[@]}"
+lie none
+said 0 refund "$code" --points 4 "${till[@]}"
+has 'no second refund is made'
+lie status_200
+is_unknown refund "$code" --points 50 "${till[@]}"
+lie none
+said 1 refund "$code" --points 50 "${till[@]}"
+said 0 resume
+has 'the outbox is empty'
+echo "lying_node: ok"
