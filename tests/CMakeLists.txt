@@ -76,51 +76,7 @@ if(TANJI_SIMULATION)
     target_link_options(simulation_tests PRIVATE LINKER:--wrap=_ZN5tanji12has_lib25519Ev)
 endif()
 
-# Real processes: a node under kills, the whole story of the README, a verifier that is not ours.
-# A story gets the folder of the programs; `dev` points at those of `release`, which are shipped.
-set(TANJI_PROGRAMS "${PROJECT_BINARY_DIR}" CACHE PATH
-    "Where the stories find tanjid and tanji, and ctest the simulator")
-file(GLOB stories CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/end_to_end/*.sh)
-# These stories have elections, kills or full disks, whose deadlines need a processor at once. But they
-# mostly wait, so they run beside other tests, one at a time. Stories start first, as they take longest.
-set(with_elections alarms away backup chain chain_contradiction chain_move cluster collusion erasure horizon joining
-    kill_rounds membership mixed newer_rules_in_use operate poison proxies race records rewritten rules_4 snapshot
-    large_state stopped timestamps trust two_away two_tills wrong_time)
-# These run in `tools/test`. All others have the label `full`, and run in `tools/test --full`.
-set(essential audit corrections crowds forget importing kill_rounds manual race reference snapshot timestamps wallet)
-# Each has its own ports, below those that Linux gives to clients.
-list(LENGTH stories story_count)
-math(EXPR ports_of_a_story "12000 / ${story_count}")
-set(first_port 20000)
-foreach(path ${stories})
-    cmake_path(GET path STEM story)
-    file(STRINGS ${path} replays_a_page REGEX "/replay|/manual")
-    if(replays_a_page)  # it needs a whole hundred
-        math(EXPR first_port "(${first_port} + 99) / 100 * 100")
-    endif()
-    math(EXPR end_port "${first_port} + ${ports_of_a_story}")
-    if(story IN_LIST with_elections)
-        add_test(NAME end_to_end.${story} COMMAND ${path} ${TANJI_PROGRAMS})
-        set_tests_properties(end_to_end.${story} PROPERTIES RESOURCE_LOCK elections COST 1000)
-    else()
-        add_test(NAME end_to_end.${story} COMMAND ${yielding} ${path} ${TANJI_PROGRAMS})
-        set_tests_properties(end_to_end.${story} PROPERTIES PROCESSORS 2 COST 500)
-    endif()
-    if(story MATCHES "^(gateway|gateway_postgresql|gateway_recovery|office)$")  # the longest
-        set_tests_properties(end_to_end.${story} PROPERTIES COST 900 TIMEOUT 3000)
-    endif()
-    set(labels end_to_end)
-    if(NOT story IN_LIST essential)
-        list(APPEND labels full)
-    endif()
-    if(story MATCHES "^(gateway_upgrade|mixed)$")  # `tools/test --long upgrade` builds the release that they need
-        list(APPEND labels long)
-    endif()
-    set_tests_properties(end_to_end.${story} PROPERTIES
-        LABELS "${labels}" SKIP_RETURN_CODE 77
-        ENVIRONMENT "TANJI_TEST_PROGRAMS=${CMAKE_CURRENT_BINARY_DIR};TANJI_TEST_PORTS=${first_port}-${end_port}")
-    set(first_port ${end_port})
-endforeach()
+include(stories.cmake)
 
 # The simulator, in parts that run side by side.
 set(simulation_parts 4)

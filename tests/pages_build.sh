@@ -12,20 +12,16 @@ folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT INT TERM
 
 cd api/pages
-npm run --silent lint
-node test/translations.mjs
-node test/reasons.mjs "$folder"
-node test/draws.mjs "$folder"
-node test/inventories.mjs
-node test/bills.mjs "$folder"
-node test/tables.mjs "$folder"
-node test/declared_files.mjs "$folder"
-node test/key_text.mjs "$folder"
-node test/lists.mjs "$folder"
+failed=
+npm run --silent lint || failed=lint
+for name in translations reasons draws inventories bills tables declared_files key_text lists trusted weeks; do
+    node "test/$name.mjs" "$folder" || failed="$failed $name"
+done
 node build.mjs "$folder/dist"
-node test/compatibility.mjs "$folder/dist"
+node test/compatibility.mjs "$folder/dist" || failed="$failed compatibility"
 if [ -n "${TANJI_COMPARE_DIST:-}" ] && ! diff -rq dist "$folder/dist"; then
     echo "pages_build: api/pages/dist is not what the sources give: run \`npm run build\` there"
-    exit 1
+    failed="$failed dist"
 fi
+[ -z "$failed" ] || { echo "pages_build: FAILED: $failed" && exit 1; }
 echo "pages_build: ok"

@@ -1,103 +1,26 @@
 // A demo alliance on this machine, its keys, and commands signed by its members and holders.
-import {
-  createHash,
-  createHmac,
-  createPrivateKey,
-  createPublicKey,
-  randomBytes,
-  sign,
-} from 'node:crypto';
-import { spawn } from 'node:child_process';
-import { existsSync, openSync, readFileSync } from 'node:fs';
-import { createServer } from 'node:net';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { createHash, createHmac, randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { Key, freePorts, pae, startProgram, stopProgram } from '../end_to_end/story.mjs';
 
+export { Key, pae, startProgram, stopProgram };
 export const commandType = 'application/vnd.tanji.command+json';
 const grantType = 'application/vnd.tanji.read-grant+json';
 const proofType = 'application/vnd.tanji.key-proof+json';
-const readyWaitMs = 600_000; // ends a test that hangs
 
 export const hex = (bytes) => randomBytes(bytes).toString('hex');
 export const sha256 = (...parts) =>
   parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest();
 
-export function pae(type, payload) {
-  return Buffer.from(`DSSEv1 ${type.length} ${type} ${Buffer.byteLength(payload)} ${payload}`);
-}
-
-export class Key {
-  constructor(pem) {
-    this.secret = createPrivateKey(pem);
-    this.public = createPublicKey(this.secret)
-      .export({ format: 'der', type: 'spki' })
-      .subarray(-32);
-    this.id = sha256('tanji/key@v1\n', Buffer.of(1), this.public).subarray(0, 16).toString('hex');
-  }
-
-  static fresh() {
-    const head = Buffer.from('302e020100300506032b657004220420', 'hex');
-    const der = Buffer.concat([head, randomBytes(32)]).toString('base64');
-    return new Key(`-----BEGIN PRIVATE KEY-----\n${der}\n-----END PRIVATE KEY-----\n`);
-  }
-
-  sign(type, payload) {
-    return sign(null, pae(type, payload), this.secret);
-  }
-}
-
-// A base port at which all four nodes of a demo and its gateways find their ports free. Linux gives ports from 32768
-// on to clients, which could take one in the meantime.
-export async function freePort() {
-  const isFree = (port) =>
-    new Promise((resolve) => {
-      const server = createServer()
-        .once('error', () => resolve(false))
-        .listen(port, '127.0.0.1', () => server.close(() => resolve(true)));
-    });
-  const [begin, end] = (process.env.TANJI_TEST_PORTS ?? '20000-32000').split('-').map(Number);
-  for (;;) {
-    const port = begin + Math.floor(Math.random() * (end - begin - 33));
-    const offsets = [5, 6, 7, 8, 9, ...[0, 10, 20, 30].flatMap((node) => [node, node + 1, node + 2])];
-    const found = await Promise.all(offsets.map((offset) => isFree(port + offset)));
-    if (found.every(Boolean)) {
-      return port;
-    }
-  }
-}
-
-// Runs a program until `isReady`, with its output in a file.
-export async function startProgram(words, logFile, isReady) {
-  const log = openSync(logFile, 'w');
-  const child = spawn(words[0], words.slice(1), { stdio: ['ignore', log, log] });
-  const deadline = Date.now() + readyWaitMs;
-  while (!(await isReady())) {
-    if (child.exitCode !== null || child.signalCode !== null || Date.now() > deadline) {
-      child.kill();
-      throw new Error(`${words[0]} does not start:\n${readFileSync(logFile, 'utf8')}`);
-    }
-    await sleep(50);
-  }
-  return child;
-}
-
-export async function stopProgram(child) {
-  if (child.exitCode === null) {
-    const ended = new Promise((resolve) => child.once('exit', resolve));
-    child.kill('SIGTERM');
-    await ended;
-  }
-}
-
 export class Alliance {
   static async start(programs, folder, ...options) {
     const demo = `${folder}/demo`;
-    const port = await freePort();
+    const port = freePorts(33);
     const node = await startProgram(
       [`${programs}/tanjid`, 'demo', '--keep', demo, '--no-input', '--port', `${port}`, ...options],
       `${folder}/demo.log`,
-      () => existsSync(`${demo}/demo.json`),
+      () => readFileSync(`${folder}/demo.log`, 'utf8').includes('Tanji demo:'),
     );
-    await sleep(200);
     return Object.assign(new Alliance(demo), { node, port });
   }
 

@@ -23,13 +23,11 @@ import urllib.parse
 import urllib.request
 from collections.abc import Callable
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-import chaos  # noqa: E402
-from cluster import Cluster, Node  # noqa: E402
-from cluster_load import Clients  # noqa: E402
-from kill_watch import Failed, check  # noqa: E402
-from ports import free_ports  # noqa: E402
+import chaos
+from cluster import Cluster, Node
+from cluster_load import Clients
+from ports import free_ports
+from story import Failed, check, start
 
 MONITORING = pathlib.Path(__file__).resolve().parents[2] / "docs/monitoring"
 RULES = MONITORING / "tanji-rules.yml"
@@ -54,10 +52,8 @@ class Prometheus:
         }
         file = folder / "prometheus.json"  # JSON is YAML, too
         file.write_text(json.dumps(settings))
-        with open(folder / "prometheus.log", "wb") as log:
-            self.process = subprocess.Popen(
-                ["prometheus", f"--config.file={file}", f"--storage.tsdb.path={folder}/prometheus",
-                 f"--web.listen-address=127.0.0.1:{self.port}"], stdout=log, stderr=log)
+        self.process = start(["prometheus", f"--config.file={file}", f"--storage.tsdb.path={folder}/prometheus",
+                              f"--web.listen-address=127.0.0.1:{self.port}"], folder / "prometheus.log")
 
     def ask(self, path: str, **fields: str) -> dict[str, list[dict[str, dict[str, str]]]]:
         query = urllib.parse.urlencode(fields)

@@ -4,16 +4,8 @@
 #
 #     tests/end_to_end/alarms.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" && pwd)
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-PATH=$programs:$PATH
-folder=$(mktemp -d)
-export LC_ALL=C.UTF-8 PYTHONPATH="$root/tests/end_to_end" PYTHONDONTWRITEBYTECODE=1
-cd "$folder"
-declare -A pid_of=()
-
-trap cleanup EXIT
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 
 # Binds a port. `silent` accepts connections too, and writes the file `asked` at each one.
 cat >witness.py <<'END'
@@ -49,7 +41,7 @@ stop() {
     pid_of=()
 }
 
-port=$(python3 -m ports)
+port=$(free_ports)
 admin=http://127.0.0.1:$((port + 2))
 tanjid init --member ann --data-dir data --out . --origin log.example/alarms \
     --listen "127.0.0.1:$port" --admin "127.0.0.1:$((port + 2))" >steps.log

@@ -1,21 +1,16 @@
 """A demo alliance driven over HTTP with nothing but the standard library: what the stories share."""
 
-import base64
 import http.client
 import json
 import pathlib
 import random
 import signal
-import subprocess
-import sys
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from ed25519 import SigningKey  # noqa: E402
-from ports import free_ports  # noqa: E402
+from ed25519 import SigningKey
+from ports import free_ports
+from story import check, command_envelope, start, until
 
-COMMAND_TYPE = "application/vnd.tanji.command+json"
 READY_WAIT_S = 600  # ends a test that hangs
 
 
@@ -67,17 +62,12 @@ class Alliance:
 
     def start_demo(self):
         """Starts the demo and waits until it has seeded its ledger."""
-        log = open(self.data.parent / "demo.log", "wb")
-        self.demo = subprocess.Popen(
-            [self.build / "tanjid", "demo", "--keep", self.data, "--no-input", "--port",
-             str(self.port), "--nodes", str(self.nodes), *self.options],
-            stdout=log, stderr=log, stdin=subprocess.DEVNULL)
-        deadline = time.monotonic() + READY_WAIT_S
-        while not (self.data / "demo.json").exists():
-            if self.demo.poll() is not None or time.monotonic() > deadline:
-                raise AssertionError("the demo does not start")
-            time.sleep(0.05)
-        time.sleep(0.2)
+        log = self.data.parent / "demo.log"
+        log.write_bytes(b"")
+        self.demo = start([self.build / "tanjid", "demo", "--keep", self.data, "--no-input", "--port", self.port,
+                           "--nodes", self.nodes, *self.options], log)
+        until(lambda: self.demo.poll() is not None or b"Tanji demo:" in log.read_bytes(), "the demo has started")
+        check(self.demo.poll() is None, f"the demo does not start: {log}")
         self.facts = json.loads((self.data / "demo.json").read_text())
         self.holders = [(each, SigningKey.read_pem(each["key"])) for each in self.facts["accounts"]]
 
@@ -102,13 +92,7 @@ class Alliance:
             "not_after": int((until or time.time() + 3_600) * 1000), "salt": self.draw(16).hex(),
             "body": body,
         }, separators=(",", ":")).encode()
-        message = b"DSSEv1 %d %s %d %s" % (
-            len(COMMAND_TYPE), COMMAND_TYPE.encode(), len(payload), payload)
-        return number.hex(), json.dumps({
-            "payloadType": COMMAND_TYPE, "payload": base64.b64encode(payload).decode(),
-            "signatures": [{"keyid": key.id, "sig": base64.b64encode(key.sign(message)).decode()}
-                           for key in keys],
-        })
+        return number.hex(), command_envelope(payload, *keys)
 
     def offer(self, name, price, stock):
         """Body of an offer of the shop, open for a day."""

@@ -5,36 +5,16 @@
 #
 #     tests/end_to_end/alliance.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" && pwd)
-PATH=$programs:$PATH
-folder=$(mktemp -d)
-export HOME="$folder/home" XDG_STATE_HOME="$folder/home/state" XDG_CONFIG_HOME="$folder/home/config"
-export LC_ALL=C.UTF-8
-mkdir "$HOME"
-nodes=
-
-cleanup() {
-    [ -z "$nodes" ] || kill "$nodes" 2>/dev/null || true
-    wait 2>/dev/null || true
-    rm -rf "$folder"
-}
-trap cleanup EXIT
-
-port=$(python3 "$(dirname "${BASH_SOURCE[0]}")/ports.py" 60)
-demo=$folder/demo
+. "$(dirname "$0")/helpers"
+begin_story "$@"
+port=$(free_ports 60)
+demo=$work/demo
 keys=$demo/keys
-tanjid demo --nodes 4 --keep "$demo" --no-input --port "$port" >"$folder/demo.log" 2>&1 &
-nodes=$!
-for _ in $(seq 6000); do
-    [ -f "$demo/demo.json" ] && break
-    kill -0 "$nodes" 2>/dev/null || fail "the demo has ended"
-    sleep 0.1
-done
-[ -f "$demo/demo.json" ] || fail "the demo does not start"
+tanjid demo --nodes 4 --keep "$demo" --no-input --port "$port" >"$work/demo.log" 2>&1 &
+pid_of[demo]=$!
+await_while_running grep -q 'Tanji demo:' demo.log
 TANJI_NODE=$(jq -r .api "$demo/demo.json")
 export TANJI_NODE
-cd "$folder"
 
 # refused CODE COMMAND...: the command fails and names the code.
 refused() {
@@ -130,7 +110,5 @@ tanji show account "$account" --key phone.key
 tanji audit "$TANJI_NODE" --policy "$demo/genesis.json"
 tanji trust add "$demo/genesis.json"
 tanji trust update
-kill "$nodes"
-wait "$nodes" || fail "the demo ended with $?"
-nodes=
+stop demo
 echo "alliance: ok"

@@ -20,17 +20,15 @@ import pathlib
 import random
 import re
 import subprocess
-import sys
 import tempfile
 import time
 from typing import Any
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import Api, SigningKey  # noqa: E402
-from cluster import Cluster, Node  # noqa: E402
-from kill_watch import check, is_consistent, size_and_root  # noqa: E402
-from local_chain import BLOCKS_A_SECOND, CHAIN, PATIENCE_S, Chain, Door, until  # noqa: E402
+from alliance import Api, SigningKey
+from cluster import Cluster, Node
+from kill_watch import is_consistent, size_and_root
+from local_chain import BLOCKS_A_SECOND, CHAIN, Chain, Door
+from story import PATIENCE_S, check, until
 
 FINAL_BLOCKS = 4
 DEPLOYER_MONEY = 10**19

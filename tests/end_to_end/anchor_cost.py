@@ -19,12 +19,10 @@ import sys
 import tempfile
 import urllib.request
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import Alliance  # noqa: E402
-from kill_watch import check  # noqa: E402
-from local_chain import CHAIN, Chain, until  # noqa: E402
-from ports import free_ports  # noqa: E402
+from alliance import Alliance
+from local_chain import CHAIN, Chain
+from ports import free_ports
+from story import check, until
 
 HERE = pathlib.Path(__file__).resolve().parent
 Settings = dict[str, object]

@@ -4,13 +4,13 @@
 #
 #     tests/end_to_end/attestation_methods.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
 
 tanjid cluster new --members metro --guests certco --origin log.example/methods --out city --loopback \
     --port "$port" --rules latest --scheme city-ph --role metro:provider:metro-shenzhen:operator \
     --role certco:verifier:metro-shenzhen >/dev/null 2>&1
-start_one_node -c city/metro/node.toml --set drain.delay_s=0 --set 'rate.ip=[0,0]'
+start_one_node -c city/metro/node.toml --set drain.delay_s=0
 governors=(--key city/metro/metro.key --also-key city/certco/certco.key --yes)
 certco=(--key city/certco/certco.key --token-file token --yes)
 tanji publish factors "$packs/factors.json" "${governors[@]}" >/dev/null

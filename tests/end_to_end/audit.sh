@@ -5,18 +5,8 @@
 #
 #     tests/end_to_end/audit.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" && pwd)
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-PATH=$programs:$PATH
-folder=$(mktemp -d)
-export HOME="$folder/home" LC_ALL=C.UTF-8 PYTHONDONTWRITEBYTECODE=1
-unset XDG_CONFIG_HOME XDG_STATE_HOME TANJI_NODE TANJI_KEY
-mkdir "$HOME"
-cd "$folder"
-declare -a running=()
-
-trap cleanup EXIT
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 
 # expect STATUS WORDS COMMAND…: the command ends with that status and says these words.
 expect() {
@@ -27,15 +17,9 @@ expect() {
     grep -e "$words" said.log >/dev/null || fail "did not say \"$words\": $*"
 }
 
-port=$(python3 "$here/ports.py")
+port=$(free_ports)
 node=http://127.0.0.1:$port
-tanjid demo --nodes 1 --keep demo --no-input --port "$port" >demo.log 2>&1 &
-running+=("$!")
-for _ in $(seq 6000); do
-    if [ -f demo/demo.json ]; then break; fi
-    sleep 0.1
-done
-[ -f demo/demo.json ] || fail "the demo did not start"
+start_demo demo "$port"
 tanji trust add demo/genesis.json
 
 # Without a token, no record counts as checked.
@@ -50,10 +34,7 @@ tanji audit "$node" --token-file demo/keys/verico.token --json |
     jq -e '.records > 100 and .records == .records_recomputed and .records_per_second_and_core > 0'
 
 # The members sign what was saved, and the log has the same sums.
-for _ in $(seq 600); do
-    if curl -fs "$node/log/savings" >signed.json; then break; fi
-    sleep 1
-done
+await curl -fs "$node/log/savings" -o signed.json
 expect 0 'and the log has the same sums' tanji audit "$node"
 grep -q 'by month of activity and district match' said.log || fail "it left out version 2 of the sums"
 
@@ -70,11 +51,7 @@ expect 1 'does not accept the token' tanji audit "$node" --token-file bad.token
 changed() {
     rm -f proxy.log
     python3 -u "$here/changing_proxy.py" "$port" "$1" >proxy.log 2>&1 &
-    running+=("$!")
-    for _ in $(seq 6000); do
-        if grep -s '^port ' proxy.log >/dev/null; then break; fi
-        sleep 0.1
-    done
+    await grep '^port ' proxy.log
     expect 4 "$2" tanji audit "http://127.0.0.1:$(sed -n 's/^port //p' proxy.log)" \
         --token-file demo/keys/verico.token
     cat said.log

@@ -4,13 +4,13 @@
 #
 #     tests/end_to_end/audit_grants.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-"$(dirname "$0")/../needs" postgresql
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
+"$here/../needs" postgresql
 chmod 711 .
 "$here/postgresql_server" pg $((port + 5)) >postgres.log 2>&1 &
 postgres=$!
-trap 'kill -INT $postgres; wait $postgres || true; cleanup_one_node' EXIT
+trap 'kill -INT $postgres; wait $postgres || true' EXIT
 db=postgresql://tanji:secret@127.0.0.1:$((port + 5))/postgres
 sql() { psql -XAtq -v ON_ERROR_STOP=1 "$db" -c "SET search_path = tanji" -c "$1"; }
 expect() { [ "$(sql "$1")" = "$2" ] || fail "$1: $(sql "$1"), not $2"; }
@@ -19,7 +19,7 @@ tanjid cluster new --members metro --guests certco --origin log.example/grants -
     --port "$port" --rules latest --scheme sz-ph --role metro:merchant --role metro:programme:green-points \
     --role metro:provider:metro-shenzhen,grant,gift:operator --role certco:verifier:metro-shenzhen,grant \
     --role certco:registrar:sz-ph >steps.log 2>&1
-start_one_node -c city/metro/node.toml --set drain.delay_s=0 --set=rate.{ip,signer,member}='[0,0]'
+start_one_node -c city/metro/node.toml --set drain.delay_s=0
 export TANJI_KEY=$work/city/metro/metro.key TANJI_ACCOUNT_SALT=$work/salt.hex
 both=(--also-key city/certco/certco.key --yes)
 certco=(--key city/certco/certco.key --token-file certco.token --yes)

@@ -5,24 +5,17 @@
 #
 #     tests/end_to_end/away.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" && pwd)
-PATH=$programs:$PATH
-folder=$(mktemp -d)
-export HOME="$folder/home" XDG_STATE_HOME="$folder/home/state" LC_ALL=C.UTF-8
-mkdir "$HOME"
-declare -A pid_of=()
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 
-trap cleanup EXIT
-
-port=$(python3 "$(dirname "${BASH_SOURCE[0]}")/ports.py" 40)
+port=$(free_ports 40)
 declare -A place_of=([metro]=0 [ev]=1 [wallet]=2 [wallet-4]=3)
 api() { echo "http://127.0.0.1:$((port + 10 * place_of[$1]))"; }
 admin() { echo "http://127.0.0.1:$((port + 10 * place_of[$1] + 2))"; }
 is_ready() { tanjid status --ready --admin "$(admin "$1")"; }
 start() {
-    tanjid start -c "$folder/three/$1/node.toml" --set storage.flush_s=1 --set drain.delay_s=0 \
-        >>"$folder/$1.log" 2>&1 &
+    tanjid start -c "$work/three/$1/node.toml" --set storage.flush_s=1 --set drain.delay_s=0 \
+        >>"$work/$1.log" 2>&1 &
     pid_of[$1]=$!
 }
 stop() {  # NODE [SIGNAL]
@@ -32,9 +25,9 @@ stop() {  # NODE [SIGNAL]
 }
 writes() { tanji open --key wallet/wallet.key --node "$(api "$1")"; }
 
-tanjid cluster new --members metro,ev,wallet --origin log.example/away --out "$folder/three" \
-    --loopback --port "$port" >"$folder/steps"
-cd "$folder/three"
+tanjid cluster new --members metro,ev,wallet --origin log.example/away --out "$work/three" \
+    --loopback --port "$port" >"$work/steps"
+cd "$work/three"
 for member in metro ev wallet; do start "$member"; done
 for member in metro ev wallet; do await is_ready "$member"; done
 

@@ -22,15 +22,13 @@ import threading
 import time
 import typing
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import Alliance  # noqa: E402
-from cluster import Client, UNREACHABLE  # noqa: E402
-from cluster_check import Tree  # noqa: E402
-from ed25519 import SigningKey  # noqa: E402
-from kill_watch import Failed, check  # noqa: E402
-from ports import free_ports  # noqa: E402
-from snapshot import Node, until  # noqa: E402
+from alliance import Alliance
+from cluster import Client, UNREACHABLE
+from cluster_check import Tree
+from ed25519 import SigningKey
+from ports import free_ports
+from snapshot import Node
+from story import Failed, check, start_node, until
 
 PACKS = pathlib.Path(__file__).resolve().parents[2] / "packs"
 MEMBERS = ("metro", "wallet", "registry", "certco")
@@ -104,11 +102,8 @@ class City:
     def launch(self, node: Place) -> None:
         node.program = self.build / "tanjid"
         settings = {"storage.log_keep_blocks": KEEP, "storage.flush_s": 1, "storage.min_free_mb": 64,
-                    "storage.cache_mb": 64, "drain.delay_s": 0, "log.format": "json"}
-        words = [word for name, value in settings.items() for word in ("--set", f"{name}={value}")]
-        with open(node.log, "ab") as log:
-            node.process = subprocess.Popen([node.program, "start", "-c", node.folder / "node.toml", *words],
-                                            stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+                    "storage.cache_mb": 64, "log.format": "json"}
+        node.process = start_node(node.program, node.folder / "node.toml", node.log, settings)
 
     def await_ready(self) -> None:
         until(lambda: all(node.is_ready() for node in self.nodes), "the nodes do not get ready")

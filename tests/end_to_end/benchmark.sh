@@ -5,22 +5,13 @@
 #
 #     tests/end_to_end/benchmark.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-programs=$(cd "$1" && pwd)
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 benchmark=$root/tools/benchmark
 "$root/tests/needs" "$root/api/js" || [ $? = 77 ]
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
 mkdir data
 ulimit -Sn 1024  # as in a shell of a new machine
 chmod 755 . data # PostgreSQL does not run as root, and has to get in
-
-fail() {
-    echo "benchmark.sh: $*" >&2
-    cat said ./*.log >&2 || true
-    exit 1
-}
 
 (ulimit -n 100 && ! "$programs/tanji" bench submit --load none --connections 50 2> said) || fail "50 connections fit"
 grep -q "50 connections need 264 open files" said || fail "it does not name the limit of open files"
@@ -127,7 +118,7 @@ echo "benchmark: the application server"
 
 "$benchmark" "${begin[@]}" > said 2> cut.log &
 run=$!
-of_it() { pgrep -f "^$programs/tanjid .*$folder/data/" >/dev/null; }
+of_it() { pgrep -f "^$programs/tanjid .*$work/data/" >/dev/null; }
 until of_it; do
     kill -0 "$run" 2>/dev/null || fail "it ended by itself"
     sleep 0.05

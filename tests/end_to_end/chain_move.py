@@ -11,15 +11,11 @@ import hashlib
 import pathlib
 import random
 import re
-import sys
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from anchor_chaos import Story  # noqa: E402
-from cluster import Node  # noqa: E402
-from kill_watch import check  # noqa: E402
-from local_chain import until  # noqa: E402
+from anchor_chaos import Story
+from cluster import Node
+from story import check, until
 
 CODE = pathlib.Path(__file__).resolve().parents[2] / "packs/anchor-contract/TanjiAnchors.bin"
 THRESHOLD = 3

@@ -4,26 +4,16 @@
 #
 #     tests/end_to_end/chain_reference.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-# shellcheck source=tests/end_to_end/helpers
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" && pwd)
-here=$(cd "$(dirname "$0")" && pwd)
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 "$here/../needs" anvil
-port=$(python3 "$here/ports.py" 10)
-folder=$(mktemp -d)
-export PATH="$programs:$PATH" HOME="$folder" LC_ALL=C.UTF-8 NO_COLOR=1 TANJI_NODE=http://127.0.0.1:$port
-unset XDG_CONFIG_HOME XDG_STATE_HOME TANJI_KEY
-declare -A pid_of=()
-running=()
-trap cleanup EXIT
-cd "$folder"
+port=$(free_ports 10)
+export TANJI_NODE=http://127.0.0.1:$port
 
 # Like FISCO BCOS, this chain makes a block only for a transaction.
 "$here/../chain/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil" --host 127.0.0.1 --port $((port + 5)) \
     --chain-id 20200 --base-fee 0 --gas-price 0 --accounts 0 >anvil.log 2>&1 &
-running+=($!)
 python3 "$here/like_fisco.py" $((port + 6)) "http://127.0.0.1:$((port + 5))" 2>rpc.log &
-running+=($!)
 url=http://127.0.0.1:$((port + 6))
 rpc() {
     curl -sf "$url" -H 'Content-Type: application/json' -d '{"jsonrpc":"2.0","id":1,"method":"'"$1"'","params":'"$2}"
@@ -130,9 +120,8 @@ grep -rqF "$(jq -r '.anchors[0].proof' first.json)" site/log/anchors || fail "th
 stop metro
 mkdir tsa
 python3 "$here/authority.py" tsa 2>authority.log &
-running+=($!)
 await test -s tsa/port
-tanjid start "${settings[@]}" --set chain.url= --set timestamps.every_s=1 --set "timestamps.ca_file=$folder/tsa/roots.pem" \
+tanjid start "${settings[@]}" --set chain.url= --set timestamps.every_s=1 --set "timestamps.ca_file=$work/tsa/roots.pem" \
     --set "timestamps.urls=[\"http://127.0.0.1:$(cat tsa/port)/long\"]" >>node.log 2>&1 &
 pid_of[metro]=$!
 is_stamped() { curl -sf "$TANJI_NODE/v1/anchors?kind=timestamp" | jq -e '.data[0]'; }

@@ -32,14 +32,12 @@ import sys
 import tempfile
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-import chaos_faults  # noqa: E402
-from alliance import Api  # noqa: E402
-from cluster import RECOVERY_S, Client, Cluster  # noqa: E402
-from cluster_check import Checker  # noqa: E402
-from cluster_load import Book, Clients, Gap, Teller  # noqa: E402
-from kill_watch import Failed, check  # noqa: E402
+import chaos_faults
+from alliance import Api
+from cluster import RECOVERY_S, Client, Cluster
+from cluster_check import Checker
+from cluster_load import Book, Clients, Gap, Teller
+from story import Failed, check
 
 KINDS = ("kill", "pause", "cut", "disk", "clock")
 
@@ -81,7 +79,7 @@ class Story:
         print(f"chaos: {len(cluster.nodes)} nodes, {len(self.checker.tree)} leaves, links "
               f"{'through proxies' if cluster.links else 'direct'}, disks "
               f"{'of their own' if cluster.mounted else 'shared'}, clocks "
-              f"{'of their own' if cluster.clock_library else 'shared'}: {self.folder}", flush=True)
+              f"{'of their own' if cluster.has_clocks else 'shared'}: {self.folder}", flush=True)
 
     # --- for faults ---
 

@@ -23,13 +23,11 @@ import tempfile
 import threading
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import Api  # noqa: E402
-from cluster import Client, Cluster, UNREACHABLE  # noqa: E402
-from cluster_check import Checker  # noqa: E402
-from cluster_load import Book, Clients, Teller  # noqa: E402
-from kill_watch import Failed, check  # noqa: E402
+from alliance import Api
+from cluster import Client, Cluster, UNREACHABLE
+from cluster_check import Checker
+from cluster_load import Book, Clients, Teller
+from story import Failed, check
 
 ATTACKS = ("pause", "deleted", "restored", "copied", "flips")
 REASONS = ("quarantined", "recover", "rolled_back", "peer.refused")  # the last: its own key

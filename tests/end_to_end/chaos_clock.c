@@ -1,8 +1,8 @@
-/* Loaded before the C library, shifts what a node takes for the time of day by the number of
-   nanoseconds in the file TANJI_TEST_CLOCK, read anew each time. The monotonic clock is left alone,
-   as a jump of the system's clock leaves it; an absolute wait ends by the shifted clock. With
-   TANJI_TEST_TIME_PASSES, the time since the machine's start is shifted too: that much time has
-   passed, and no clock has jumped. */
+/* Loaded before the C library, shifts the time of day by TANJI_TEST_DATE_SHIFT_S seconds, and by
+   the nanoseconds in the file TANJI_TEST_CLOCK, read anew each time. The monotonic clock is left
+   alone, as a jump of the system's clock leaves it; an absolute wait ends by the shifted clock. With
+   TANJI_TEST_TIME_PASSES, the file also shifts the time since the machine's start: that much time
+   has passed, and no clock has jumped. File times and Go programs keep the real clock. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <fcntl.h>
@@ -17,6 +17,7 @@
 
 static const volatile int64_t zero;
 static const volatile int64_t *offset = &zero;
+static int64_t date_shift;
 static int time_passes;
 static int (*real_gettime)(clockid_t, struct timespec *);
 static int (*real_clockwait)(pthread_cond_t *, pthread_mutex_t *, clockid_t,
@@ -27,6 +28,8 @@ __attribute__((constructor)) static void begin(void) {
     real_clockwait = (int (*)(pthread_cond_t *, pthread_mutex_t *, clockid_t,
                               const struct timespec *))dlsym(RTLD_NEXT, "pthread_cond_clockwait");
     time_passes = getenv("TANJI_TEST_TIME_PASSES") != NULL;
+    const char *seconds = getenv("TANJI_TEST_DATE_SHIFT_S");
+    date_shift = seconds ? atoll(seconds) * 1000000000 : 0;
     const char *path = getenv("TANJI_TEST_CLOCK");
     const int file = path ? open(path, O_RDONLY | O_CLOEXEC) : -1;
     if (file < 0) {
@@ -55,8 +58,9 @@ int clock_gettime(clockid_t clock, struct timespec *time) {
         begin();
     }
     const int status = real_gettime(clock, time);
-    if (status == 0 && (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
-                        (clock == CLOCK_BOOTTIME && time_passes))) {
+    if (status == 0 && (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE)) {
+        shift(time, date_shift + *offset);
+    } else if (status == 0 && clock == CLOCK_BOOTTIME && time_passes) {
         shift(time, *offset);
     }
     return status;
@@ -84,7 +88,7 @@ int pthread_cond_clockwait(pthread_cond_t *condition, pthread_mutex_t *mutex, cl
                            const struct timespec *until) {
     struct timespec real = *until;
     if (clock == CLOCK_REALTIME) {
-        shift(&real, -*offset);
+        shift(&real, -date_shift - *offset);
     }
     return real_clockwait(condition, mutex, clock, &real);
 }

@@ -212,6 +212,6 @@ def of(story, names):
     """(faults, weights) of the kinds in `names` that are possible here."""
     kinds = {"kill": KILLS, "pause": PAUSES, "cut": CUTS if story.cluster.links else [],
              "disk": DISKS if story.cluster.mounted else [],
-             "clock": CLOCKS if story.cluster.clock_library else []}
+             "clock": CLOCKS if story.cluster.has_clocks else []}
     faults = [fault for name in names for fault in kinds[name]]
     return faults, [WEIGHTS.get(fault, 1) for fault in faults]

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The packs of Wuhan and Shanghai, from a plan to points: tests/end_to_end/city_packs.py PROGRAMS
+"""The packs of Wuhan and Shanghai, from a plan to points: tests/end_to_end/city_packs.sh PROGRAMS
 
 The expected points are computed here from the published figures, without the packs.
 The cities also play the recipes of docs/reference/grants.md and claims.md.
@@ -12,7 +12,6 @@ import os
 import re
 import shutil
 import sqlite3
-import struct
 import subprocess
 import sys
 import tempfile
@@ -24,12 +23,15 @@ import uuid
 from fractions import Fraction
 from pathlib import Path
 
+from ports import free_ports
+from story import PATIENCE_S, set_clock, start, until
+
+
 HERE = Path(__file__).resolve().parent
 PACKS = HERE / "../../packs"
-PORT = int(subprocess.check_output([sys.executable, HERE / "ports.py", "70"]))
-PATIENCE_S = 600
-# The programs' clock is in June, so that no ride meets the end of a month or year.
-YEAR = (datetime.date.today() + datetime.timedelta(days=240)).year
+PORT = free_ports(70)
+# The clock is in June, so that no ride meets the end of a month or year.
+YEAR = 2027
 NOW = datetime.datetime.fromisoformat(f"{YEAR}-06-20T10:00:00+08:00")
 FIRST_DAY, DAY = f"{YEAR}-06-01", f"{YEAR}-06-18"
 SOLAR = f"sh-ph:solar-shanghai@1:310000:{YEAR}"
@@ -40,14 +42,6 @@ def tanji(words, *says, status=0):
     said = done.stdout + done.stderr
     assert done.returncode == status and all(each in said for each in says), (words, says, done.returncode, said)
     return done.stdout
-
-
-def until(ask, what):
-    end = time.monotonic() + PATIENCE_S
-    while not (found := ask()):
-        assert time.monotonic() < end, f"never came true: {what}"
-        time.sleep(0.3)
-    return found
 
 
 def digest(file):
@@ -102,10 +96,9 @@ class Consortium:
         self.approve()
         settings = Path("city/gateway/gateway.toml")
         settings.write_text(settings.read_text().replace("[grants]", "[grants]\nsingle_seconds = 0\nlist_seconds = 0"))
-        commands = ["tanjid start -c city/node.toml --set rate.ip=[0,0]"]
+        commands = ["tanjid start -c city/node.toml"]
         commands += [f"tanji-gateway run -c {member}/gateway/gateway.toml" for member in self.ports]
-        with open("programs.log", "w") as log:
-            programs = [subprocess.Popen(each.split(), stdout=log, stderr=log) for each in commands]
+        programs = [start(each.split(), Path("programs.log")) for each in commands]
         try:
             tanji(f"found launch --timeout {PATIENCE_S} " + " ".join(f"{each}.approval.json" for each in self.ports))
             for member in self.ports:
@@ -361,14 +354,12 @@ accept_risks = ["few-voters", "no-anchor", "no-caps"]'''
 
 with tempfile.TemporaryDirectory() as work:
     os.environ["PATH"] = f"{Path(sys.argv[1]).resolve()}:{os.environ['PATH']}"
-    subprocess.run(["cc", "-shared", "-fPIC", "-o", f"{work}/clock.so", HERE / "chaos_clock.c", "-ldl"], check=True)
-    Path(work, "clock").write_bytes(struct.pack("<q", int(NOW.timestamp() - time.time()) * 10**9))
-    os.environ.update(LD_PRELOAD=f"{work}/clock.so", TANJI_TEST_CLOCK=f"{work}/clock")
+    set_clock(NOW.timestamp() - time.time())
     os.umask(0o077)
     for story in (two_apps, wuhan):
         home = f"{work}/{story.__name__}"
         os.mkdir(home)
-        os.environ.update(HOME=home, XDG_CONFIG_HOME=home, XDG_STATE_HOME=home)
+        os.environ.update(HOME=home)
         with contextlib.chdir(home):
             story()
 print("city packs: ok")

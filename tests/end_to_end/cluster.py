@@ -2,6 +2,7 @@
 
 import http.client
 import json
+import os
 import pathlib
 import re
 import shutil
@@ -11,11 +12,9 @@ import sys
 import threading
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import Alliance  # noqa: E402
-from kill_watch import Failed, check  # noqa: E402
-from ports import free_ports  # noqa: E402
+from alliance import Alliance
+from ports import free_ports
+from story import Failed, check, clock_environment, set_clock, start_node
 
 HERE = pathlib.Path(__file__).resolve().parent
 UNREACHABLE = (OSError, http.client.HTTPException)
@@ -78,20 +77,15 @@ class Node:
 
     def launch(self):
         assert self.process is None
-        environment = None
-        if self.cluster.clock_library:
-            environment = {"LD_PRELOAD": str(self.cluster.clock_library),
-                           "TANJI_TEST_CLOCK": str(self.clock)}
-            if self.cluster.time_passes:
-                environment["TANJI_TEST_TIME_PASSES"] = "1"
-        settings = {"peers.listen": f"127.0.0.1:{self.peers_port()}", "drain.delay_s": 0,
-                    "storage.flush_s": 1, "limits.connections_per_address": 1024,
-                    **self.cluster.settings}
-        words = [word for name, value in settings.items() for word in ("--set", f"{name}={value}")]
-        with open(self.log, "ab") as log:
-            self.process = subprocess.Popen(
-                [self.build / "tanjid", "start", "-c", self.folder / "node.toml", *words],
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=environment)
+        settings = {"peers.listen": f"127.0.0.1:{self.peers_port()}", "storage.flush_s": 1,
+                    "limits.connections_per_address": 1024, **self.cluster.settings}
+        self.process = start_node(self.build / "tanjid", self.folder / "node.toml", self.log, settings,
+                                  env=self.environment())
+
+    def environment(self):
+        """For programs that run by this node's clock."""
+        own = clock_environment(self.clock, self.cluster.time_passes) if self.cluster.has_clocks else {}
+        return {**os.environ, **own}
 
     def runs(self):
         """False, too, if it has ended by itself; that is a fault unless its disk was full."""
@@ -162,9 +156,7 @@ class Node:
         return int(facts["tanji_raft_term"]) if facts["tanji_raft_is_leader"] == "1" else 0
 
     def offset_clock(self, seconds):
-        if self.cluster.clock_library:
-            with open(self.clock, "r+b") as file:
-                file.write(int(seconds * 1_000_000_000).to_bytes(8, sys.byteorder, signed=True))
+        set_clock(seconds, self.clock)
 
 
 class Links:
@@ -206,7 +198,7 @@ class Cluster:
         self.alliance = Alliance(build, folder, seed, nodes, free_ports(10 * (places or nodes)))
         self.nodes = [Node(self, number) for number in range(1, nodes + 1)]
         self.links = None
-        self.clock_library = None
+        self.has_clocks = False
         self.time_passes = False
         self.mounted = []
         self.known = None  # in the last lines of a node that ends: counted, no failure
@@ -217,17 +209,10 @@ class Cluster:
         self.links = Links(self)
 
     def use_clocks(self, time_passes=False):
-        """A library in front of the C library, which shifts the clock of a node. Without a compiler
-        clocks stay as they are. With `time_passes`, nodes take a shift for time that has passed."""
-        self.time_passes = time_passes
-        compiler = shutil.which("cc") or shutil.which("clang-19")
-        if compiler:
-            library = self.folder / "chaos_clock.so"
-            subprocess.run([compiler, "-shared", "-fPIC", "-O1", "-o", library,
-                            HERE / "chaos_clock.c", "-ldl"], check=True)
-            for node in self.nodes:
-                node.clock.write_bytes(bytes(8))
-            self.clock_library = library
+        """Gives each node its own clock. With `time_passes`, nodes take a shift for time that has passed."""
+        self.has_clocks, self.time_passes = True, time_passes
+        for node in self.nodes:
+            node.offset_clock(0)
 
     def use_disks(self):
         """A file system of its own for each node, if this process may mount one."""

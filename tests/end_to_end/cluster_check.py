@@ -10,7 +10,8 @@ import time
 import zlib
 
 from cluster import Client, RECOVERY_S, UNREACHABLE
-from kill_watch import PAGE, Failed, check, is_consistent, node_hash
+from kill_watch import PAGE, is_consistent, node_hash
+from story import Failed, check
 
 
 class Tree:

@@ -15,9 +15,9 @@ from alliance import SigningKey
 from cluster import Client, UNREACHABLE
 from kill_desk import Desk
 from kill_tally import receipt_of
-from kill_watch import Failed, check, size_and_root
+from kill_watch import size_and_root
+from story import Failed, check, read_grant
 
-GRANT_TYPE = b"application/vnd.tanji.read-grant+json"
 GRANT_S = 600
 RIDERS = 3
 BATCHES = 8   # of 190 km for each rider: 70 kg, a gram at a time
@@ -98,15 +98,7 @@ class Teller(Desk):
         until, value = counter.grant
         if time.time() > until - GRANT_S / 2:
             until = time.time() + GRANT_S
-            payload = json.dumps({
-                "ledger": self.alliance.facts["ledger"], "account": counter.account,
-                "scope": ["account"], "not_after": int(until) * 1000,
-            }, separators=(",", ":")).encode()
-            signature = counter.key.sign(
-                b"DSSEv1 %d %s %d %s" % (len(GRANT_TYPE), GRANT_TYPE, len(payload), payload))
-            text = [base64.urlsafe_b64encode(each).decode().rstrip("=")
-                    for each in (payload, signature)]
-            value = f"Bearer tg1.{text[0]}.{counter.key.id}.{text[1]}"
+            value = "Bearer " + read_grant(counter.key, self.alliance.facts["ledger"], counter.account, until)
             counter.grant = (until, value)
         return value
 

@@ -4,14 +4,14 @@
 #
 #     tests/end_to_end/corrections.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
 
 tanjid cluster new --members metro --guests certco --origin log.example/corrections --out city --loopback \
     --port "$port" --rules 3 --scheme city-ph --role metro:registrar --role metro:merchant \
     --role metro:programme:green-points --role metro:provider:metro-shenzhen:operator \
     --role certco:verifier:metro-shenzhen >/dev/null 2>&1
-start_one_node -c city/metro/node.toml --set drain.delay_s=0 --set 'rate.ip=[0,0]'
+start_one_node -c city/metro/node.toml --set drain.delay_s=0
 export TANJI_KEY=$work/city/metro/metro.key
 certco=(--key city/certco/certco.key)
 governors=(--key "$TANJI_KEY" --also-key city/certco/certco.key --yes)

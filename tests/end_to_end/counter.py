@@ -17,13 +17,11 @@ import sys
 import tempfile
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import Api  # noqa: E402
-from cluster import Cluster  # noqa: E402
-from ed25519 import SigningKey  # noqa: E402
+from alliance import Api
+from cluster import Cluster
+from ed25519 import SigningKey
+from story import read_grant
 
-GRANT_TYPE = "application/vnd.tanji.read-grant+json"
 WAIT_S = 600  # ends a test that hangs
 
 
@@ -238,15 +236,7 @@ class Counter:
     def grant(self):
         """Lets the shop's reader read at any node."""
         key = SigningKey.read_pem(self.folder / "reader.key")
-        payload = json.dumps({
-            "ledger": self.alliance.facts["ledger"], "account": "shop", "scope": ["account"],
-            "not_after": int(time.time() * 1000) + 600_000}, separators=(",", ":")).encode()
-        message = b"DSSEv1 %d %s %d %s" % (
-            len(GRANT_TYPE), GRANT_TYPE.encode(), len(payload), payload)
-
-        def text(raw):
-            return base64.urlsafe_b64encode(raw).decode().rstrip("=")
-        return f"tg1.{text(payload)}.{key.id}.{text(key.sign(message))}"
+        return read_grant(key, self.alliance.facts["ledger"], "shop", time.time() + 600)
 
     def check_sums(self):
         self.cluster.await_same()

@@ -4,7 +4,7 @@
 #
 #     tests/end_to_end/crowds.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
 
 tanjid cluster new --members metro --origin log.example/crowds --out city --loopback --port "$port" --rules 3 \

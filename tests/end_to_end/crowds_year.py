@@ -21,15 +21,13 @@ import pathlib
 import random
 import shutil
 import subprocess
-import sys
 import tempfile
 import time
 import typing
 import urllib.request
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from ports import free_ports  # noqa: E402
+from ports import free_ports
+from story import clock_environment, set_clock, start_node
 
 HERE = pathlib.Path(__file__).resolve().parent
 CHINA = datetime.timezone(datetime.timedelta(hours=8))
@@ -126,14 +124,9 @@ class Town:
         self.url = f"http://127.0.0.1:{self.port}"
         self.admin = f"http://127.0.0.1:{self.port + 2}"
         self.clock = folder / "clock"
-        self.clock.write_bytes(bytes(8))
-        library = folder / "clock.so"
-        subprocess.run(["cc", "-shared", "-fPIC", "-O1", "-o", library, HERE / "chaos_clock.c", "-ldl"],
-                       check=True)
         self.environment = {
             **os.environ, "HOME": str(folder), "LC_ALL": "C.UTF-8", "NO_COLOR": "1", "TANJI_NODE": self.url,
-            "TANJI_ACCOUNT_SALT": "salt.hex", "LD_PRELOAD": str(library), "TANJI_TEST_CLOCK": str(self.clock),
-            "TANJI_TEST_TIME_PASSES": "1"}
+            "TANJI_ACCOUNT_SALT": "salt.hex", **clock_environment(self.clock, time_passes=True)}
         for name in ("TANJI_KEY", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME"):
             self.environment.pop(name, None)
         self.node: subprocess.Popen[bytes] | None = None
@@ -141,9 +134,7 @@ class Town:
         self.found(rules)
 
     def move_to(self, now: datetime.datetime) -> None:
-        ahead = int((now.replace(tzinfo=CHINA).timestamp() - time.time()) * 1_000_000_000)
-        with open(self.clock, "r+b") as file:
-            file.write(ahead.to_bytes(8, sys.byteorder, signed=True))
+        set_clock(now.replace(tzinfo=CHINA).timestamp() - time.time(), self.clock)
 
     def run(self, program: str, *words: object, may_fail: tuple[int, ...] = ()) -> tuple[int, str]:
         """Its status, and what it printed."""
@@ -177,11 +168,8 @@ class Town:
         (self.folder / "salt.hex").write_text(f"{1:064}\n")
         (self.folder / "salt.hex").chmod(0o600)
         node = self.folder / "city/bikes/node.toml"
-        with open(self.folder / "node.log", "wb") as log:
-            self.node = subprocess.Popen(
-                [self.programs / "tanjid", "start", "-c", node, "--set", "drain.delay_s=0", "--set",
-                 "storage.log_keep_blocks=0", "--set", "rate.ip=[0, 0]"],
-                env=self.environment, cwd=self.folder, stdout=log, stderr=log)
+        self.node = start_node(self.programs / "tanjid", node, self.folder / "node.log",
+                               {"storage.log_keep_blocks": 0}, env=self.environment, cwd=self.folder)
         while self.run("tanjid", "status", "--ready", "--admin", self.admin, may_fail=tuple(range(1, 99)))[0]:
             if self.node.poll() is not None:
                 raise SystemExit((self.folder / "node.log").read_text())

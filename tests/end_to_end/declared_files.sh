@@ -4,12 +4,12 @@
 #
 #     tests/end_to_end/declared_files.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
 
 tanjid cluster new --members metro --origin log.example/files --out city --loopback --port "$port" --rules latest \
     >/dev/null 2>&1
-start_one_node -c city/metro/node.toml --set drain.delay_s=0 --set 'rate.ip=[0,0]'
+start_one_node -c city/metro/node.toml --set drain.delay_s=0
 as_metro=(--key city/metro/metro.key --until certified)
 check=(verify code.txt --policy city/genesis.json)
 save_newest_code() {
@@ -100,8 +100,7 @@ sed "s/$(jq -r .ledger leaf.json)/$(printf %064d 1)/" leaf.txt >forged.txt
 said 4 verify proof.txt --leaf forged.txt --policy policy.txt
 
 # A clock that is a year behind.
-cc -shared -fPIC -O1 -o behind.so "$here/chaos_clock.c" -ldl
-python3 -c 'import struct, sys; sys.stdout.buffer.write(struct.pack("<q", -365 * 86_400 * 10**9))' >behind
-LD_PRELOAD=$work/behind.so TANJI_TEST_CLOCK=$work/behind said 0 "${check[@]}"
+write_clock behind $((-365 * 86400))
+TANJI_TEST_CLOCK=$work/behind said 0 "${check[@]}"
 has 'declaration is valid'
 echo "declared_files: ok"

@@ -5,23 +5,16 @@
 #
 #     tests/end_to_end/demo_chain.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
 "$here/../needs" anvil
 anvil=$here/../chain/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil
-declare -A pid_of=()
-running=()
-trap cleanup EXIT
 
-start_demo() { # FOLDER PROGRAM
-    tanjid demo --empty --nodes 1 --rules latest --port "$port" --keep "$1" --chain "$2" --no-input >"$1.log" 2>&1 &
-    pid_of[demo]=$!
-    await_while_running grep -q 'Keys  ' "$1.log"
-}
+start_anchored() { start_demo "$1" "$port" --empty --rules latest --chain "$2"; } # FOLDER PROGRAM
 open_account() { tanji open --key demo/keys/wallet.key --until certified --yes "$@" >>opened.log 2>&1; }
 size_at() { curl -sf "$1/log/checkpoint" | sed -n 2p; }
 
-start_demo demo "$anvil"
+start_anchored demo "$anvil"
 grep -q 'A chain on this machine proves nothing to outsiders' demo.log || fail "the banner lacks the warning"
 ! tanjid demo --empty --port "$port" --keep second >said 2>&1 || fail "a second demo took the same port"
 has "port $port is in use"
@@ -55,14 +48,14 @@ kill -9 "${pid_of[demo]}"
 wait "${pid_of[demo]}" 2>/dev/null || true
 await is_chain_down
 
-start_demo plain "$work/no-anvil"
+start_anchored plain "$work/no-anvil"
 grep -q "running without anchors: $work/no-anvil does not start" plain.log || fail "the demo does not say that it has no chain"
 [ ! -e plain/anchors.toml ] || fail "a demo without a chain wrote anchors.toml"
 curl -sf "$TANJI_NODE/readyz" >/dev/null
 
 # A second start sets an earlier demo aside, but neither a running one nor another folder.
 refuses_folder() {
-    ! tanjid demo --empty --keep "$1" --port "$(python3 "$here/ports.py" 40)" 2>refusal.log || fail "the demo took $1"
+    ! tanjid demo --empty --keep "$1" --port "$(free_ports 40)" 2>refusal.log || fail "the demo took $1"
     grep -q "$2" refusal.log || fail "$(cat refusal.log)"
 }
 refuses_folder plain 'still runs'
@@ -70,12 +63,12 @@ stop demo
 mkdir plain.1 && touch plain.1/mine plain/mine
 refuses_folder plain.1 'holds no demo'
 rm plain/demo.json plain.log
-start_demo plain "$work/no-anvil"
+start_anchored plain "$work/no-anvil"
 ls plain.1/mine plain.2/mine plain.2/genesis.json >/dev/null || fail "the second start lost a file"
 stop demo
 
 # The README's city, with its four nodes.
-tanjid demo --city --check --chain "$anvil" --no-input --port "$(python3 "$here/ports.py" 40)" >city.log 2>&1 ||
+tanjid demo --city --check --chain "$anvil" --no-input --port "$(free_ports 40)" >city.log 2>&1 ||
     fail "the city's check failed: $(tail -n 5 city.log)"
 grep -q 'anchored.json: proven' city.log || fail "the city's check verified no anchor"
 echo "demo_chain: ok"

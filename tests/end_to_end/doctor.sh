@@ -4,21 +4,10 @@
 #
 #     tests/end_to_end/doctor.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-# shellcheck source=tests/end_to_end/helpers
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
-unset LD_PRELOAD
 export TANJI_DRAIN_DELAY_S=0
-"$here/../needs" cc
-cc -shared -fPIC -O1 -o clock.so "$here/chaos_clock.c" -ldl
 year=$(($(date +%Y) + 1))
-
-# set_clock TIME: in the ledger's zone.
-set_clock() {
-    LD_PRELOAD='' python3 -c 'import struct, sys, time
-sys.stdout.buffer.write(struct.pack("<q", int(int(sys.argv[1]) - time.time()) * 10**9))' \
-        "$(date -d "$1 +0800" +%s)" 1<>"$work/clock"
-}
 
 # finds STATUS CODES OPTION…: exactly these findings, and that nothing anchors. Warnings end with a question mark.
 finds() {
@@ -38,8 +27,8 @@ follow() {
 begin() {
     [ -z "$node" ] || { kill "$node" && wait "$node"; }
     mkdir "$work/$1" && cd "$work/$1" && ln -s "$packs" packs
-    set_clock "$2"
-    export HOME=$PWD LD_PRELOAD=$work/clock.so TANJI_TEST_CLOCK=$work/clock
+    set_clock "$2 +0800"
+    export HOME=$PWD
     tanjid init --member metro --data-dir data --out . --origin log.example/doctor --rules "$1" \
         --listen "127.0.0.1:$port" --admin "127.0.0.1:$((port + 2))" >/dev/null
     start_one_node -c node.toml
@@ -76,7 +65,7 @@ said 5 doctor
 
 # A name lookup that never returns, and asks no server.
 echo 'int pause(void); int getaddrinfo(void) { for (;;) pause(); }' | cc -shared -fPIC -o dns.so -xc -
-timeout 600 env LD_PRELOAD="$PWD/dns.so" tanji doctor --node "http://localhost:$port" --timeout 1 >said 2>&1 || true
+timeout 600 env LD_PRELOAD="$PWD/dns.so $LD_PRELOAD" tanji doctor --node "http://localhost:$port" --timeout 1 >said 2>&1 || true
 has 'cannot find .* no answer in time'
 
 begin 1 "$year-06-15 12:00"
@@ -109,7 +98,7 @@ said 0 role grant metro provider:bus-shenzhen:operator --key metro.key
 said 0 role grant metro verifier:bus-shenzhen --key metro.key
 said 0 member suspend merchant --reason closed --key metro.key
 said 0 methodology withdraw metro-shenzhen@1 --from "$year-01-02" --reason wrong --key metro.key --propose
-set_clock "$year-01-02 03:00"
+set_clock "$year-01-02 03:00 +0800"
 finds 3 'factors verifier merchant offer paid_again? wallet_gateway?'
 has factors-2.json
 follow '.code == "paid_again"'

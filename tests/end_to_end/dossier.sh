@@ -5,31 +5,14 @@
 #
 #     tests/end_to_end/dossier.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" && pwd)
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 browser_status=0
 "$here/../needs" node20 chromium "$here/../../api/pages" || browser_status=$?
 [ "$browser_status" = 0 ] || [ "$browser_status" = 77 ]
-PATH=$programs:$PATH
-folder=$(mktemp -d)
-export HOME="$folder/party" LC_ALL=C.UTF-8 PYTHONDONTWRITEBYTECODE=1
-unset XDG_CONFIG_HOME XDG_STATE_HOME TANJI_NODE TANJI_KEY
+export HOME="$work/party"
 node=
 authority=
-
-cleanup() {
-    for pid in $node $authority; do kill "$pid" 2>/dev/null || true; done
-    wait 2>/dev/null || true
-    rm -rf "$folder"
-}
-trap cleanup EXIT
-
-fail() {
-    echo "dossier.sh: $*" >&2
-    tail -n 15 "$folder"/*.log "$folder"/court/*.log >&2 || true
-    exit 1
-}
 
 # expect STATUS WORDS COMMAND…: the command ends with that status and says these words.
 expect() {
@@ -40,11 +23,10 @@ expect() {
     grep -e "$words" said.log >/dev/null || fail "did not say \"$words\": $*"
 }
 
-cd "$folder"
 mkdir -p tsa "$HOME/.config/tanji"
 python3 "$here/authority.py" tsa 2>authority.log &
 authority=$!
-port=$(python3 "$here/ports.py")
+port=$(free_ports)
 export TANJI_NODE=http://127.0.0.1:$port
 
 # The people and rides of a demo, whose node then gets time stamps.
@@ -99,7 +81,7 @@ wait "$node" || true
 node=
 mkdir court
 mv batch ride retirement purchase court
-export HOME="$folder/court"
+export HOME="$work/court"
 unset TANJI_NODE
 cd court
 for each in batch ride retirement purchase; do

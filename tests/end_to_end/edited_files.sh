@@ -4,7 +4,7 @@
 #
 #     tests/end_to_end/edited_files.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
 umask 077
 
@@ -200,7 +200,7 @@ for form in 's/.*/\U&/' bom; do
     resave $salt "$form"
     import 0 88$rides $salt --raw-salt
     rm -r .local/state/tanji/salts $rides.csv
-    touch -r said -d '1 hour' $salt  # by the file system's clock, which one_year does not shift
+    touch -r said -d '1 hour' $salt  # by the file system's clock, which is the real one
     if [ "$form" = bom ]; then
         import 2 880077 $salt
         has 'no earlier import shows'

@@ -6,7 +6,6 @@ same reads to an old node and to a new one, in a random order. Every read is rep
 node installs its snapshot without exiting, so a stale cache shows. `comparable` lists all that may differ.
 """
 
-import base64
 import calendar
 import collections
 import hashlib
@@ -21,13 +20,13 @@ import tempfile
 import time
 import urllib.parse
 
-sys.dont_write_bytecode = True
-import horizon  # noqa: E402
-from alliance import Alliance, Api  # noqa: E402
-from cluster import Client  # noqa: E402
-from ed25519 import SigningKey  # noqa: E402
-from horizon import GOVERNORS  # noqa: E402
-from rules_4 import DIGEST, NODES, PATIENCE_S, ROOT, YEAR, ask_with_retries, until  # noqa: E402
+import horizon
+from alliance import Alliance, Api
+from cluster import Client
+from ed25519 import SigningKey
+from horizon import GOVERNORS
+from rules_4 import DIGEST, NODES, ROOT, YEAR, ask_with_retries
+from story import PATIENCE_S, read_grant, until
 
 OLD, NEW, PEERS = "wallet", "registry", ("metro", "certco")  # the members that run these nodes
 PROVIDER, VERIFIER, CUSTODIAN, MERCHANT, STRANGER = "metro", "certco", "wallet", "grid", ""
@@ -163,12 +162,8 @@ class Story(horizon.Story):
         return self.json("tanji", "--yes", *words, "--account", account, "--key", self.holders[account])
 
     def grant(self, account):
-        key, kind = SigningKey.read_pem(self.holders[account]), b"application/vnd.tanji.read-grant+json"
-        payload = json.dumps({**self.signer.facts, "account": account, "scope": ["account", "history", "records"],
-                              "not_after": int(self.clock.now() + 800) * 1_000}).encode()
-        signature = key.sign(b"DSSEv1 %d %s %d %s" % (len(kind), kind, len(payload), payload))
-        text, proof = (base64.urlsafe_b64encode(each).decode().rstrip("=") for each in (payload, signature))
-        return f"tg1.{text}.{key.id}.{proof}"
+        return read_grant(SigningKey.read_pem(self.holders[account]), self.signer.facts["ledger"], account,
+                          self.clock.now() + 800, ["account", "history", "records"])
 
     def pass_two_days(self, members):
         """After an erasure, these nodes write a snapshot on each day, and then prune."""

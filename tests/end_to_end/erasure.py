@@ -7,25 +7,14 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from cluster import Client, Cluster, Node  # noqa: E402
-from ed25519 import SigningKey  # noqa: E402
-from kill_watch import check  # noqa: E402
+from cluster import Client, Cluster, Node
+from ed25519 import SigningKey
+from story import check, until
 
 SEED = 41
 DAY_S = 86_400
-PATIENCE_S = 300
 PRICE = 80  # of a bag in the demo's shop
-
-
-def await_that(what: str, holds) -> None:
-    deadline = time.monotonic() + PATIENCE_S
-    while not holds():
-        check(time.monotonic() < deadline, f"it never came true: {what}")
-        time.sleep(0.2)
 
 
 class Erasure:
@@ -47,11 +36,7 @@ class Erasure:
     def run_tool(self, program: str, *words: object) -> str:
         """Runs a program by the nodes' clock."""
         node = self.cluster.nodes[0]
-        environment = {**os.environ, "TANJI_NODE": f"http://127.0.0.1:{node.port}",
-                       "XDG_CONFIG_HOME": str(self.folder / "config"),
-                       "XDG_STATE_HOME": str(self.folder / "state"),
-                       "LD_PRELOAD": str(self.cluster.clock_library),
-                       "TANJI_TEST_CLOCK": str(node.clock)}
+        environment = {**node.environment(), "TANJI_NODE": f"http://127.0.0.1:{node.port}", "HOME": str(self.folder)}
         done = subprocess.run([self.build / program, *map(str, words)], capture_output=True,
                               text=True, env=environment, cwd=self.folder, check=False)
         check(done.returncode == 0,
@@ -195,14 +180,14 @@ class Erasure:
         for day in (1, 2):
             self.pass_day()
             for node in present:
-                await_that(f"node {node.number} has {day} snapshots",
-                           lambda node=node, day=day: len(self.snapshots(node)) == day)
+                until(lambda node=node, day=day: len(self.snapshots(node)) == day,
+                      f"node {node.number} has {day} snapshots")
             self.back_up()
         for node in present:
-            await_that(f"node {node.number} has erased", lambda node=node: self.has_erased(node))
+            until(lambda node=node: self.has_erased(node), f"node {node.number} has erased")
         absent.launch()
-        await_that("a node that was away has the state of the others, and has erased",
-                   lambda: self.has_erased(absent))
+        until(lambda: self.has_erased(absent),
+              "a node that was away has the state of the others, and has erased")
         for node in self.cluster.nodes:
             left = self.files_that_name(node)
             check(not left, f"node {node.number} runs, and names the person in {left}")
@@ -218,7 +203,7 @@ class Erasure:
         self.tanji("membership", "decide", "--add", new.folder / f"node-{new.number}.json",
                    "--remove", lost.number, *self.governors())
         new.launch()
-        await_that("a node from an old backup has erased", lambda: self.has_erased(new))
+        until(lambda: self.has_erased(new), "a node from an old backup has erased")
         lost.stop()
         self.cluster.nodes[-1] = new
         print("a node that began with a backup from before the request has erased", flush=True)
@@ -289,8 +274,8 @@ class Erasure:
         for _ in range(2):
             before = self.snapshots(node)
             self.pass_day()
-            await_that("the successor has a new snapshot", lambda: self.snapshots(node) != before)
-        await_that("the successor has erased", lambda: self.has_erased(node))
+            until(lambda: self.snapshots(node) != before, "the successor has a new snapshot")
+        until(lambda: self.has_erased(node), "the successor has erased")
         node.stop()
         said = self.find_texts(self.data_of(node))
         check("PASSED  ] 1 test" in said, f"texts are left: {said}")

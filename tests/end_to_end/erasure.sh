@@ -6,5 +6,5 @@
 #     tests/end_to_end/erasure.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
 tests=${TANJI_TEST_PROGRAMS:-${1:?usage: erasure.sh FOLDER_OF_THE_PROGRAMS}/tests}
-"$(dirname "$0")/../needs" cc "$tests/node_tests"
+"$(dirname "$0")/../needs" "$tests/node_tests"
 exec python3 "$(dirname "$0")/erasure.py" "$1" "$tests/node_tests"

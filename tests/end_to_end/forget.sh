@@ -4,7 +4,7 @@
 #
 #     tests/end_to_end/forget.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
 
 tanjid cluster new --members metro --guests certco --origin log.example/forget --out city --loopback --port "$port" \
@@ -71,13 +71,12 @@ has 'a.csv.tanji/rows.csv' && has 'joined/rows.csv' && has '\.container$' && has
 
 # An erased ride under another number is not new. The ledger erases within a few blocks.
 sed '2s/,\([0-9]*-[0-9]*\),/,other-\1,/' data/a.csv >data/renumbered.csv
-for _ in $(seq 100); do
+is_gone() {
     tanji import data/renumbered.csv --corrects data/a.csv --methodology metro-shenzhen@1 --region 440300 \
         "${keys[@]}" --dry-run >said 2>&1 </dev/null || true
-    if grep -q ' 0 are new, 1 are gone' said; then break; fi
-    sleep 0.5
-done
-has ' 0 are new, 1 are gone'
+    grep -q ' 0 are new, 1 are gone' said
+}
+await is_gone
 rm -r data/renumbered.csv*
 
 said 2 account forget "$gone"

@@ -1,9 +1,5 @@
-#!/usr/bin/env bash
-# Both ways of founding work as their pages say, and `tanji found` refuses and repeats safely:
-# tests/end_to_end/founding.sh BUILD_DIR
-set -euo pipefail
-here=$(dirname "${BASH_SOURCE[0]}")
-"$here/replay" "${1:?usage: founding.sh BUILD_DIR}" docs/founding.md
-"$here/replay" "$1" docs/founding-by-hand.md
-python3 "$here/invitations.py" "$1"
-python3 "$here/priced_plans.py" "$1"
+#!/bin/sh
+# Both ways of founding work as their pages say: tests/end_to_end/founding.sh FOLDER_OF_THE_PROGRAMS
+set -eu
+"$(dirname "$0")/replay" "${1:?usage: founding.sh FOLDER_OF_THE_PROGRAMS}" docs/founding.md
+"$(dirname "$0")/replay" "$1" docs/founding-by-hand.md

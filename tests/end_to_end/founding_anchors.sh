@@ -5,19 +5,11 @@
 #
 #     tests/end_to_end/founding_anchors.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-# shellcheck source=tests/end_to_end/helpers
-. "$here/helpers"
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 "$here/../needs" anvil
-"$here/../needs" cc
-programs=$(cd "${1:?usage: ${0##*/} FOLDER_OF_THE_PROGRAMS}" && pwd)
-port=$(python3 "$here/ports.py" 60)
-work=$(mktemp -d)
-declare -A pid_of=()
-trap cleanup EXIT
-export PATH=$programs:$PATH HOME=$work LC_ALL=C.UTF-8 NO_COLOR=1 TANJI_DRAIN_DELAY_S=0 TANJI_NODE=http://127.0.0.1:$port
-unset TANJI_KEY XDG_CONFIG_HOME XDG_DATA_HOME XDG_STATE_HOME
-cd "$work"
+port=$(free_ports 60)
+export TANJI_DRAIN_DELAY_S=0 TANJI_NODE=http://127.0.0.1:$port
 members=(city metro certco)
 chain=http://127.0.0.1:$((port + 50))
 witness=http://127.0.0.1:$((port + 54))
@@ -36,7 +28,7 @@ stop_chain() {
     unset 'pid_of[chain]'
 }
 start() {
-    tanjid start -c "$1/node.toml" --set 'rate.ip=[1000,1000]' "${@:2}" >"$1.log" 2>&1 &
+    tanjid start -c "$1/node.toml" "${@:2}" >"$1.log" 2>&1 &
     pid_of[$1]=$!
 }
 # plan [SED_SCRIPT]
@@ -214,8 +206,6 @@ await_while_running finds anchor_contract 'other signers than the founding docum
 said 0 found approve founding.json --dir city --yes
 jq '.set = "later@1"' "$here/../../packs/factors.json" >later.json
 said 0 publish factors later.json --propose --key city/member/city.key --yes --timeout 600
-cc -shared -fPIC -o clock.so "$here/chaos_clock.c" -ldl
-python3 -c 'import struct, sys; sys.stdout.buffer.write(struct.pack("<q", 3 * 3600 * 10**9))' >clock
-later() { LD_PRELOAD=$work/clock.so TANJI_TEST_CLOCK=$work/clock "$@"; }
-await_while_running later finds 'anchor_late anchor_contract' 'the last chain anchor is of'
+write_clock later $((3 * 3600))
+TANJI_TEST_CLOCK=$work/later await_while_running finds 'anchor_late anchor_contract' 'the last chain anchor is of'
 echo "founding_anchors: ok"

@@ -1,23 +1,33 @@
-#!/bin/sh
-# Five gateways on SQLite around a real ledger, with the SDK, a real OpenID provider, and stand-ins for WeChat and
-# the chat robot. Runs tests/gateway/NAME.test.mjs, by default all, or one script NAME.mjs with its arguments.
+#!/usr/bin/env bash
+# Real gateways around a real ledger, with the SDK, a real OpenID provider, and stand-ins for WeChat and the chat
+# robot. Each test file is a story with its own city.
 #
-#     gateway.sh FOLDER_OF_THE_PROGRAMS [NAME…]
+#     gateway.sh FOLDER_OF_THE_PROGRAMS NAME…
 #
-# TANJI_GATEWAY names another tanji-gateway, TANJI_ONLY is a pattern for the names of tests, and TANJI_KEEP=1 keeps
-# logs and databases. Tests skip fsync unless TANJI_FSYNC=1. A sanitizer's report, also of a leak, fails the run.
+# NAME is tests/gateway/NAME.test.mjs, such as `links` or `office/staff`, or all tests of a folder, such as `office/`.
+# A first NAME that ends in .mjs is a script, and gets the other words.
+#
+# TANJI_GATEWAY names another tanji-gateway, and TANJI_ONLY is a pattern for the names of tests. Tests skip fsync unless
+# TANJI_FSYNC=1. A sanitizer's report, also of a leak, fails the run.
 set -eu
 tests=$(cd "$(dirname "$0")/.." && pwd)
-TANJI_PROGRAMS=$(cd "${1:?usage: ${0##*/} FOLDER_OF_THE_PROGRAMS [NAME…]}" && pwd)
+: "${2:?usage: ${0##*/} FOLDER_OF_THE_PROGRAMS NAME…}"
+TANJI_PROGRAMS=$(cd "$1" && pwd)
 export TANJI_PROGRAMS
 shift
-"$tests/needs" node20 cc "$tests/../api/js" "$tests/../api/pages" "$tests/contract" "$tests/gateway"
-if [ $# = 0 ]; then
-    unset TANJI_SEEDS # tools/test sets it for the simulator
-    apart='grants retention'
-    if [ -z "${TANJI_POSTGRESQL:-}" ]; then
-        apart="$apart daily_run documents filing generated_clients horizon points scenes wallet_app wallet_opening wallet_tasks"
-    fi
-    for name in $apart; do "$0" "$TANJI_PROGRAMS" "$name"; done
-fi
-exec node --test-reporter=spec ${TANJI_ONLY:+"--test-name-pattern=$TANJI_ONLY"} "$tests/gateway/run.mjs" "$@"
+"$tests/needs" node20 "$tests/../api/js" "$tests/../api/pages" "$tests/contract" "$tests/gateway"
+run=("$tests/story" node --test-reporter=spec ${TANJI_ONLY:+"--test-name-pattern=$TANJI_ONLY"} "$tests/gateway/run.mjs")
+[[ $1 != *.mjs ]] || exec "${run[@]}" "$@"
+
+files=()
+for name in "$@"; do
+    case $name in
+        */) files+=("$tests/gateway/$name"*.test.mjs) ;;
+        *) files+=("$tests/gateway/$name.test.mjs") ;;
+    esac
+done
+failed=()
+for file in "${files[@]}"; do
+    "${run[@]}" "$file" || failed+=("${file#"$tests"/}")
+done
+[ "${#failed[@]}" = 0 ] || { echo "FAILED: ${failed[*]}" >&2 && exit 1; }

@@ -4,15 +4,12 @@
 #
 #     tests/end_to_end/hardware_keys.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-# shellcheck source=tests/end_to_end/helpers
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-"$(dirname "${BASH_SOURCE[0]}")/../needs" softhsm2-util pkcs11-tool ssh-agent
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
+"$here/../needs" softhsm2-util pkcs11-tool ssh-agent
 ln -s "$here/../../docs/signers" signers
 export SOFTHSM2_CONF=$work/softhsm.conf SSH_AUTH_SOCK=$work/agent
 ssh-agent -D -a "$SSH_AUTH_SOCK" >/dev/null &
-agent=$!
-trap 'kill "$agent"; cleanup_one_node' EXIT
 
 tanjid cluster new --members metro --guests shop --origin log.example/keys --out city --loopback --port "$port" \
     --rules latest --role shop:merchant >/dev/null

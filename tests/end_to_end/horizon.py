@@ -22,7 +22,8 @@ import time
 from alliance import Alliance, Api
 from ed25519 import SigningKey
 from ports import free_ports
-from rules_4 import DIGEST, NODES, PATIENCE_S, ROOT, UG_PER_KWH, YEAR, City, ask, ask_with_retries, until
+from rules_4 import DIGEST, NODES, ROOT, UG_PER_KWH, YEAR, City, ask, ask_with_retries
+from story import PATIENCE_S, start, until
 
 GOVERNORS = " ".join((*NODES, "grid"))
 ARCHIVING = ("metro", "wallet")
@@ -91,9 +92,8 @@ class Story(City):
         return self.folder / f"city/{member}/data/archive"
 
     def spawn(self, name, words, environment=None):
-        with open(self.folder / "node.log", "ab") as log:
-            self.processes[name] = subprocess.Popen(words, cwd=self.folder, env=environment or self.environment,
-                                                    stdout=log, stderr=log, stdin=subprocess.DEVNULL)
+        self.processes[name] = start(words, self.folder / "node.log", cwd=self.folder,
+                                     env=environment or self.environment)
 
     def kill(self, name):
         self.processes[name].kill()

@@ -12,7 +12,8 @@ import tempfile
 
 from alliance import Api
 from ed25519 import SigningKey
-from rules_4 import NODES, ROOT, YEAR, ask, grams_of, until
+from rules_4 import NODES, ROOT, YEAR, ask, grams_of
+from story import until
 
 
 def signed_sums(story, url=""):

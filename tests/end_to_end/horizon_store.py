@@ -11,7 +11,8 @@ import struct
 import subprocess
 
 from alliance import Api
-from rules_4 import NODES, YEAR, ask, until
+from rules_4 import NODES, YEAR, ask
+from story import until
 
 HORIZON_KEY = b"7horizon\0"
 

@@ -4,13 +4,13 @@
 #
 #     tests/end_to_end/import_batches.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
 
 tanjid cluster new --members metro --guests certco --origin log.example/batches --out city --loopback --port "$port" \
     --rules 4 --scheme city-ph --role metro:registrar --role metro:operator \
     --role metro:provider:metro-shenzhen:operator --role certco:verifier:metro-shenzhen >/dev/null 2>&1
-start_one_node -c city/metro/node.toml --set drain.delay_s=0 --set 'rate.ip=[0,0]'
+start_one_node -c city/metro/node.toml --set drain.delay_s=0
 export TANJI_KEY=$work/city/metro/metro.key TANJI_ACCOUNT_SALT=$work/salt.hex
 (umask 077 && openssl rand -hex 32 >salt.hex)
 said 0 publish factors "$packs/factors.json" --also-key city/certco/certco.key --yes

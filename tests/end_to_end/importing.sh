@@ -5,40 +5,14 @@
 #
 #     tests/end_to_end/importing.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "${1:?usage: importing.sh FOLDER_OF_THE_PROGRAMS}" && pwd)
-root=$(cd "$(dirname "$0")/../.." && pwd)
-packs=$root/packs
-folder=$(mktemp -d)
-cd "$folder"
-node=
-stop() {
-    [ -z "$node" ] || { kill "$node" && wait "$node" || true; } 2>/dev/null
-    rm -rf "$folder"
-}
-trap stop EXIT
-export XDG_CONFIG_HOME=$folder/config XDG_STATE_HOME=$folder/state
-
-port=$(python3 "$root/tests/end_to_end/ports.py")
-"$programs/tanjid" demo --nodes 1 --keep demo --no-input --port "$port" >demo.log 2>&1 &
-node=$!
-for _ in $(seq 6000); do
-    grep -q 'Audit ' demo.log && break
-    kill -0 "$node" || { cat demo.log; exit 1; }
-    sleep 0.1
-done
-keys=$folder/demo/keys
+. "$(dirname "$0")/helpers"
+begin_story "$@"
+port=$(free_ports)
+start_demo demo "$port"
+keys=$work/demo/keys
 export TANJI_NODE=http://127.0.0.1:$port TANJI_KEY=$keys/metro.key
 export TANJI_ACCOUNT_SALT=$keys/account-salt.hex
 export TANJI_EVENT_KEY="$keys/event-$(date -d yesterday +%Y).hex"
-
-# said STATUS COMMAND...: runs tanji, which has to end with that status. Its words are in `said`.
-said() {
-    local expected=$1 status=0
-    shift
-    "$programs/tanji" "$@" >said 2>&1 </dev/null || status=$?
-    [ "$status" = "$expected" ] || { cat said; echo "tanji $*: $status, not $expected"; exit 1; }
-}
 
 # Twelve rides of yesterday, as a Chinese Excel saves them, and a line of sums.
 day=$(date -d yesterday +%Y/%-m/%-d)
@@ -155,7 +129,7 @@ has '^conflict +8$'
 # A second company has only its file. Without a node, it sees what the file would give.
 unset TANJI_ACCOUNT_SALT TANJI_EVENT_KEY TANJI_KEY
 said 0 import june.csv --map gates.toml --dry-run --lang zh \
-    --node "http://127.0.0.1:$(python3 "$root/tests/end_to_end/ports.py")"
+    --node "http://127.0.0.1:$(free_ports)"
 has '^预计减排 +[1-9]'
 
 echo "importing: ok"

@@ -5,24 +5,20 @@
 #
 #     tests/end_to_end/installed.sh BUILD_DIR
 set -euo pipefail
-build=$(cd "$1" 2>/dev/null && pwd) || build=$1
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-"$(dirname "$0")/../needs" "$build/tanjid" "$build/tanji" "$build/CPackConfig.cmake"
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-export LC_ALL=C.UTF-8
-
-fail() {
-    echo "installed.sh: $*" >&2
-    exit 1
-}
+. "$(dirname "$0")/helpers"
+begin_story "$@"
+"$here/../needs" "$programs/tanjid" "$programs/tanji" "$programs/CPackConfig.cmake"
+# Packages have the dates of real files and commits, so only the installed programs get the story's clock.
+clock=("LD_PRELOAD=$LD_PRELOAD" "TANJI_TEST_DATE_SHIFT_S=$TANJI_TEST_DATE_SHIFT_S")
+HOME=$TANJI_USER_HOME
+unset LD_PRELOAD
 
 # quietly COMMAND…: what it says is shown only when it fails.
-quietly() { "$@" >"$folder/said" 2>&1 || { cat "$folder/said" >&2 && fail "failed: $*"; }; }
+quietly() { "$@" >"$work/said" 2>&1 || { cat "$work/said" >&2 && fail "failed: $*"; }; }
 
 # package FOLDER: with gzip, as xz, which packages have otherwise, takes much longer.
 package() {
-    quietly cpack --config "$build/CPackConfig.cmake" -D CPACK_DEBIAN_COMPRESSION_TYPE=gzip -B "$1"
+    quietly cpack --config "$programs/CPackConfig.cmake" -D CPACK_DEBIAN_COMPRESSION_TYPE=gzip -B "$1"
     rm -r "$1/_CPack_Packages"
 }
 
@@ -33,32 +29,32 @@ hidden=(unshare --map-root-user --mount sh -c 'mount -t tmpfs none "$0" && exec 
 # works PREFIX: the programs there do their work, with nothing else on the PATH.
 works() {
     local prefix=$1 home
-    home=$(mktemp -d -p "$folder")
+    home=$(mktemp -d -p "$work")
     cd "$home"
-    local alone=("${hidden[@]}" env -i "PATH=$prefix/bin" "HOME=$home" LC_ALL=C.UTF-8)
-    quietly "${alone[@]}" tanjid demo --check --no-input --port "$(python3 "$root/tests/end_to_end/ports.py" 33)"
-    tail -n 1 "$folder/said" | grep -x 'demo: ok' || fail "the demo did not end well"
+    local alone=("${hidden[@]}" env -i "PATH=$prefix/bin" "HOME=$home" LC_ALL=C.UTF-8 "${clock[@]}")
+    quietly "${alone[@]}" tanjid demo --check --no-input --port "$(free_ports 33)"
+    tail -n 1 "$work/said" | grep -x 'demo: ok' || fail "the demo did not end well"
     quietly "${alone[@]}" tanji check "$prefix/share/doc/tanji/packs/factors.json"
-    cat "$folder/said"
+    cat "$work/said"
     quietly "${alone[@]}" tanji-gateway api-key till --scope sell
     [ -s "$prefix/share/man/man1/tanji-gateway.1.gz" ] || fail "the gateway has no man page"
-    cd "$folder"
+    cd "$work"
 }
 
 # dpkg runs the packages' scripts too, and changes nothing outside of the folder.
-into_folder=(dpkg "--root=$folder/debian" "--log=$folder/dpkg.log" --force-not-root
+into_folder=(dpkg "--root=$work/debian" "--log=$work/dpkg.log" --force-not-root
     --force-script-chrootless --force-depends --force-bad-path)
-mkdir -p "$folder/debian/var/lib/dpkg"
-touch "$folder/debian/var/lib/dpkg/status"
-package "$folder/packages"
-quietly "${into_folder[@]}" --install "$folder"/packages/*.deb
+mkdir -p "$work/debian/var/lib/dpkg"
+touch "$work/debian/var/lib/dpkg/status"
+package "$work/packages"
+quietly "${into_folder[@]}" --install "$work"/packages/*.deb
 
-installed=$folder/debian/usr
-TZ=Asia/Shanghai LC_ALL=C package "$folder/again"
-quietly diff -r "$folder/packages" "$folder/again"
-quietly lintian --allow-root --fail-on error,warning "$folder"/packages/*.deb
+installed=$work/debian/usr
+TZ=Asia/Shanghai LC_ALL=C package "$work/again"
+quietly diff -r "$work/packages" "$work/again"
+quietly lintian --allow-root --fail-on error,warning "$work"/packages/*.deb
 for program in tanjid tanji; do
-    version=$(dpkg-deb -f "$folder/packages/${program}_"*.deb Version)
+    version=$(dpkg-deb -f "$work/packages/${program}_"*.deb Version)
     [ "$("$installed/bin/$program" --version)" = "$program $version" ] ||
         fail "$program has another version than its package"
     dpkg --compare-versions "$version" gt 0.1.0 || fail "for apt, $version is not newer than the first release"
@@ -68,23 +64,23 @@ for program in tanjid tanji; do
 done
 works "$installed"
 
-echo mine >"$folder/debian/etc/tanji/node.toml"
+echo mine >"$work/debian/etc/tanji/node.toml"
 quietly "${into_folder[@]}" --purge tanjid tanji
-[ ! -e "$folder/debian/usr/bin/tanjid" ] || fail "a removed package left its program"
-grep -qx mine "$folder/debian/etc/tanji/node.toml" || fail "removing the package removed settings"
+[ ! -e "$work/debian/usr/bin/tanjid" ] || fail "a removed package left its program"
+grep -qx mine "$work/debian/etc/tanji/node.toml" || fail "removing the package removed settings"
 echo "packages: ok"
 
 # Whoever owns the checkout, git reads it.
-mkdir "$folder/git"
-git config --file "$folder/git/.gitconfig" safe.directory '*'
-HOME=$folder/git quietly git clone "file://$root" "$folder/clone"
-quietly cmake -S "$folder/clone" --preset release -DTANJI_TESTS=OFF
-cp "$build"/{tanjid,tanjid-demo,tanji-gateway,tanji} "$folder/clone/build/release"
-DESTDIR="$folder/tree" quietly cmake --install "$folder/clone/build/release" --prefix /opt/tanji
-rm -rf "$folder/clone"
-works "$folder/tree/opt/tanji"
+mkdir "$work/git"
+git config --file "$work/git/.gitconfig" safe.directory '*'
+HOME=$work/git quietly git clone "file://$root" "$work/clone"
+quietly cmake -S "$work/clone" --preset release -DTANJI_TESTS=OFF
+cp "$programs"/{tanjid,tanjid-demo,tanji-gateway,tanji} "$work/clone/build/release"
+DESTDIR="$work/tree" quietly cmake --install "$work/clone/build/release" --prefix /opt/tanji
+rm -rf "$work/clone"
+works "$work/tree/opt/tanji"
 for program in tanjid tanji-gateway; do
-    grep -q "^ExecStart=/opt/tanji/bin/$program " "$folder/tree/opt/tanji/lib/systemd/system/$program.service" ||
+    grep -q "^ExecStart=/opt/tanji/bin/$program " "$work/tree/opt/tanji/lib/systemd/system/$program.service" ||
         fail "the unit does not start the installed $program"
 done
 echo "installed: ok"

@@ -10,10 +10,8 @@ import subprocess
 import sys
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from cluster import RECOVERY_S, Cluster  # noqa: E402
-from kill_watch import check  # noqa: E402
+from cluster import RECOVERY_S, Cluster
+from story import check
 
 NODES = 4
 

@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""The refusals and reruns of `tanji found`, with one node: tests/end_to_end/invitations.py PROGRAMS"""
+"""The refusals and reruns of `tanji found`, with one node.
+
+    tests/story tests/end_to_end/invitations.py PROGRAMS
+"""
 import http.client
 import http.server
 import json
@@ -7,7 +10,6 @@ import os
 import re
 import shutil
 import ssl
-import struct
 import subprocess
 import sys
 import tempfile
@@ -15,11 +17,14 @@ import threading
 import urllib.request
 from pathlib import Path
 
+from ports import free_ports
+from story import set_clock
+
 HERE = Path(__file__).resolve().parent
-PORT = int(subprocess.check_output([sys.executable, HERE / "ports.py", "17"]))
+PORT = free_ports(17)
 PLAN = re.search(r"```toml plan.toml\n(.*?)```", (HERE / "../../docs/founding.md").read_text(), re.S)[1]
 PORTS = {"8400": PORT, "8401": PORT + 1, "8420": PORT + 3, "8440": PORT + 5}
-RATE = ["--set", "rate.ip=[1000,1000]"]
+DAY_S = 86_400
 MEMBERS = ("city", "metro", "certco", "cafe")
 LAUNCH = "launch " + " ".join(f"{member}.approval.json" for member in MEMBERS)
 
@@ -64,10 +69,6 @@ def repeats(*commands):
     for words in commands:
         found(words)
     assert files() == before, commands
-
-
-def set_clock(days):
-    Path("clock").write_bytes(struct.pack("<q", days * 86_400 * 10**9))
 
 
 def get(path):
@@ -356,9 +357,9 @@ def after_the_launch():
 
 
 def late_launches():
-    set_clock(-1)
+    set_clock(-1 * DAY_S)
     refused(approve("cafe"), "dated in the future")
-    set_clock(31)
+    set_clock(31 * DAY_S)
     refused(approve("cafe"), "expired")
     found("assemble")
     for member in MEMBERS:
@@ -367,8 +368,8 @@ def late_launches():
     found(LAUNCH + " --timeout 1", "too few nodes", 5)
     sizes = set()
     for day in (41, 60):
-        set_clock(day)
-        with subprocess.Popen("tanjid start -c city/node.toml --set log.level=error".split() + RATE) as node:
+        set_clock(day * DAY_S)
+        with subprocess.Popen("tanjid start -c city/node.toml --set log.level=error".split()) as node:
             try:
                 found(LAUNCH + " --timeout 600", "methodology.withdraw metro-shenzhen@1")
                 sizes.add(get("ledger")["size"])
@@ -385,19 +386,17 @@ def late_launches():
     assert len(sizes) == 1, "the second launch adds nothing"
     cafe = json.loads(Path("city/genesis.json").read_text())["members"][0]
     assert [role["role"] for role in cafe["roles"]] == ["merchant"] and cafe["keys"][0]["purposes"] == ["command"]
-    set_clock(91)
+    set_clock(91 * DAY_S)
     refused(LAUNCH, "expired")
 
 
 with tempfile.TemporaryDirectory() as work:
     os.environ["PATH"] = f"{Path(sys.argv[1]).resolve()}:{os.environ['PATH']}"
-    os.environ.update(TANJI_DRAIN_DELAY_S="0", XDG_CONFIG_HOME=work, XDG_STATE_HOME=work)
+    os.environ.update(TANJI_DRAIN_DELAY_S="0")
     os.chdir(work)
     plans()
     invitations()
     approvals()
     changed_plans()
-    subprocess.run(["cc", "-shared", "-fPIC", "-o", "clock.so", HERE / "chaos_clock.c", "-ldl"], check=True)
-    os.environ.update(LD_PRELOAD=f"{work}/clock.so", TANJI_TEST_CLOCK=f"{work}/clock")
     late_launches()
 print("invitations: ok")

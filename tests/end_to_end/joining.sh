@@ -6,26 +6,10 @@
 #
 #     tests/end_to_end/joining.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" && pwd)
-PATH=$programs:$PATH
-folder=$(mktemp -d)
-export HOME="$folder/home" XDG_STATE_HOME="$folder/home/state" LC_ALL=C.UTF-8
-mkdir "$HOME"
-declare -A pid_of=()
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 
-trap cleanup EXIT
-
-# A command until it holds, for three minutes.
-await() {
-    for _ in $(seq 900); do
-        if "$@" >/dev/null 2>&1; then return; fi
-        sleep 0.2
-    done
-    fail "never came true: $*"
-}
-
-port=$(python3 "$(dirname "${BASH_SOURCE[0]}")/ports.py" 90)
+port=$(free_ports 90)
 declare -A place_of=([metro]=0 [ev]=1 [wallet]=2 [registry]=3 [metro-5]=4 [ev-6]=5 [wallet-7]=6
     [registry-8]=7 [wallet-9]=8)
 via=registry  # the node that gets the commands
@@ -34,14 +18,14 @@ admin() { echo "http://127.0.0.1:$((port + 10 * place_of[$1] + 2))"; }
 is_ready() { tanjid status --ready --admin "$(admin "$1")"; }
 metric() { curl -sf "$(admin "$1")/metrics" | sed -n "s/^tanji_$2 //p"; }
 start() {
-    tanjid start -c "$folder/four/$1/node.toml" --set storage.log_keep_blocks=1 \
-        --set storage.flush_s=1 --set drain.delay_s=0 >>"$folder/$1.log" 2>&1 &
+    tanjid start -c "$work/four/$1/node.toml" --set storage.log_keep_blocks=1 \
+        --set storage.flush_s=1 --set drain.delay_s=0 >>"$work/$1.log" 2>&1 &
     pid_of[$1]=$!
 }
 
 tanjid cluster new --members metro,ev,wallet,registry --origin log.example/joining \
-    --snapshot-every 8 --out "$folder/four" --loopback --port "$port" >"$folder/steps"
-cd "$folder/four"
+    --snapshot-every 8 --out "$work/four" --loopback --port "$port" >"$work/steps"
+cd "$work/four"
 for member in metro ev wallet registry; do start "$member"; done
 for member in metro ev wallet registry; do await is_ready "$member"; done
 
@@ -49,8 +33,8 @@ for member in metro ev wallet registry; do await is_ready "$member"; done
 # a copy of the file.
 replace() {
     local at=$((port + 10 * place_of[$2-$1]))
-    tanjid init --genesis genesis.json --member "$2" --join "$1" --data-dir "$folder/four/$2-$1/data" \
-        --out "$folder/four/$2-$1" --listen "127.0.0.1:$at" --admin "127.0.0.1:$((at + 2))" \
+    tanjid init --genesis genesis.json --member "$2" --join "$1" --data-dir "$work/four/$2-$1/data" \
+        --out "$work/four/$2-$1" --listen "127.0.0.1:$at" --admin "127.0.0.1:$((at + 2))" \
         --address "127.0.0.1:$((at + 1))" --peers "127.0.0.1:$((at + 1))"
     sed -i 's/^#* *cache_mb.*/cache_mb = 64/; s/^#* *min_free_mb.*/min_free_mb = 64/' \
         "$2-$1/node.toml"
@@ -84,7 +68,7 @@ replace 7 wallet 3
 await votes registry '[4,5,6,7]'
 await is_ready wallet-7
 await votes wallet-7 '[4,5,6,7]'
-grep -a alliance.learned "$folder/wallet-7.log" >/dev/null || fail "it was not told who takes part"
+grep -a alliance.learned "$work/wallet-7.log" >/dev/null || fail "it was not told who takes part"
 stop wallet
 echo "a new node has joined"
 

@@ -29,12 +29,11 @@ import threading
 import time
 import zlib
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import Alliance, Api, READY_WAIT_S  # noqa: E402
-from kill_desk import ROUTES, Desk  # noqa: E402
-import kill_tally  # noqa: E402
-from kill_watch import Failed, Watch, check  # noqa: E402
+from alliance import Alliance, Api, READY_WAIT_S
+from kill_desk import ROUTES, Desk
+import kill_tally
+from kill_watch import Watch
+from story import Failed, check, start
 
 BATCH = 150  # commands that are ready before a round
 ROUNDS_MORE = 10  # at most, where an endpoint missed a point: whether a kill hits it is chance
@@ -98,9 +97,7 @@ file = "{self.folder}/node.log"
     # --- the node ---
 
     def launch(self):
-        self.node = subprocess.Popen(
-            [self.build / "tanjid", "start", "-c", self.config], stdin=subprocess.DEVNULL,
-            stdout=subprocess.DEVNULL, stderr=open(self.folder / "node.err", "ab"))
+        self.node = start([self.build / "tanjid", "start", "-c", self.config], self.folder / "node.err")
 
     def await_ready(self):
         begun = time.monotonic()

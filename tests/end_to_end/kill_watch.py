@@ -6,17 +6,9 @@ import http.client
 import time
 
 from alliance import Api, READY_WAIT_S
+from story import check
 
 PAGE = 500
-
-
-class Failed(Exception):
-    pass
-
-
-def check(holds, sentence):
-    if not holds:
-        raise Failed(sentence)
 
 
 def node_hash(left, right):

@@ -1,24 +1,25 @@
-#!/bin/sh
+#!/usr/bin/env bash
 # `npm install` of the wallet kit in three ways, each in a fresh folder: from the folder of a clone, from a
 # packed file, and with the address of this repository. Then it runs, and its types are found by old and
 # new settings of TypeScript.
 #     kit_install.sh
 set -eu
-root=$(cd "$(dirname "$0")/../.." && pwd)
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 contract=$root/api/js
 "$root/tests/needs" "$contract"
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT INT TERM
-export LC_ALL=C.UTF-8
+# npm may ask the registry, which needs the user's settings and the real date.
+HOME=$TANJI_USER_HOME
+unset LD_PRELOAD
 
 # The committed files, as somebody else gets them.
 git -C "$root" rev-parse --verify --quiet HEAD >/dev/null ||
     { echo "skipped: no git repository (run it in a clone)"; exit 77; }
-git clone --quiet --depth 1 "file://$root" "$folder/clone"
+git clone --quiet --depth 1 "file://$root" "$work/clone"
 # Here the tools for the build are there. npm clones the repository without them.
-ln -s "$contract/node_modules" "$folder/clone/api/js/node_modules"
+ln -s "$contract/node_modules" "$work/clone/api/js/node_modules"
 
-cat >"$folder/use.mjs" <<'END'
+cat >"$work/use.mjs" <<'END'
 import { createRequire } from 'node:module';
 const require = createRequire(import.meta.url);
 for (const name of ['', '/vouchers', '/proof', '/compact', '/picture', '/sender']) {
@@ -27,7 +28,7 @@ for (const name of ['', '/vouchers', '/proof', '/compact', '/picture', '/sender'
   if (!names || names !== Object.keys(classic).sort().join()) throw new Error(`tanji-kit${name}: ${names}`);
 }
 END
-cat >"$folder/use.ts" <<'END'
+cat >"$work/use.ts" <<'END'
 import { type Purchase, Refusal, type Wallet, open } from 'tanji-kit';
 import { verifyCompact } from 'tanji-kit/compact';
 import { drawCode } from 'tanji-kit/picture';
@@ -45,11 +46,11 @@ END
 
 # try NAME WHAT: installs it and uses it.
 try() {
-    mkdir "$folder/$1"
-    cd "$folder/$1"
+    mkdir "$work/$1"
+    cd "$work/$1"
     echo '{"name":"app","private":true,"type":"module"}' >package.json
     npm install --silent --no-audit --no-fund --prefer-offline "$2" || { echo "kit_install: npm install of the $1 failed" >&2; exit 1; }
-    cp "$folder/use.mjs" "$folder/use.ts" .
+    cp "$work/use.mjs" "$work/use.ts" .
     node use.mjs
     for how in 'node10 --module commonjs --ignoreDeprecations 6.0' 'bundler --module esnext'; do
         # shellcheck disable=SC2086
@@ -58,7 +59,7 @@ try() {
     echo "kit_install: $1: ok"
 }
 
-try folder "$folder/clone/api/js"
-(cd "$folder/clone/api/js" && npm pack --silent >/dev/null)
-try file "$(echo "$folder"/clone/api/js/tanji-kit-*.tgz)"
-try repository "git+file://$folder/clone"
+try folder "$work/clone/api/js"
+(cd "$work/clone/api/js" && npm pack --silent >/dev/null)
+try file "$(echo "$work"/clone/api/js/tanji-kit-*.tgz)"
+try repository "git+file://$work/clone"

@@ -17,16 +17,15 @@ import tempfile
 import time
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "released"))
 import snapshot  # noqa: E402
 from alliance import Alliance  # noqa: E402
 from cluster import Client  # noqa: E402
 from ed25519 import SigningKey  # noqa: E402
-from kill_watch import Failed, check  # noqa: E402
 from ports import free_ports  # noqa: E402
 from programs import Clock  # noqa: E402
-from snapshot import EVERY, MEMBERS, Node, until  # noqa: E402
+from snapshot import EVERY, MEMBERS, Node  # noqa: E402
+from story import Failed, check, clock_environment, until  # noqa: E402
 
 PACK = pathlib.Path(__file__).resolve().parents[2] / "packs"
 RECORDS = 80_000  # a state of 16 to 32 MiB
@@ -70,9 +69,7 @@ class Story(snapshot.Story):
         self.port = free_ports(10 * len(MEMBERS))
         self.desk = Desk(build, self.folder, 1)
         self.clock = self.desk.clock = Clock(self.folder)
-        self.environment = {"LD_PRELOAD": str(self.clock.library), "TANJI_TEST_CLOCK": str(self.clock.file),
-                            "TANJI_TEST_TIME_PASSES": "1",
-                            "ASAN_OPTIONS": f"verify_asan_link_order=0:{os.environ.get('ASAN_OPTIONS', '')}"}
+        self.environment = clock_environment(self.clock.file, time_passes=True)
         os.environ.update(self.environment)  # for the nodes
 
     def run(self, program, *words):

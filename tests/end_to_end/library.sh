@@ -1,13 +1,10 @@
-#!/bin/sh
+#!/usr/bin/env bash
 # A libsodium that accepts signatures which the ledger refuses: the node does not start, and the
 # verifier proves nothing.
 set -eu
-"$(dirname "$0")/../needs" cc
-programs=$(cd "$1" && pwd)
-golden=$(cd "$(dirname "$0")/../tools/golden" && pwd)
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
+. "$(dirname "$0")/helpers"
+begin_story "$@"
+golden=$(cd "$here/../tools/golden" && pwd)
 
 # One accepts everything. The other verifies as OpenSSL does, which accepts points of small order.
 cat > generous.c <<'END'
@@ -43,7 +40,6 @@ refuses() {
 }
 
 "$programs/tanjid" init --member metro --data-dir data --out out --listen 127.0.0.1:0 >/dev/null
-export XDG_CONFIG_HOME="$folder"
 set -- "$programs/tanji" verify "$golden/receipt.json"
 "$@" --policy "$golden/policy.txt" >/dev/null
 for library in generous.so lenient.so; do

@@ -7,27 +7,15 @@ import json
 import pathlib
 import random
 import re
-import subprocess
-import sys
 import threading
 import time
-from typing import Any, Callable
+from typing import Any
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from kill_watch import check  # noqa: E402
+from story import check, start, until
+
 
 CHAIN = 31337  # the id that anvil uses
 BLOCKS_A_SECOND = 5
-PATIENCE_S = 600  # ends a test that hangs
-
-
-def until(holds: Callable[[], Any], sentence: str) -> Any:
-    deadline = time.monotonic() + PATIENCE_S
-    while not (found := holds()):
-        check(time.monotonic() < deadline, sentence)
-        time.sleep(0.05)
-    return found
 
 
 class Chain:
@@ -35,10 +23,7 @@ class Chain:
 
     def __init__(self, program: str, folder: pathlib.Path) -> None:
         self.log = folder / "anvil.log"
-        with open(self.log, "wb") as log:
-            self.process = subprocess.Popen(
-                [program, "--port", "0", "--no-mining", "--chain-id", str(CHAIN)],
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        self.process = start([program, "--port", 0, "--no-mining", "--chain-id", CHAIN], self.log)
         found = until(lambda: re.search(r"Listening on 127\.0\.0\.1:(\d+)", self.log.read_text()),
                       "the chain does not start")
         self.port = int(found[1])

@@ -9,7 +9,8 @@ import tempfile
 import urllib.request
 
 from report import DAY_S, GOVERNORS, History, day_of
-from rules_4 import YEAR, ask, until
+from rules_4 import YEAR, ask
+from story import until
 
 
 class LongStop(History):

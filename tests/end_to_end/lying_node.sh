@@ -11,13 +11,11 @@ prepare_one_node "$@"
 tanjid cluster new --members wallet --guests metro,certco,cafe --origin log.example/lies --out city --loopback \
     --port "$port" --rules latest --scheme sz-ph --role metro:provider:metro-shenzhen:operator \
     --role certco:verifier:metro-shenzhen --role wallet:programme:green-points --role cafe:merchant >/dev/null 2>&1
-start_one_node -c city/wallet/node.toml --set drain.delay_s=0 --set 'rate.ip=[0,0]' --set 'rate.member=[0,0]'
+start_one_node -c city/wallet/node.toml --set drain.delay_s=0
 liar=http://127.0.0.1:$((port + 5))
 lie() { echo "$@" >lie; }
 lie none
 python3 "$here/lying_proxy.py" $((port + 5)) "$port" &
-proxy=$!
-trap 'kill "$proxy"; cleanup_one_node' EXIT
 await curl -sf "$liar/v1/ledger"
 
 wallet=(--key city/wallet/wallet.key)

@@ -6,16 +6,10 @@
 # Without PAGE, tests/examples.py chooses the pages and their order. Each page gets a new shell. To save time, the
 # Chinese pages get a city of one node; tests/pages.py checks that they quote the same greeting as the English.
 set -euo pipefail
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-programs=$(realpath -m "${1:?usage: manual.sh FOLDER_OF_THE_PROGRAMS [en|zh [PAGE…]]}")
-"$root/tests/needs" "$programs"/{tanji,tanjid,tanji-gateway}
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 pages=${*:3}
 [ -n "$pages" ] || pages=$(python3 "$root/tests/examples.py" "${2:-en}")
-
-fail() {
-    echo "manual: $1"
-    exit 1
-}
 
 # A missing tool skips only the page that needs it.
 can_use() {
@@ -30,10 +24,10 @@ if can_use anvil; then
     chain=(--chain "$root/tests/chain/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil")
 fi
 
+unset "${!TANJI_RATE_@}" # as for a reader, the city has its rate limits
 PATH=/usr/bin:$PATH # Debian's Python has Debian's modules, and starts faster than a version manager's
-TANJI_CITY=$(mktemp -d)
-export TANJI_CITY TANJI_TEST_PORTS=${TANJI_TEST_PORTS:-$((20000 + RANDOM % 100 * 100))-}
-port=$(((${TANJI_TEST_PORTS%-*} + 99) / 100 * 100 + 60))
+export TANJI_CITY=$work
+port=$((${TANJI_TEST_PORTS%-*} + 60))
 mkdir "$TANJI_CITY"/{folder,home}
 cd "$TANJI_CITY/folder"
 mkfifo ../keyboard
@@ -42,13 +36,12 @@ touch ../screen
 # The demo has a terminal, because it reads keys.
 start=("$programs/tanjid" demo --city --keep demo --port "$port" "${chain[@]}")
 [ "${2:-en}" = en ] || start+=(--nodes 1)
-HOME=$TANJI_CITY/home SHELL=$BASH NO_COLOR=1 LC_ALL=C.UTF-8 \
+HOME=$TANJI_CITY/home SHELL=$BASH \
     script -qfec "exec ${start[*]@Q}" /dev/null <../keyboard >../screen 2>&1 &
 city=$!
 stop() {
     kill "$city" 2>/dev/null || true
     wait "$city" || true
-    rm -rf "$TANJI_CITY"
 }
 trap stop EXIT
 exec 4>../keyboard

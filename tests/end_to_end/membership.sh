@@ -5,35 +5,21 @@
 #
 #     tests/end_to_end/membership.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" && pwd)
-PATH=$programs:$PATH
-folder=$(mktemp -d)
-export HOME="$folder/home" XDG_STATE_HOME="$folder/home/state" LC_ALL=C.UTF-8
-mkdir "$HOME"
-declare -a running=()
-declare -A pid_of=()
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 
-cleanup() {
-    for pid in "${running[@]}"; do kill "$pid" 2>/dev/null || true; done
-    wait 2>/dev/null || true
-    rm -rf "$folder"
-}
-trap cleanup EXIT
-
-port=$(python3 "$(dirname "${BASH_SOURCE[0]}")/ports.py" 60)
+port=$(free_ports 60)
 api() { echo "http://127.0.0.1:$((port + 10 * $1))"; }
 admin() { echo "http://127.0.0.1:$((port + 10 * $1 + 2))"; }
 is_ready() { tanjid status --admin "$(admin "$1")" | grep '^readiness  ready$' >/dev/null; }
 start() {
-    tanjid start -c "$folder/four/$1/node.toml" >>"$folder/$1.log" 2>&1 &
+    tanjid start -c "$work/four/$1/node.toml" >>"$work/$1.log" 2>&1 &
     pid_of[$1]=$!
-    running+=("$!")
 }
 
 tanjid cluster new --members metro,ev,wallet,registry --guests rail --origin log.example/story \
-    --out "$folder/four" --loopback --port "$port" >"$folder/steps"
-cd "$folder/four"
+    --out "$work/four" --loopback --port "$port" >"$work/steps"
+cd "$work/four"
 for member in metro ev wallet registry; do start "$member"; done
 for node in 0 1 2 3; do await is_ready "$node"; done
 
@@ -41,7 +27,7 @@ for node in 0 1 2 3; do await is_ready "$node"; done
 joins() {
     mkdir -p "$2-$1"
     tanjid init --genesis genesis.json --member "$2" --join "$1" "${@:4}" \
-        --data-dir "$folder/four/$2-$1/data" --out "$folder/four/$2-$1" \
+        --data-dir "$work/four/$2-$1/data" --out "$work/four/$2-$1" \
         --listen "127.0.0.1:$((port + 10 * $3))" --admin "127.0.0.1:$((port + 10 * $3 + 2))" \
         --address "127.0.0.1:$((port + 10 * $3 + 1))" --peers "127.0.0.1:$((port + 10 * $3 + 1))"
     sed -i 's/^#* *cache_mb.*/cache_mb = 64/; s/^#* *min_free_mb.*/min_free_mb = 64/' \
@@ -61,10 +47,10 @@ settled() {
 proves() {
     local last size
     last=$(($(curl -s "$(api "$1")/v1/ledger" | jq ".size // 0") - 1))
-    curl -sf "$(api "$1")/v1/leaves/$last/receipt" >"$folder/$2.json"
-    size=$(jq -r .proof "$folder/$2.json" | awk '/^$/ { getline; getline; print; exit }')
-    curl -sf "$(api "$1")/log/policy?size=$size" >"$folder/$2.policy"
-    tanji verify "$folder/$2.json" --policy "$folder/$2.policy"
+    curl -sf "$(api "$1")/v1/leaves/$last/receipt" >"$work/$2.json"
+    size=$(jq -r .proof "$work/$2.json" | awk '/^$/ { getline; getline; print; exit }')
+    curl -sf "$(api "$1")/log/policy?size=$size" >"$work/$2.policy"
+    tanji verify "$work/$2.json" --policy "$work/$2.policy"
 }
 
 await proves 0 before
@@ -102,14 +88,14 @@ tanjid status --admin "$(admin 0)"
 
 # What was proven before stays proven.
 for story in before learning voting replaced; do
-    tanji verify "$folder/$story.json" --policy "$folder/$story.policy"
+    tanji verify "$work/$story.json" --policy "$work/$story.policy"
 done
-tanji verify "$folder/replaced.json" --policy "$folder/replaced.policy" --json |
+tanji verify "$work/replaced.json" --policy "$work/replaced.policy" --json |
     jq -e '.cosigners | index("registry.leaving") == null' >/dev/null
 
 # The old number is dead, and is told so.
 start registry
-told() { grep -a removed "$folder/registry.log"; }
+told() { grep -a removed "$work/registry.log"; }
 await told
 kill "${pid_of[registry]}" || true
 wait "${pid_of[registry]}" || true
@@ -175,5 +161,5 @@ for member in metro ev wallet rail-5 registry-6; do
         wait "${pid_of[$member]}" || fail "$member ended with $?"
     fi
 done
-tanjid fsck --data-dir "$folder/four/$again/data"
+tanjid fsck --data-dir "$work/four/$again/data"
 echo "membership: ok"

@@ -5,24 +5,14 @@
 #
 #     tests/end_to_end/mirror.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" && pwd)
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-PATH=$programs:$PATH
-folder=$(mktemp -d)
-export HOME="$folder/home" LC_ALL=C.UTF-8 PYTHONPATH="$root/tests/end_to_end"
-export PYTHONDONTWRITEBYTECODE=1
-unset XDG_CONFIG_HOME XDG_STATE_HOME TANJI_NODE TANJI_KEY
-mkdir "$HOME" "$folder/public"
-cd "$folder"
-declare -A pid_of=()
+. "$(dirname "$0")/helpers"
+begin_story "$@"
+mkdir public
 
-trap cleanup EXIT
-
-site=$folder/public/ledger
+site=$work/public/ledger
 size_of() { sed -n 2p "$1"; }
 
-port=$(python3 -m ports)
+port=$(free_ports)
 node=http://127.0.0.1:$port
 tanjid cluster new --members metro --origin log.example/mirror --out one --loopback --port "$port" \
     >steps.log

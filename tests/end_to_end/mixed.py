@@ -12,15 +12,13 @@ import sys
 import tempfile
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import Api  # noqa: E402
-from cluster import RECOVERY_S, UNREACHABLE, Client, Cluster  # noqa: E402
-from cluster_check import Checker  # noqa: E402
-from cluster_load import Book, Clients, Gap, Teller  # noqa: E402
-from kill_desk import ANY  # noqa: E402
-from kill_watch import Failed, check  # noqa: E402
-from upgrades import LaterTeller  # noqa: E402
+from alliance import Api
+from cluster import RECOVERY_S, UNREACHABLE, Client, Cluster
+from cluster_check import Checker
+from cluster_load import Book, Clients, Gap, Teller
+from kill_desk import ANY
+from story import Failed, check
+from upgrades import LaterTeller
 
 NODES = 4
 SEED = 5

@@ -13,7 +13,8 @@ import urllib.request
 
 from crowds_year import documents
 from ed25519 import SigningKey
-from rules_4 import DIGEST, ROOT, YEAR, City, ask, until
+from rules_4 import DIGEST, ROOT, YEAR, City, ask
+from story import until
 from strangers import JSON, NDJSON, compact, envelope, tree_root
 
 MEMBERS = ("wallet", "bikes", "shop", "patron", "bureau", "certco")

@@ -16,16 +16,14 @@ import pathlib
 import random
 import shutil
 import subprocess
-import sys
 import tempfile
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import COMMAND_TYPE, Api, SigningKey  # noqa: E402
-from cluster import Client, Cluster  # noqa: E402
-from kill_desk import Desk  # noqa: E402
-from month_books import CHINA, Books, read_statement  # noqa: E402
+from alliance import Api, SigningKey
+from cluster import Client, Cluster
+from kill_desk import Desk
+from month_books import CHINA, Books, read_statement
+from story import command_envelope
 
 SEED, PROGRAMME, MEMORY_MB = 16, "green-points", 100
 METRES = 190_000  # of one ride: 8,873 points
@@ -136,12 +134,7 @@ class Months:
             "type": kind, "v": 1, "ledger": self.alliance.facts["ledger"], "id": number,
             "not_after": int(self.now() * 1000) + 3_600_000, "salt": self.dice.randbytes(16).hex(),
             "body": body}, separators=(",", ":")).encode()
-        message = b"DSSEv1 %d %s %d %s" % (
-            len(COMMAND_TYPE), COMMAND_TYPE.encode(), len(payload), payload)
-        return number, json.dumps({
-            "payloadType": COMMAND_TYPE, "payload": base64.b64encode(payload).decode(),
-            "signatures": [{"keyid": key.id, "sig": base64.b64encode(key.sign(message)).decode()}
-                           for key in keys]})
+        return number, command_envelope(payload, *keys)
 
     def send(self, commands):
         """Sends (what, envelope) pairs in one request. What was applied."""
@@ -210,11 +203,8 @@ class Months:
 
     def tanji(self, *words):
         """Runs the program by the node's clock. Returns its output and its memory in MB."""
-        environment = {**os.environ, "TANJI_NODE": f"http://127.0.0.1:{self.node.port}",
-                       "XDG_CONFIG_HOME": str(self.folder / "config"),
-                       "XDG_STATE_HOME": str(self.folder / "state"),
-                       "LD_PRELOAD": str(self.cluster.clock_library),
-                       "TANJI_TEST_CLOCK": str(self.node.clock)}
+        environment = {**self.node.environment(), "TANJI_NODE": f"http://127.0.0.1:{self.node.port}",
+                       "HOME": str(self.folder)}
         said = self.folder / "said"
         with open(said, "wb") as file:
             process = subprocess.Popen([self.build / "tanji", "--no-input", *words],

@@ -6,5 +6,4 @@
 #     tests/end_to_end/month.sh FOLDER_OF_THE_PROGRAMS
 #     tests/end_to_end/month.py FOLDER_OF_THE_PROGRAMS --sales 200000      by hand
 set -euo pipefail
-"$(dirname "$0")/../needs" cc
 exec python3 "$(dirname "$0")/month.py" "${1:?usage: month.sh FOLDER_OF_THE_PROGRAMS}" --sales 300

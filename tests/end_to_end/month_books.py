@@ -1,27 +1,15 @@
 """The same statements as those of `tanji`, made by other means: from the leaves of the log and the
 debts behind them, with nothing but the standard library."""
 
-import base64
 import csv
 import datetime
 import decimal
 import hashlib
 import json
 
-GRANT_TYPE = b"application/vnd.tanji.read-grant+json"
+from story import read_grant
+
 CHINA = datetime.timezone(datetime.timedelta(hours=8))
-
-
-def url64(data):
-    return base64.urlsafe_b64encode(data).decode().rstrip("=")
-
-
-def grant(ledger, member, key, now_s):
-    """What lets a key of a member read for a quarter of an hour."""
-    payload = json.dumps({"ledger": ledger, "account": member, "scope": ["account"],
-                          "not_after": int(now_s * 1000) + 800_000}, separators=(",", ":")).encode()
-    message = b"DSSEv1 %d %s %d %s" % (len(GRANT_TYPE), GRANT_TYPE, len(payload), payload)
-    return f"tg1.{url64(payload)}.{key.id}.{url64(key.sign(message))}"
 
 
 def tree_root(entries):
@@ -52,7 +40,7 @@ class Books:
             headers = {}
             if private:
                 headers["Authorization"] = \
-                    "Bearer " + grant(self.ledger, self.owner, self.key, self.clock())
+                    "Bearer " + read_grant(self.key, self.ledger, self.owner, self.clock() + 800)
             reply = self.client.ask("GET", f"{target}?limit=500{cursor}", **headers)
             assert reply.status == 200, (target, reply.text[:300])
             page = reply.json()

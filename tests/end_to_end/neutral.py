@@ -1,6 +1,5 @@
 """What neutral.sh does: one node, whose custodian opens the accounts of 1,000 readers."""
 
-import base64
 import datetime
 import http.client
 import json
@@ -13,11 +12,9 @@ import sys
 import tempfile
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import COMMAND_TYPE  # noqa: E402
-from ed25519 import SigningKey  # noqa: E402
-from ports import free_ports  # noqa: E402
+from ed25519 import SigningKey
+from ports import free_ports
+from story import command_envelope, start_node
 
 PACKS = pathlib.Path(__file__).resolve().parents[2] / "packs"
 READERS = 1_000
@@ -35,9 +32,7 @@ class Library:
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="tanji-neutral-"))
         self.port = free_ports(10)
         self.node: subprocess.Popen | None = None
-        self.environment = {
-            **{name: value for name, value in os.environ.items() if not name.startswith("TANJI_")},
-            "HOME": str(self.folder), "TANJI_NODE": f"http://127.0.0.1:{self.port}"}
+        self.environment = {**os.environ, "HOME": str(self.folder), "TANJI_NODE": f"http://127.0.0.1:{self.port}"}
 
     # --- tools ---
 
@@ -79,10 +74,8 @@ class Library:
                  "--scheme", "city-ph", "--role", "metro:registrar", "--role", "metro:verifier:inventory",
                  "--role", "metro:provider:metro-shenzhen:operator",
                  "--role", "certco:verifier:metro-shenzhen,inventory")
-        self.node = subprocess.Popen(
-            [self.programs / "tanjid", "start", "-c", "city/metro/node.toml", "--set", "drain.delay_s=0"],
-            cwd=self.folder, env=self.environment, stdout=subprocess.DEVNULL,
-            stderr=open(self.folder / "node.log", "wb"))
+        self.node = start_node(self.programs / "tanjid", "city/metro/node.toml", self.folder / "node.log",
+                               cwd=self.folder, env=self.environment)
         ready = [self.programs / "tanjid", "status", "--ready", "--admin", f"http://127.0.0.1:{self.port + 2}"]
         while subprocess.run(ready, capture_output=True, env=self.environment, check=False).returncode:
             assert self.node.poll() is None, (self.folder / "node.log").read_text()
@@ -137,10 +130,7 @@ class Library:
             "body": {"account": share["account"], "to": self.library, "class": self.credit_class,
                      "amount": share["held"], "purpose": "donate", "consent": None, "consideration": None,
                      "instruction": secrets.token_hex(32)}}).encode()
-        message = b"DSSEv1 %d %s %d %s" % (len(COMMAND_TYPE), COMMAND_TYPE.encode(), len(payload), payload)
-        return json.dumps({
-            "payloadType": COMMAND_TYPE, "payload": base64.b64encode(payload).decode(),
-            "signatures": [{"keyid": key.id, "sig": base64.b64encode(key.sign(message)).decode()}]})
+        return command_envelope(payload, key)
 
     def send_all(self, envelopes: list[str]) -> None:
         """What the node wants later is sent again."""

@@ -4,29 +4,17 @@
 #
 #     tests/end_to_end/newer_rules.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-# shellcheck source=tests/end_to_end/helpers
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
 
 stop() {
     if [ -n "$node" ]; then { kill "$node"; wait "$node"; } 2>/dev/null || true; fi
     node=
 }
-fail() {
-    cat said
-    echo "newer_rules: $*"
-    exit 1
-}
 # Runs a command that has to succeed. Its words are in `said`.
 run() { "$@" >said 2>&1 </dev/null || fail "$* ended with $?"; }
-start() {
-    tanjid start -c city/metro/node.toml --set drain.delay_s=0 >>node.log 2>&1 &
-    node=$!
-    until tanjid status --ready --admin "http://127.0.0.1:$((port + 2))" >/dev/null 2>&1; do
-        kill -0 "$node" || { cat node.log; exit 1; }
-        sleep 0.2
-    done
-}
+start() { start_one_node -c city/metro/node.toml --set drain.delay_s=0; }
+
 # import DAYS_AGO RIDERS
 import() {
     local day keys=()

@@ -5,31 +5,11 @@
 #
 #     tests/end_to_end/newer_rules_in_use.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-packs=$(cd "$here/../../packs" && pwd)
-programs=$(cd "${1:?usage: newer_rules_in_use.sh FOLDER_OF_THE_PROGRAMS}" && pwd)
-port=$(python3 "$here/ports.py" 50)
-work=$(mktemp -d)
-declare -A pid_of=()
-cleanup() {
-    rm -f "$work/writing"
-    for pid in "${pid_of[@]}"; do kill -9 "$pid" 2>/dev/null || true; done
-    wait 2>/dev/null || true
-    rm -rf "$work"
-}
-trap cleanup EXIT
-# shellcheck source=tests/end_to_end/one_year
-. "$here/one_year"
-export PATH="$programs:$PATH" HOME="$work" LC_ALL=C.UTF-8 NO_COLOR=1 TANJI_NODE=http://127.0.0.1:$port
-unset TANJI_KEY XDG_CONFIG_HOME XDG_DATA_HOME XDG_STATE_HOME
-cd "$work"
+. "$(dirname "$0")/helpers"
+begin_story "$@"
+port=$(free_ports 50)
+export TANJI_NODE=http://127.0.0.1:$port
 
-fail() {
-    echo "newer_rules_in_use: $*" >&2
-    tail -n 5 "$work"/*.log "$work/said" >&2 || true
-    exit 1
-}
 # Runs a command that has to succeed. Its words are in `said`.
 run() { "$@" >said 2>&1 </dev/null || fail "$* ended with $?"; }
 

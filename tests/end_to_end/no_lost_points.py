@@ -26,7 +26,8 @@ import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/released"))
-from programs import PATIENCE_S, Release, ask  # noqa: E402
+from programs import Release, ask  # noqa: E402
+from story import PATIENCE_S  # noqa: E402
 
 ZONE = datetime.timezone(datetime.timedelta(hours=8))
 DAY_S = 86_400

@@ -5,41 +5,27 @@
 #
 #     tests/end_to_end/operate.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" && pwd)
-PATH=$programs:$PATH
-folder=$(mktemp -d)
-export HOME="$folder/home" XDG_STATE_HOME="$folder/home/state" LC_ALL=C.UTF-8
-mkdir "$HOME"
-declare -a running=()
-declare -A pid_of=()
-
-cleanup() {
-    for pid in "${running[@]}"; do kill "$pid" 2>/dev/null || true; done
-    wait 2>/dev/null || true
-    rm -rf "$folder"
-}
-trap cleanup EXIT
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 
 # grep without -q: a reader that goes early would break the pipe.
 says() { tanjid status --admin "$1" | grep "$2" >/dev/null; }
 is_ready() { tanjid status --ready --admin "$1" >/dev/null; }
 leads() { says "$1" 'leader of term'; }
 
-port=$(python3 "$(dirname "${BASH_SOURCE[0]}")/ports.py" 60)
+port=$(free_ports 60)
 admin() { echo "http://127.0.0.1:$((port + 10 * $1 + 2))"; }
 
 tanjid cluster new --members metro,ev,wallet,registry --origin log.example/story \
-    --out "$folder/four" --loopback --port "$port" --scheme sz-ph \
-    --role registry:registrar:sz-ph --role ev:provider:bike-demo:operator >"$folder/steps"
-cat "$folder/steps"
+    --out "$work/four" --loopback --port "$port" --scheme sz-ph \
+    --role registry:registrar:sz-ph --role ev:provider:bike-demo:operator >"$work/steps"
+cat "$work/steps"
 
 start() {
     local line
-    line=$(grep "tanjid start -c .*/$1/node.toml" "$folder/steps")
-    $line >>"$folder/$1.log" 2>&1 &
+    line=$(grep "tanjid start -c .*/$1/node.toml" "$work/steps")
+    $line >>"$work/$1.log" 2>&1 &
     pid_of[$1]=$!
-    running+=("$!")
 }
 for member in metro ev wallet registry; do start "$member"; done
 for node in 0 1 2 3; do await is_ready "$(admin $node)"; done
@@ -49,14 +35,14 @@ for node in 1 2 3; do
     if leads "$(admin $node)"; then tanjid transfer metro --admin "$(admin $node)"; fi
 done
 await leads "$(admin 0)"
-grep -A4 '^Then:' "$folder/steps" | grep '^  tanji' | while read -r step; do
+grep -A4 '^Then:' "$work/steps" | grep '^  tanji' | while read -r step; do
     echo "\$ $step"
     bash -c "$step" </dev/null || fail "failed: $step"
 done
 await leads "$(admin 3)"
 
 # A token holds and ends at once, beside a running node.
-data=$folder/four/metro/data
+data=$work/four/metro/data
 answer_to() {
     curl -s -o /dev/null -w '%{http_code}' -H "Authorization: Bearer $1" \
         "http://127.0.0.1:$port/v1/accounts/metro"
@@ -81,14 +67,14 @@ await is_ready "$(admin 1)"
 
 # It hangs. A client that names it first asks the next node. What both nodes get is executed once.
 kill -STOP "${pid_of[ev]}"
-key=$folder/four/wallet/wallet.key
-tanji open --key "$key" --node "http://127.0.0.1:$((port + 10)),http://127.0.0.1:$port" 2>"$folder/said"
-grep "cannot serve now: asking http://127.0.0.1:$port\$" "$folder/said"
+key=$work/four/wallet/wallet.key
+tanji open --key "$key" --node "http://127.0.0.1:$((port + 10)),http://127.0.0.1:$port" 2>"$work/said"
+grep "cannot serve now: asking http://127.0.0.1:$port\$" "$work/said"
 kill -CONT "${pid_of[ev]}"
 await is_ready "$(admin 1)"
-tanji open --key "$key" --envelope "$folder/open.json" --node "http://127.0.0.1:$port"
+tanji open --key "$key" --envelope "$work/open.json" --node "http://127.0.0.1:$port"
 for node in 0 1; do
-    tanji submit "$folder/open.json" --json --node "http://127.0.0.1:$((port + 10 * node))"
+    tanji submit "$work/open.json" --json --node "http://127.0.0.1:$((port + 10 * node))"
 done | jq -es 'map(.leaf_index) | length == 2 and .[0] != null and .[0] == .[1]' >/dev/null || fail "a command was executed twice"
 tanji node list --node "http://127.0.0.1:$port" | grep "^2 *ev *127.0.0.1:$((port + 11)) *yes"
 
@@ -100,7 +86,7 @@ for member in metro ev wallet registry; do
     wait "${pid_of[$member]}" || fail "$member ended with $?"
 done
 
-tanjid demo --port "$port" --check --no-input >"$folder/demo.log" || fail "the demo failed"
-tail -n 30 "$folder/demo.log"
-tail -n 1 "$folder/demo.log" | grep -x 'demo: ok' >/dev/null
+tanjid demo --port "$port" --check --no-input >"$work/demo.log" || fail "the demo failed"
+tail -n 30 "$work/demo.log"
+tail -n 1 "$work/demo.log" | grep -x 'demo: ok' >/dev/null
 echo "operate: ok"

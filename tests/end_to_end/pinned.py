@@ -27,7 +27,8 @@ from collections.abc import Iterator
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/released"))
-from programs import PATIENCE_S, Release, ask, until  # noqa: E402
+from programs import Release, ask  # noqa: E402
+from story import PATIENCE_S, until  # noqa: E402
 
 PINNED = ROOT / "tests/pinned"
 RELEASE = ROOT / "tests/released/97ec1ead"

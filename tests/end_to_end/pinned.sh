@@ -4,5 +4,4 @@
 #     tests/end_to_end/pinned.sh FOLDER_OF_THE_PROGRAMS [help|commands|imports ...]
 #     tests/end_to_end/pinned.sh FOLDER_OF_THE_PROGRAMS --record      after an intended change
 set -euo pipefail
-"$(dirname "$0")/../needs" cc
 exec python3 "$(dirname "$0")/pinned.py" "$@"

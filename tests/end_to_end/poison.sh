@@ -5,25 +5,10 @@
 #
 #     tests/end_to_end/poison.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-packs=$(cd "$here/../../packs" && pwd)
-programs=$(cd "$1" && pwd)
-"$here/../needs" cc
-port=$(python3 "$here/ports.py" 40)
-work=$(mktemp -d)
+. "$(dirname "$0")/helpers"
+begin_story "$@"
+port=$(free_ports 40)
 members=(metro wallet registry certco)
-cleanup() {
-    touch "$work/end"
-    for member in "${members[@]}"; do end "$member"; done
-    wait 2>/dev/null || true
-    rm -rf "$work"
-}
-trap cleanup EXIT
-export PATH="$programs:$PATH" HOME="$work" LC_ALL=C.UTF-8 NO_COLOR=1
-unset TANJI_KEY XDG_CONFIG_HOME XDG_DATA_HOME XDG_STATE_HOME
-
-await() { until "$@" >/dev/null 2>&1; do sleep 0.2; done; }
 
 port_of() {
     for i in "${!members[@]}"; do
@@ -61,14 +46,12 @@ has_no_proposal() { tanji proposal list 2>&1 | grep "there are no open proposals
 # stuck FIELD [OPTION …]
 stuck() { tanjid stuck --json "${@:2}" | jq -r ".block.$1"; }
 
-cd "$work"
 cc -shared -fPIC -O1 -o poison.so "$here/poison.c"
-cc -shared -fPIC -o clock.so "$here/chaos_clock.c" -ldl
 tanjid cluster new --members metro,wallet,registry,certco --origin log.example/poison --out city --loopback \
     --port "$port" --scheme city-ph --role registry:registrar >/dev/null
 cat >faulty <<END
 #!/bin/sh
-LD_PRELOAD="$work/poison.so $work/clock.so" exec $programs/tanjid "\$@"
+LD_PRELOAD="$work/poison.so $LD_PRELOAD" exec $programs/tanjid "\$@"
 END
 chmod +x faulty
 export TANJI_NODE="http://127.0.0.1:$port"
@@ -168,8 +151,8 @@ tanji audit "$TANJI_NODE" --policy city/genesis.json
 echo "== a proposal ends a day later, and with it every node that runs"
 tanji role grant wallet verifier --key city/metro/metro.key --propose --days 1 --until certified
 for member in "${members[@]}"; do stop "$member"; done
-export TANJI_TEST_POISON_DUE='"proposal.expire"' TANJI_TEST_CLOCK="$work/clock" TANJI_TEST_TIME_PASSES=1
-python3 -c 'import struct, sys; sys.stdout.buffer.write(struct.pack("=q", 25 * 3600 * 10**9))' >clock
+export TANJI_TEST_POISON_DUE='"proposal.expire"' TANJI_TEST_TIME_PASSES=1
+set_clock '25 hours'
 # Three are needed to commit, so each of them has the block. A fourth might never get it.
 for member in metro wallet registry; do start "$member" ./faulty; done
 for member in metro wallet registry; do await is_stopped "$member" "what is due at its time"; done

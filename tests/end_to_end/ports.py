@@ -1,7 +1,7 @@
 """Prints the first of some free ports for the nodes of a test: ports.py [COUNT]
 
-Linux gives ports from 32768 on to clients, so those below stay free while a node restarts. Two stories that
-look at the same time could find the same ones, so ctest gives each story a range in TANJI_TEST_PORTS.
+They are from the range that tests/story has reserved. Linux gives ports from 32768 on to clients, so those below stay
+free while a node restarts.
 """
 
 import os

@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""What `tanji found` says that a plan costs, and what it launches: tests/end_to_end/priced_plans.py PROGRAMS"""
+"""What `tanji found` says that a plan costs, and what it launches.
+
+    tests/story tests/end_to_end/priced_plans.py PROGRAMS
+"""
 import contextlib
 import datetime
 import hmac
@@ -15,9 +18,12 @@ import tomllib
 import urllib.request
 from pathlib import Path
 
+from ports import free_ports
+from story import set_clock
+
 HERE = Path(__file__).resolve().parent
 PACKS = HERE / "../../packs"
-PORT = int(subprocess.check_output([sys.executable, HERE / "ports.py", "20"]))
+PORT = free_ports(20)
 MEMBERS = ("city", "metro", "certco")
 PRICED = """factors = ["factors", "factors-2", "factors-3", "factors-4"]
 methodologies = ["metro-shenzhen", "metro-shenzhen-2"]
@@ -69,11 +75,6 @@ def changed_pack(name, old, new):
     return f"{name}.json"
 
 
-def set_clock(seconds_ahead):
-    with open(os.environ["TANJI_TEST_CLOCK"], "r+b") as file:
-        file.write(struct.pack("<q", seconds_ahead * 10**9))
-
-
 def get(path):
     with urllib.request.urlopen(f"http://127.0.0.1:{PORT}/v1/{path}") as reply:
         return json.load(reply)
@@ -104,7 +105,7 @@ def launched(folder, *says, **terms):
         for member in MEMBERS:
             tanji(f"found approve founding.json --yes --dir {member}", *says)
         launch = "found launch --timeout 600 " + " ".join(f"{member}.approval.json" for member in MEMBERS)
-        start = "tanjid start -c city/node.toml --set log.level=error --set rate.ip=[1000,1000]"
+        start = "tanjid start -c city/node.toml --set log.level=error"
         with subprocess.Popen(start.split()) as node:
             try:
                 tanji(launch)
@@ -277,14 +278,10 @@ def the_doctor_counts_neither_grants_nor_withdrawn_versions():
 
 with tempfile.TemporaryDirectory() as work:
     os.environ["PATH"] = f"{Path(sys.argv[1]).resolve()}:{os.environ['PATH']}"
-    os.environ.update(TANJI_DRAIN_DELAY_S="0", TANJI_NODE=f"http://127.0.0.1:{PORT}", HOME=work, XDG_CONFIG_HOME=work,
-                      XDG_STATE_HOME=work)
+    os.environ.update(TANJI_DRAIN_DELAY_S="0", TANJI_NODE=f"http://127.0.0.1:{PORT}")
     os.chdir(work)
     costs()
     refusals()
     a_plan_of_release_0_3_0()
-    subprocess.run(["cc", "-shared", "-fPIC", "-o", "clock.so", HERE / "chaos_clock.c", "-ldl"], check=True)
-    Path("clock").write_bytes(bytes(8))
-    os.environ.update(LD_PRELOAD=f"{work}/clock.so", TANJI_TEST_CLOCK=f"{work}/clock")
     a_priced_plan()
 print("priced plans: ok")

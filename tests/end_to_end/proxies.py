@@ -11,16 +11,12 @@ import subprocess
 import sys
 import tempfile
 import threading
-import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import Alliance  # noqa: E402
-from ed25519 import SigningKey  # noqa: E402
-from kill_watch import check  # noqa: E402
-from ports import free_ports  # noqa: E402
+from alliance import Alliance
+from ed25519 import SigningKey
+from ports import free_ports
+from story import PATIENCE_S, check, start, until
 
-PATIENCE_S = 600  # ends a test that hangs
 BURST = 100  # reads of one address
 UPLOADED = 40  # commands: more than a proxy keeps in memory
 
@@ -71,14 +67,6 @@ backend ready
 """
 
 
-def until(holds, sentence):
-    deadline = time.monotonic() + PATIENCE_S
-    while not (found := holds()):
-        check(time.monotonic() < deadline, sentence)
-        time.sleep(0.05)
-    return found
-
-
 def ask(port, method, target, body=None, media="application/json", caller="127.0.0.1", **fields):
     """(status, fields, text); status 0 when nobody answers."""
     connection = http.client.HTTPConnection(
@@ -120,9 +108,7 @@ class Story:
         self.start_proxies()
 
     def start(self, name, words):
-        with open(self.folder / f"{name}.out", "wb") as out:
-            self.running.append(subprocess.Popen(
-                words, stdin=subprocess.DEVNULL, stdout=out, stderr=out, cwd=self.folder))
+        self.running.append(start(words, self.folder / f"{name}.out", cwd=self.folder))
 
     def start_proxies(self):
         shipped = pathlib.Path("/etc/haproxy/haproxy.cfg").read_text()

@@ -7,7 +7,6 @@ rules. Accounts are opened, and a node is backed up, as on any day. In the end o
 show that an alarm would have been noticed. It needs promtool and a C compiler."""
 
 import argparse
-import os
 import pathlib
 import re
 import shutil
@@ -21,7 +20,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE), str(HERE.parent)]
 import alarm_rules  # noqa: E402
 from cluster import Client, Cluster, Node  # noqa: E402
-from kill_watch import check  # noqa: E402
+from story import check  # noqa: E402
 
 SEED = 11
 MINUTE_S = 60
@@ -46,7 +45,6 @@ class QuietDay:
         self.alliance.start_demo()
         self.alliance.stop_demo()
         self.cluster.use_clocks(time_passes=True)
-        check(self.cluster.clock_library, "there is no C compiler, which the clock needs")
         for node in self.cluster.nodes:
             node.clock = self.cluster.nodes[0].clock
         self.cluster.await_ready()
@@ -65,10 +63,8 @@ class QuietDay:
         check(reply.status in (200, 201), f"no account is opened: {reply.text[:300]}")
 
     def back_up(self, node: Node) -> None:
-        clock = {"LD_PRELOAD": str(self.cluster.clock_library), "TANJI_TEST_CLOCK": str(node.clock),
-                 "TANJI_TEST_TIME_PASSES": "1"}
         subprocess.run([self.cluster.build / "tanjid", "backup", "--data-dir", node.folder,
-                        "--to", self.folder / "backup"], env={**os.environ, **clock}, check=True,
+                        "--to", self.folder / "backup"], env=node.environment(), check=True,
                        stdout=subprocess.DEVNULL)
 
     def read_metrics(self, node: Node) -> None:

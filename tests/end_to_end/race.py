@@ -10,14 +10,11 @@ import argparse
 import json
 import pathlib
 import shutil
-import sys
 import tempfile
 import threading
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import Alliance, Api  # noqa: E402
+from alliance import Alliance, Api
 
 
 def check(holds, sentence):

@@ -5,14 +5,10 @@
 #
 #     TANJI_SHARED_DATA=FOLDER tests/end_to_end/real_tables.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-programs=$(cd "${1:?usage: real_tables.sh FOLDER_OF_THE_PROGRAMS}" && pwd)
-here=$(cd "$(dirname "$0")" && pwd)
-packs=$here/../../packs
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 "$here/../needs" shared_data
 tables=$(cd "$TANJI_SHARED_DATA/real" && pwd)
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
 umask 077
 printf '%064d\n' 1 >salt.hex
 printf '%064d\n' 2 >event.hex

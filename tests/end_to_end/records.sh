@@ -5,16 +5,9 @@
 #
 #     tests/end_to_end/records.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-packs=$(cd "$here/../../packs" && pwd)
-programs=$(cd "$1" && pwd)
-port=$(python3 "$here/ports.py" 50)
-work=$(mktemp -d)
-declare -A pid_of=()
-trap cleanup EXIT
-export PATH="$programs:$PATH" HOME="$work" LC_ALL=C.UTF-8 NO_COLOR=1
-unset TANJI_KEY XDG_CONFIG_HOME XDG_DATA_HOME XDG_STATE_HOME
+. "$(dirname "$0")/helpers"
+begin_story "$@"
+port=$(free_ports 50)
 
 await() { await_while_running "$@"; }
 
@@ -41,7 +34,6 @@ prune() {
 }
 snapshots() { grep -c snapshot.written "$work/metro.log"; }
 
-cd "$work"
 tanjid cluster new --members metro,wallet,registry,certco --origin log.example/records --out city --loopback \
     --port "$port" --scheme city-ph --snapshot-every 20 --role registry:registrar \
     --role metro:provider:metro-shenzhen:operator --role certco:verifier:metro-shenzhen >/dev/null

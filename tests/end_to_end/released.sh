@@ -7,26 +7,14 @@
 # A release is the name of a folder there; the default is all. The programs' clock shows the day of each recording,
 # because points, keys and approvals expire.
 set -euo pipefail
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")/../released" && pwd)
-programs=$(cd "$1" 2>/dev/null && pwd) || programs=$1
-"$here/../needs" cc "$programs/tanjid" "$programs/tanji"
+. "$(dirname "$0")/helpers"
+begin_story "$@"
+here=$root/tests/released
 shift
 cd "$here"
 [ $# -gt 0 ] || set -- */city.tar.xz  # the others only closed rules
-work=$(mktemp -d)
-node=0
-cleanup() {
-    if [ "$node" -ne 0 ]; then kill "$node" 2>/dev/null && wait "$node" 2>/dev/null; fi
-    rm -rf "$work"
-}
-trap cleanup EXIT
-export PATH="$programs:$PATH" HOME="$work" LC_ALL=C.UTF-8 NO_COLOR=1
-unset TANJI_KEY XDG_CONFIG_HOME XDG_DATA_HOME XDG_STATE_HOME
-
-export TANJI_TEST_CLOCK_LIBRARY=$work/clock.so
-cc -shared -fPIC -O1 -o "$work/clock.so" "$here/../end_to_end/chaos_clock.c" "$here/../gateway/no_sync.c" -ldl
-on_that_day=(env "LD_PRELOAD=$work/clock.so" "TANJI_TEST_CLOCK=$work/clock"
-    "ASAN_OPTIONS=${ASAN_OPTIONS:-}:verify_asan_link_order=0")
+export LD_PRELOAD="$LD_PRELOAD $TANJI_STORY/no_sync.so"
+on_that_day=(env "TANJI_TEST_CLOCK=$work/clock")
 tanji() { "${on_that_day[@]}" tanji "$@"; }
 tanjid() { "${on_that_day[@]}" tanjid "$@"; }
 
@@ -34,37 +22,22 @@ tanjid() { "${on_that_day[@]}" tanjid "$@"; }
 set_clock() {
     recorded=$(xzcat "$1/answers.xz" | jq 'select(.path == "/v1/ledger").body.time')
     ahead=$((recorded / 1000 + 3600 - $(date +%s)))
-    python3 -c "import struct, sys; sys.stdout.buffer.write(struct.pack('q', $ahead * 10**9))" >"$work/clock"
-}
-
-fail() {
-    echo "released.sh: $*" >&2
-    [ ! -f "$work/node.log" ] || tail -n 15 "$work/node.log" >&2
-    exit 1
+    write_clock "$work/clock" "$ahead"
 }
 
 # open CONFIGURATION [SETTING …]: the node of that file, on ports that are free today.
 open() {
-    port=$(python3 "$here/../end_to_end/ports.py")
+    port=$(free_ports)
     export TANJI_NODE="http://127.0.0.1:$port"
     admin="http://127.0.0.1:$((port + 2))"
     "${on_that_day[@]}" tanjid start -c "$1" \
         --set "api.listen=127.0.0.1:$port" --set "peers.listen=127.0.0.1:$((port + 1))" \
-        --set "admin.listen=127.0.0.1:$((port + 2))" --set drain.delay_s=0 --set 'rate.ip=[0,0]' \
+        --set "admin.listen=127.0.0.1:$((port + 2))" --set drain.delay_s=0 \
         "${@:2}" >>"$work/node.log" 2>&1 &
-    node=$!
-    for _ in $(seq 6000); do
-        if curl -sf "$TANJI_NODE/readyz" >/dev/null; then return; fi
-        kill -0 "$node" 2>/dev/null || fail "$1 does not start"
-        sleep 0.1
-    done
-    fail "$1 is not ready"
+    pid_of[node]=$!
+    await_while_running curl -sf "$TANJI_NODE/readyz"
 }
-close() {
-    kill "$node"
-    wait "$node" || fail "the node ended with $?"
-    node=0
-}
+close() { stop node; }
 
 # sed with the places in which the release wrote them.
 here_and_now() { sed -i "s|\"/.*/$1/|\"$work/$1/|" "$2"; }

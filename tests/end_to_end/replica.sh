@@ -4,12 +4,12 @@
 #
 #     tests/end_to_end/replica.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-"$(dirname "$0")/../needs" postgresql
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
+"$here/../needs" postgresql
 chmod 711 .
 loader='' postgres='' pooler=''
-trap 'kill $loader $pooler 2>/dev/null || true; kill -INT $postgres; wait $postgres || true; cleanup_one_node' EXIT
+trap 'kill -INT $postgres; wait $postgres || true' EXIT
 
 server=127.0.0.1:$((port + 5))
 db=postgresql://tanji:secret@$server/postgres
@@ -24,7 +24,7 @@ start_postgres() {
     await sql 'SELECT'
 }
 start() {
-    start_one_node -c "${1:-city/metro}/node.toml" --set drain.delay_s=0 --set=rate.{ip,signer,member}='[0,0]'
+    start_one_node -c "${1:-city/metro}/node.toml" --set drain.delay_s=0
     await size
 }
 stop() { kill "$node" && wait "$node"; }

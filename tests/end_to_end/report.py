@@ -26,7 +26,8 @@ import time
 
 from crowds_year import documents
 from ports import free_ports
-from rules_4 import AMOUNT, DIGEST, ROOT, YEAR, ZONE, City, ask, until
+from rules_4 import AMOUNT, DIGEST, ROOT, YEAR, ZONE, City, ask
+from story import until
 
 CLOSED_RULES = int(re.search(r"closed_rules = (\d+)", (ROOT / "ledger/base/rules.h").read_text())[1])
 K = 20

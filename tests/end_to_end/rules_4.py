@@ -24,10 +24,11 @@ import urllib.request
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/released"))
-from programs import PATIENCE_S, Json, Release, ask, ask_with_retries, signed_by, until  # noqa: E402
+from programs import Json, Release, ask, ask_with_retries, signed_by  # noqa: E402
 
 from ed25519 import SigningKey  # noqa: E402
 from ports import free_ports  # noqa: E402
+from story import PATIENCE_S, start_node, until  # noqa: E402
 
 SEED = 54
 ZONE = datetime.timezone(datetime.timedelta(hours=8))
@@ -110,12 +111,8 @@ class City(Release):
         self.run("tanjid", "cluster", "new", "--members", ",".join(NODES), "--guests", ",".join(GUESTS), "--out",
                  "city", "--origin", "log.example/city", "--loopback", "--port", self.port, "--rules", 4,
                  "--scheme", "sz-ph", *(word for role in roles for word in ("--role", role)))
-        with open(self.folder / "node.log", "ab") as log:
-            for member in NODES:
-                self.nodes.append(subprocess.Popen(
-                    [self.programs / "tanjid", "start", "-c", f"city/{member}/node.toml", "--set", "rate.ip=[0,0]",
-                     "--set", "rate.member=[0,0]"],
-                    cwd=self.folder, env=self.environment, stdout=log, stderr=log, stdin=subprocess.DEVNULL))
+        self.nodes += [start_node(self.programs / "tanjid", f"city/{member}/node.toml", self.folder / "node.log",
+                                  cwd=self.folder, env=self.environment) for member in NODES]
         until(self.is_ready, "the nodes are ready")
         self.tanji("trust", "add", "city/genesis.json")
         packs, everyone = ROOT / "packs", " ".join(NODES + GUESTS)

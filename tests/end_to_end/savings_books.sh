@@ -1,18 +1,18 @@
-#!/bin/sh
+#!/usr/bin/env bash
 # The sums that a browser makes of a random history equal the ledger's books. The test program writes the
 # history, and compares GET /v1/savings with them, too. TANJI_SEED chooses other histories. Before that, a browser gets signed sums
 # that it may not believe.
 set -eu
-contract=$(cd "$(dirname "$0")/../../api/pages" && pwd)
-tests=${TANJI_TEST_PROGRAMS:-$1/tests}
-"$(dirname "$0")/../needs" "$tests/api_tests" node20 "$contract"
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT INT TERM
-node "$contract/test/savings.mjs" "$folder"
+. "$(dirname "$0")/helpers"
+begin_story "$@"
+contract=$root/api/pages
+tests=${TANJI_TEST_PROGRAMS:-$programs/tests}
+"$here/../needs" "$tests/api_tests" node20 "$contract"
+node "$contract/test/savings.mjs" "$work"
 for round in 1 2 3 4 5; do
     seed=$((${TANJI_SEED:-20261121} + round - 1))
     echo "TANJI_SEED=$seed"
-    TANJI_SEED=$seed TANJI_BOOKS=$folder/$round.json \
+    TANJI_SEED=$seed TANJI_BOOKS=$work/$round.json \
         "$tests/api_tests" --gtest_brief=1 --gtest_filter='Seeds/SavingsBooks.*/0'
-    node "$contract/test/books.mjs" "$folder/$round.json"
+    node "$contract/test/books.mjs" "$work/$round.json"
 done

@@ -5,20 +5,12 @@
 #
 #     tests/end_to_end/seal.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" && pwd)
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 "$root/tests/needs" openssl "$root/tests/seal"
-PATH=$programs:$PATH
-folder=$(mktemp -d)
-export HOME="$folder/home" LC_ALL=C.UTF-8 NO_COLOR=1 PYTHONPATH="$root/tests/end_to_end" PYTHONDONTWRITEBYTECODE=1
-unset XDG_CONFIG_HOME XDG_STATE_HOME TANJI_KEY
 mkdir -p "$HOME/.config/tanji"
-cd "$folder"
-declare -A pid_of=()
-trap cleanup EXIT
 
-port=$(python3 -m ports 10)
+port=$(free_ports 10)
 export TANJI_NODE=http://127.0.0.1:$port
 web=http://127.0.0.1:$((port + 5))
 tanjid cluster new --members metro --origin log.example/seal --out one --loopback --port "$port" >steps.log
@@ -38,7 +30,7 @@ sign="openssl dgst -sm3 -sign bureau.key -sigopt distid:1234567812345678"
 other_sign=${sign/bureau/other}
 
 # signer NAME KEY_FILE [LINE…]: a table of anchors.toml.
-signer() { printf '%s\n' '[[seal]]' "name = '$1'" "key_file = '$folder/$2'" "${@:3}"; }
+signer() { printf '%s\n' '[[seal]]' "name = '$1'" "key_file = '$work/$2'" "${@:3}"; }
 # seal STATUS SOURCE FOLDER [OPTION…]
 seal() { said "$1" mirror "$2" "$3" --seal bureau --sign "$sign" "${@:4}"; }
 # resigned SED_SCRIPT <NOTE: a changed seal with a good signature.

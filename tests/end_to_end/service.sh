@@ -4,32 +4,21 @@
 #
 #     tests/end_to_end/service.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" 2>/dev/null && pwd) || programs=$1
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-root=$(cd "$here/../.." && pwd)
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 "$here/../needs" "$programs/tanjid" "$programs/tanji"
-folder=$(mktemp -d)
 node=0
-cleanup() {
-    if [ "$node" -ne 0 ]; then kill "$node" 2>/dev/null && wait "$node" 2>/dev/null; fi
-    rm -rf "$folder"
-}
-trap cleanup EXIT
-export PATH="$programs:$PATH" HOME="$folder/home" TMPDIR="$folder" LC_ALL=C.UTF-8
-unset XDG_CONFIG_HOME XDG_STATE_HOME TANJI_NODE TANJI_KEY CREDENTIALS_DIRECTORY
-mkdir "$HOME"
-cd "$folder"
+export TMPDIR="$work"
 
 shipped=$root/docs/systemd/tanjid.service
 under_unit=$here/under_unit.py
 
-"$under_unit" "$shipped" tanjid demo --check --no-input --port "$(python3 "$here/ports.py" 33)" >demo.log 2>&1 ||
+"$under_unit" "$shipped" tanjid demo --check --no-input --port "$(free_ports 33)" >demo.log 2>&1 ||
     fail "the demo ended with $? under the unit's limits"
 grep -x 'demo: ok' demo.log
 
 # A node that also witnesses another log and signs anchors. Three keys are credentials.
-port=$(python3 "$here/ports.py")
+port=$(free_ports)
 tanjid init --member metro --data-dir data --out etc --origin log.example/metro --listen "127.0.0.1:$port" \
     --peers "127.0.0.1:$((port + 1))" --admin "127.0.0.1:$((port + 2))" >init.log
 mkdir credentials
@@ -57,7 +46,7 @@ jq -n -f "$image" --arg version 1 --arg architecture amd64 --arg created 2026-01
 # run UNIT PROGRAM…: the node, until it is ready and has written its state to disk.
 admin="http://127.0.0.1:$((port + 2))"
 run() {
-    env CREDENTIALS_DIRECTORY="$folder/credentials" "$@" start -c etc/node.toml --set storage.flush_s=1 \
+    env CREDENTIALS_DIRECTORY="$work/credentials" "$@" start -c etc/node.toml --set storage.flush_s=1 \
         --set drain.delay_s=0 >>node.log 2>&1 &
     node=$!
     until tanjid status --ready --admin "$admin" >/dev/null 2>&1; do
@@ -88,7 +77,7 @@ if [ "$(id -u)" -ne 0 ]; then
     echo "skipped: the checks that change the owners of files (run them as root)"
     exit
 fi
-chmod 711 "$folder"
+chmod 711 "$work"
 chown -R nobody: data credentials
 tanjid fsck --data-dir data
 tanjid stuck --data-dir data

@@ -3,25 +3,17 @@
 #
 #     tests/end_to_end/shells.sh BUILD_DIR
 set -euo pipefail
-build=$(cd "$1" 2>/dev/null && pwd) || build=$1
-"$(dirname "$0")/../needs" "$build/tanjid" "$build/tanji"
-folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
-cd "$folder"
-export LC_ALL=C.UTF-8
-
-fail() {
-    echo "shells.sh: $*" >&2
-    exit 1
-}
+. "$(dirname "$0")/helpers"
+begin_story "$@"
+"$here/../needs" "$programs/tanjid" "$programs/tanji"
 
 for program in tanjid tanji; do
-    "$build/$program" man >$program.1
+    "$programs/$program" man >$program.1
     man --warnings -l $program.1 >$program.txt 2>warnings
     [ ! -s warnings ] || { cat warnings >&2 && fail "man finds faults in the page of $program"; }
-    "$build/$program" completion bash >$program.bash
-    "$build/$program" completion zsh >_$program
-    "$build/$program" --help | sed -n '/^Options:/,$s/^  \([a-z][a-z-]*\)  .*/\1/p' >commands
+    "$programs/$program" completion bash >$program.bash
+    "$programs/$program" completion zsh >_$program
+    "$programs/$program" --help | sed -n '/^Options:/,$s/^  \([a-z][a-z-]*\)  .*/\1/p' >commands
     [ -s commands ] || fail "$program names no commands"
     while read -r command; do
         grep -qE "^ +$command( |\$)" $program.txt || fail "the page of $program does not have the command $command"

@@ -12,18 +12,15 @@ import sys
 import tempfile
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import Alliance  # noqa: E402
-from cluster import Client, UNREACHABLE  # noqa: E402
-from ed25519 import SigningKey  # noqa: E402
-from kill_watch import Failed, check  # noqa: E402
-from ports import free_ports  # noqa: E402
+from alliance import Alliance
+from cluster import Client, UNREACHABLE
+from ed25519 import SigningKey
+from ports import free_ports
+from story import Failed, check, start_node, until
 
 MEMBERS = ("metro", "bike", "mall", "power")
 EVERY = 8    # blocks between two snapshots
 KEEP = 12    # blocks that stay
-PATIENCE_S = 600  # ends a test that hangs
 
 
 class Node:
@@ -37,13 +34,8 @@ class Node:
         self.process = None
 
     def launch(self):
-        settings = {"storage.log_keep_blocks": KEEP, "storage.flush_s": 1, "drain.delay_s": 0,
-                    "log.format": "json"}
-        words = [word for name, value in settings.items() for word in ("--set", f"{name}={value}")]
-        with open(self.log, "ab") as log:
-            self.process = subprocess.Popen(
-                [self.program, "start", "-c", self.folder / "node.toml", *words],
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        settings = {"storage.log_keep_blocks": KEEP, "storage.flush_s": 1, "log.format": "json"}
+        self.process = start_node(self.program, self.folder / "node.toml", self.log, settings)
 
     def end(self, how):
         self.process.send_signal(how)
@@ -80,14 +72,6 @@ class Node:
     def events(self, name):
         return [line for line in self.log.read_text(errors="replace").splitlines()
                 if f'"{name}"' in line]
-
-
-def until(holds, sentence):
-    deadline = time.monotonic() + PATIENCE_S
-    while not (found := holds()):
-        check(time.monotonic() < deadline, sentence() if callable(sentence) else sentence)
-        time.sleep(0.05)
-    return found
 
 
 class Story:

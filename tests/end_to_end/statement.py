@@ -21,7 +21,8 @@ import threading
 import urllib.error
 import urllib.request
 
-from rules_4 import DIGEST, ROOT, UG_PER_KWH, YEAR, City, grams_of, until
+from rules_4 import DIGEST, ROOT, UG_PER_KWH, YEAR, City, grams_of
+from story import until
 
 MEMBERS = ("city", "metro", "grid", "certco", "cafe")
 GOVERNORS = "city metro grid certco"

@@ -4,7 +4,7 @@
 #
 #     tests/end_to_end/stopped.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+. "$(dirname "$0")/helpers"
 
 # The genesis file has the nodes' addresses, so their ports cannot be chosen here. In a network of its own
 # the story meets no other test, wherever the system allows one.
@@ -18,13 +18,8 @@ SIOCSIFFLAGS, IFF_UP = 0x8914, 1
 fcntl.ioctl(socket.socket(), SIOCSIFFLAGS, struct.pack("16sH14x", b"lo", IFF_UP))'
 fi
 
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-programs=$(cd "$1" && pwd)
-work=$(mktemp -d)
-declare -A pid_of=()
-trap cleanup EXIT
-export PATH="$programs:$PATH" HOME="$work" LC_ALL=C.UTF-8 NO_COLOR=1 TANJI_NODE=http://127.0.0.1:19410
-unset TANJI_KEY XDG_CONFIG_HOME XDG_DATA_HOME XDG_STATE_HOME
+begin_story "$@"
+export TANJI_NODE=http://127.0.0.1:19410
 
 await() { await_while_running "$@"; }
 

@@ -24,12 +24,10 @@ import tempfile
 import time
 import urllib.parse
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import COMMAND_TYPE, READY_WAIT_S  # noqa: E402
-from ed25519 import SigningKey  # noqa: E402
-from kill_watch import check  # noqa: E402
-from ports import free_ports  # noqa: E402
+from alliance import READY_WAIT_S
+from ed25519 import SigningKey
+from ports import free_ports
+from story import COMMAND_TYPE, check, signature, start_node
 
 SEED = 50
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -58,11 +56,6 @@ def masked(text):
 
 def b64(data):
     return base64.b64encode(data).decode()
-
-
-def signature(key, media, payload):
-    message = b"DSSEv1 %d %s %d %s" % (len(media), media.encode(), len(payload), payload)
-    return {"keyid": key.id, "sig": b64(key.sign(message))}
 
 
 def envelope(payload, *keys):
@@ -100,12 +93,8 @@ class Node:
     def __init__(self, programs, folder, port):
         self.url = f"http://127.0.0.1:{port}"
         settings = {"api.listen": f"127.0.0.1:{port}", "peers.listen": f"127.0.0.1:{port + 1}",
-                    "admin.listen": f"127.0.0.1:{port + 2}", "drain.delay_s": 0, "storage.min_free_mb": 16,
-                    **{f"rate.{each}": "[0,0]" for each in ("ip", "member", "signer", "compute")}}
-        words = [word for name, value in settings.items() for word in ("--set", f"{name}={value}")]
-        with open(folder / "node.log", "ab") as log:
-            self.process = subprocess.Popen([programs / "tanjid", "start", "-c", folder / "metro/node.toml", *words],
-                                            stdout=log, stderr=log, stdin=subprocess.DEVNULL)
+                    "admin.listen": f"127.0.0.1:{port + 2}", "storage.min_free_mb": 16}
+        self.process = start_node(programs / "tanjid", folder / "metro/node.toml", folder / "node.log", settings)
         self.connection = http.client.HTTPConnection("127.0.0.1", port, timeout=READY_WAIT_S)
 
     def await_ready(self):

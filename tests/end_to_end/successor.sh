@@ -4,27 +4,11 @@
 #
 #     tests/end_to_end/successor.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-programs=$(cd "$1" && pwd)
-port=$(python3 "$here/ports.py" 50)
-work=$(mktemp -d)
-declare -A pid_of=()
-cleanup() {
-    for pid in "${pid_of[@]}"; do kill -9 "$pid" 2>/dev/null || true; done
-    wait 2>/dev/null || true
-    rm -rf "$work"
-}
-trap cleanup EXIT
-export PATH="$programs:$PATH" HOME="$work" LC_ALL=C.UTF-8 NO_COLOR=1
-unset TANJI_KEY XDG_CONFIG_HOME XDG_DATA_HOME XDG_STATE_HOME
+. "$(dirname "$0")/helpers"
+begin_story "$@"
+port=$(free_ports 50)
 export TANJI_NODE="http://127.0.0.1:$port"
 
-fail() {
-    echo "successor.sh: $*" >&2
-    tail -n 5 "$work"/*.log "$work/said" >&2 || true
-    exit 1
-}
 await() { await_while_running "$@"; }
 # ends_with STATUS TEXT COMMAND...
 ends_with() {
@@ -81,7 +65,6 @@ follow() { # SUCCESSOR ORIGIN
     await is_witnessed "$2"
 }
 
-cd "$work"
 keys first
 tanjid cluster join ./*/*.member.json --origin log.example/drill --scheme city-ph --out city \
     --role registry:registrar --snapshot-every 10 >/dev/null

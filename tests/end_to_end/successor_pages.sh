@@ -5,20 +5,13 @@
 #
 #     tests/end_to_end/successor_pages.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-contract=$(cd "$here/../../api/pages" && pwd)
+. "$(dirname "$0")/helpers"
+begin_story "$@"
+contract=$root/api/pages
 "$here/../needs" node20 chromium "$contract"
-programs=$(cd "$1" && pwd)
-port=$(python3 "$here/ports.py" 4)
-work=$(mktemp -d)
-node_pid=
-stop() {
-    [ -z "$node_pid" ] || { kill -9 "$node_pid" && wait "$node_pid"; } 2>/dev/null || true
-    node_pid=
-}
-trap 'stop; rm -rf "$work"' EXIT
-export PATH="$programs:$PATH" HOME="$work" LC_ALL=C.UTF-8 NO_COLOR=1 TANJI_NODE="http://127.0.0.1:$port"
-unset TANJI_KEY XDG_CONFIG_HOME XDG_DATA_HOME XDG_STATE_HOME
+port=$(free_ports 4)
+stop() { { kill -9 "$node" && wait "$node"; } 2>/dev/null || true; }
+export TANJI_NODE="http://127.0.0.1:$port"
 
 make_keys() { # LEDGER
     tanjid init --keys-only --member metro --address "127.0.0.1:$((port + 1))" \
@@ -28,17 +21,11 @@ make_keys() { # LEDGER
 start() {
     tanjid init --member metro --data-dir "$1/data" --out "$1" --listen "127.0.0.1:$port" \
         --peers "127.0.0.1:$((port + 1))" --admin "127.0.0.1:$((port + 2))" "${@:2}" >/dev/null
-    tanjid start -c "$1/node.toml" --set drain.delay_s=0 >>node.log 2>&1 &
-    node_pid=$!
-    until tanjid status --ready --admin "http://127.0.0.1:$((port + 2))" >/dev/null 2>&1; do
-        kill -0 "$node_pid" || { cat node.log >&2; exit 1; }
-        sleep 0.2
-    done
+    start_one_node -c "$1/node.toml" --set drain.delay_s=0
 }
 open() { tanji open --key metro.key --until certified "$@" >/dev/null; }
 browse() { node "$contract/test/successor.mjs" "$TANJI_NODE" "$work" "$@"; }
 
-cd "$work"
 make_keys first
 tanjid cluster join ./*.member.json --origin log.example/drill --scheme city-ph --out city \
     --role metro:registrar >/dev/null

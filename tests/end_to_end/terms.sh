@@ -4,20 +4,10 @@
 #
 #     tests/end_to_end/terms.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+. "$(dirname "$0")/helpers"
 prepare_one_node "$@"
 
-"$here/../needs" cc
-[ -e clock.so ] || cc -shared -fPIC -O1 -o clock.so "$here/chaos_clock.c" -ldl
-# set_clock DAY: all programs read noon of that day in China.
-set_clock() {
-    LD_PRELOAD='' python3 -c 'import datetime, struct, sys, time
-then = datetime.datetime.fromisoformat(sys.argv[1] + "T12:00+08:00").timestamp()
-open("clock", "r+b").write(struct.pack("<q", int(then - time.time()) * 10**9))' "$1"
-}
-touch clock
-set_clock 2028-03-10
-export LD_PRELOAD=$work/clock.so TANJI_TEST_CLOCK=$work/clock
+set_clock 2028-03-10T12:00+08:00
 
 # found FOLDER RULES
 found() {
@@ -29,7 +19,7 @@ found() {
     governors=(--key "$1/metro/metro.key" --also-key "$1/certco/certco.key" --also-key "$1/shop/shop.key" --yes)
     said 0 publish programme green-points.json "${governors[@]}"
 }
-start() { start_one_node -c "$1/metro/node.toml" --set drain.delay_s=0 --set 'rate.ip=[0,0]'; }
+start() { start_one_node -c "$1/metro/node.toml" --set drain.delay_s=0; }
 halt() { kill "$node" && wait "$node"; }
 # answers PATH FILTER
 answers() { curl -sf "$TANJI_NODE/v1/$1" | jq -e "$2" >/dev/null || fail "$1 is not: $2"; }
@@ -162,7 +152,7 @@ has 'warning: new records of metro earn no points'
 
 # One late file has rides before, on and after the double day.
 halt
-set_clock 2028-03-15
+set_clock 2028-03-15T12:00+08:00
 start city
 (umask 077 && openssl rand -hex 32 >salt.hex && tanjid token add --member certco --scope read \
     --data-dir city/metro/data >token 2>/dev/null)
@@ -257,7 +247,7 @@ answers "inventories/$id" '.retired == "500000" and (has("own_saving") | not)'
 
 # A version that starts from one whose day has passed.
 halt
-set_clock 2028-04-02
+set_clock 2028-04-02T12:00+08:00
 start city
 newest | jq '.version += 1 | .rate.grams = "5"' >past.json
 said 1 publish programme past.json "${governors[@]}"
@@ -281,7 +271,7 @@ has 'warning: no grants can be paid: green-points has budgets'
 # A year's second value continues the first, and a methodology that ended long ago lacks no factor.
 said 0 methodology withdraw metro-shenzhen@1 --from 2028-06-01 --reason ended "${governors[@]}"
 halt
-set_clock 2028-12-05
+set_clock 2028-12-05T12:00+08:00
 start city
 jq '.set |= sub("@2"; "@3") | .rows += [.rows[-1] + {row: "later", year: 2027, valid_from: "2028-12-20"}]
     | .rows[-2].valid_to = "2028-12-20"' first.json >second.json

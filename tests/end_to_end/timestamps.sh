@@ -5,24 +5,11 @@
 #
 #     tests/end_to_end/timestamps.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" && pwd)
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-PATH=$programs:$PATH
-folder=$(mktemp -d)
-export HOME="$folder" LC_ALL=C.UTF-8
-unset XDG_CONFIG_HOME XDG_STATE_HOME TANJI_NODE TANJI_KEY
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 node=
 authority=
 
-cleanup() {
-    for pid in $node $authority; do kill "$pid" 2>/dev/null || true; done
-    wait 2>/dev/null || true
-    rm -rf "$folder"
-}
-trap cleanup EXIT
-
-cd "$folder"
 mkdir tsa
 open_authority() {
     python3 "$root/tests/end_to_end/authority.py" tsa "$@" 2>>authority.log &
@@ -35,7 +22,7 @@ desk=http://127.0.0.1:$port
 
 tanjid init --member metro --data-dir data --out out --listen 127.0.0.1:0 >/dev/null
 tanjid start -c out/node.toml --set timestamps.every_s=1 \
-    --set timestamps.ca_file="$folder/tsa/roots.pem" \
+    --set timestamps.ca_file="$work/tsa/roots.pem" \
     --set timestamps.urls="[\"$desk/short\", \"$desk/long\", \"$desk/stranger\"]" >node.log 2>&1 &
 node=$!
 await grep -q node.started node.log

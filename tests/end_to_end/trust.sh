@@ -6,30 +6,21 @@
 #
 #     tests/end_to_end/trust.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-programs=$(cd "$1" && pwd)
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-PATH=$programs:$PATH
-folder=$(mktemp -d)
-export HOME="$folder/home" LC_ALL=C.UTF-8
-unset XDG_CONFIG_HOME XDG_STATE_HOME TANJI_NODE TANJI_KEY
-mkdir "$HOME"
-declare -A pid_of=()
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 
-trap cleanup EXIT
-
-port=$(python3 "$(dirname "${BASH_SOURCE[0]}")/ports.py" 60)
+port=$(free_ports 60)
 api() { echo "http://127.0.0.1:$((port + 10 * $1))"; }
 admin() { echo "http://127.0.0.1:$((port + 10 * $1 + 2))"; }
 is_ready() { tanjid status --admin "$(admin "$1")" | grep '^readiness  ready$' >/dev/null; }
 start() {
-    tanjid start -c "$folder/four/$1/node.toml" >>"$folder/$1.log" 2>&1 &
+    tanjid start -c "$work/four/$1/node.toml" >>"$work/$1.log" 2>&1 &
     pid_of[$1]=$!
 }
 
 tanjid cluster new --members metro,ev,wallet,registry --origin log.example/trust \
-    --out "$folder/four" --loopback --port "$port" >"$folder/steps"
-cd "$folder/four"
+    --out "$work/four" --loopback --port "$port" >"$work/steps"
+cd "$work/four"
 for member in metro ev wallet registry; do start "$member"; done
 for node in 0 1 2 3; do await is_ready "$node"; done
 
@@ -49,7 +40,7 @@ replace() {
     unset "pid_of[$1]"
     mkdir "$1-$3"
     tanjid init --genesis genesis.json --member "$1" --join "$3" \
-        --data-dir "$folder/four/$1-$3/data" --out "$folder/four/$1-$3" \
+        --data-dir "$work/four/$1-$3/data" --out "$work/four/$1-$3" \
         --listen "127.0.0.1:$((port + 10 * $4))" --admin "127.0.0.1:$((port + 10 * $4 + 2))" \
         --address "127.0.0.1:$((port + 10 * $4 + 1))" --peers "127.0.0.1:$((port + 10 * $4 + 1))"
     sed -i 's/^#* *cache_mb.*/cache_mb = 64/; s/^#* *min_free_mb.*/min_free_mb = 64/' \
@@ -78,10 +69,10 @@ node_5_leads() {
 refuses() {
     local words=$1
     shift
-    if tanji verify "$@" >"$folder/said" 2>&1; then
+    if tanji verify "$@" >"$work/said" 2>&1; then
         fail "believed: $*"
-    elif [ $? -ne 4 ] || ! grep "$words" "$folder/said" >/dev/null; then
-        cat "$folder/said" >&2
+    elif [ $? -ne 4 ] || ! grep "$words" "$work/said" >/dev/null; then
+        cat "$work/said" >&2
         fail "another answer than \"$words\""
     fi
 }
@@ -114,14 +105,14 @@ refuses 'the path does not lead to the root' forged.json
 # The same pins serve somebody who has no genesis file, and an audit finds them again.
 pins=$(echo "$HOME"/.config/tanji/trust/policies/*.txt)
 tanji verify before.json between.json after.json --policy "$pins"
-cp "$pins" "$folder/pins"
-tanji audit "$(api 0)" --save "$folder/copy"
-cmp "$pins" "$folder/pins"
+cp "$pins" "$work/pins"
+tanji audit "$(api 0)" --save "$work/copy"
+cmp "$pins" "$work/pins"
 
 # The operator of an outside witness takes the log keys of all nodes from the pins.
-grep '^log ' "$pins" | cut -d' ' -f2 | sort -u >"$folder/proven"
-curl -sf "$(api 0)/log/vkeys" | head -n 6 | sort >"$folder/told"
-cmp "$folder/proven" "$folder/told"
+grep '^log ' "$pins" | cut -d' ' -f2 | sort -u >"$work/proven"
+curl -sf "$(api 0)/log/vkeys" | head -n 6 | sort >"$work/told"
+cmp "$work/proven" "$work/told"
 
 # One policy alone says for which sizes it is.
 curl -sf "$(api 0)/log/policy" >newest.txt

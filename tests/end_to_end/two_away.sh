@@ -7,23 +7,11 @@
 #
 #     tests/end_to_end/two_away.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-. "$(dirname "${BASH_SOURCE[0]}")/helpers"
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-programs=$(cd "$1" && pwd)
-PATH=$programs:$PATH
-work=$(mktemp -d)
-export HOME="$work" LC_ALL=C.UTF-8 NO_COLOR=1
-unset TANJI_KEY XDG_CONFIG_HOME XDG_DATA_HOME XDG_STATE_HOME
-declare -A pid_of=()
-cleanup() {
-    for pid in "${pid_of[@]}"; do kill -9 "$pid" 2>/dev/null || true; done
-    wait 2>/dev/null || true
-    rm -rf "$work"
-}
-trap cleanup EXIT
+. "$(dirname "$0")/helpers"
+begin_story "$@"
 await() { await_while_running "$@"; }
 
-port=$(python3 "$here/ports.py" 50)
+port=$(free_ports 50)
 port_of() { for i in "${!members[@]}"; do [ "${members[i]}" != "$1" ] || echo $((port + 10 * i)); done; }
 admin() { echo "http://127.0.0.1:$(($(port_of "$1") + 2))"; }
 metric() { curl -sf "$(admin "$1")/metrics" | sed -n "s/^tanji_$2 //p"; }
@@ -65,7 +53,6 @@ await_all() {
     for member in "${members[@]}"; do tanjid fsck --data-dir "city/$member/data" >/dev/null; done
 }
 
-cd "$work"
 export TANJI_NODE="http://127.0.0.1:$port"
 found metro wallet registry certco ev
 lose_two ev certco

@@ -23,20 +23,17 @@ import os
 import pathlib
 import random
 import shutil
-import sys
 import tempfile
 import time
 import traceback
 from typing import Any
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import Api  # noqa: E402
-from cluster import Client, Cluster  # noqa: E402
-from cluster_check import Checker  # noqa: E402
-from cluster_load import Book, Clients, Teller  # noqa: E402
-from kill_desk import ANY  # noqa: E402
-from kill_watch import Failed, check  # noqa: E402
+from alliance import Api
+from cluster import Client, Cluster
+from cluster_check import Checker
+from cluster_load import Book, Clients, Teller
+from kill_desk import ANY
+from story import Failed, check
 
 QUIET_S = 1.0  # load before the first node stops, between two nodes, and after the last one
 

@@ -8,21 +8,11 @@ import sys
 import tempfile
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from cluster import UNREACHABLE, Client, Cluster, Node  # noqa: E402
-from kill_watch import check  # noqa: E402
+from cluster import UNREACHABLE, Client, Cluster, Node
+from story import PATIENCE_S, check, until
 
 SEED = 7
 DAY_S = 86_400
-PATIENCE_S = 120
-
-
-def await_that(what: str, holds) -> None:
-    deadline = time.monotonic() + PATIENCE_S
-    while not holds():
-        check(time.monotonic() < deadline, f"it never came true: {what}")
-        time.sleep(0.1)
 
 
 class WrongTime:
@@ -77,14 +67,14 @@ class WrongTime:
     def while_nodes_run(self) -> None:
         self.set_clocks(2 * DAY_S)
         for node in self.cluster.nodes:
-            await_that("an alarm names the jump", lambda: "jumped 2 days ahead" in self.alarms(node))
-            await_that("the log names it", lambda: self.has_logged(node, "clock.jumped"))
+            until(lambda: "jumped 2 days ahead" in self.alarms(node), "an alarm names the jump")
+            until(lambda: self.has_logged(node, "clock.jumped"), "the log names it")
         for node in self.cluster.nodes:
             self.open_account(node)
         check(self.ledger_ahead_s() < 60, "ledger time has followed the wrong clocks")
         self.set_clocks(0)
         for node in self.cluster.nodes:
-            await_that("the alarm ends", lambda: not self.alarms(node))
+            until(lambda: not self.alarms(node), "the alarm ends")
         self.open_account(self.cluster.nodes[0])
         print("a wrong time server did not reach the ledger", flush=True)
 
@@ -99,18 +89,18 @@ class WrongTime:
             outcome = self.open_account(node)
             check(outcome["certified"], json.dumps(outcome))
         for node in self.cluster.nodes:
-            await_that("an alarm tells it", lambda: "ledger time is" in self.alarms(node))
-            await_that("the log tells it", lambda: self.has_logged(node, "clock.behind_ledger"))
+            until(lambda: "ledger time is" in self.alarms(node), "an alarm tells it")
+            until(lambda: self.has_logged(node, "clock.behind_ledger"), "the log tells it")
         self.cluster.await_same()
         print("ledger time is two days ahead, and the alliance works", flush=True)
 
     def one_clock(self) -> None:
         node = self.cluster.nodes[2]
         node.offset_clock(10)
-        await_that("the node with a wrong clock says so", lambda: self.has_logged(node, "clock.off"))
-        await_that("it is not ready", lambda: not node.is_ready())
+        until(lambda: self.has_logged(node, "clock.off"), "the node with a wrong clock says so")
+        until(lambda: not node.is_ready(), "it is not ready")
         node.offset_clock(0)
-        await_that("its clock is right again", lambda: self.has_logged(node, "clock.right"))
+        until(lambda: self.has_logged(node, "clock.right"), "its clock is right again")
         self.cluster.await_ready()
         print("a node whose clock is wrong has a line in its log", flush=True)
 

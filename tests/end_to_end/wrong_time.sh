@@ -4,5 +4,4 @@
 #
 #     tests/end_to_end/wrong_time.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-"$(dirname "$0")/../needs" cc
 exec python3 "$(dirname "$0")/wrong_time.py" "${1:?usage: wrong_time.sh FOLDER_OF_THE_PROGRAMS}"

@@ -15,17 +15,15 @@ import threading
 import time
 import zlib
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from alliance import Api, SigningKey  # noqa: E402
-from cluster import RECOVERY_S, Client, Cluster, Node  # noqa: E402
-from cluster_check import Checker  # noqa: E402
-from cluster_load import Book, Clients, Teller  # noqa: E402
-from kill_desk import ANY  # noqa: E402
-from kill_watch import Failed, check  # noqa: E402
+from alliance import Api, SigningKey
+from cluster import RECOVERY_S, Client, Cluster, Node
+from cluster_check import Checker
+from cluster_load import Book, Clients, Teller
+from kill_desk import ANY
+from story import Failed, check, sign, until
 
 NODES, SEED, SHOPS = 4, 15, 10
-PROOF_TYPE = b"application/vnd.tanji.key-proof+json"
+PROOF_TYPE = "application/vnd.tanji.key-proof+json"
 
 
 class Desk(Teller):
@@ -126,7 +124,7 @@ class Year:
         public = base64.b64encode(key.public).decode()
         claim = json.dumps({"ledger": self.alliance.facts["ledger"], "member": member,
                             "purpose": "member", "public": public}, separators=(",", ":")).encode()
-        proof = key.sign(b"DSSEv1 %d %s %d %s" % (len(PROOF_TYPE), PROOF_TYPE, len(claim), claim))
+        proof = sign(key, PROOF_TYPE, claim)
         return key, {"public": public, "purposes": purposes, "until": None,
                      "refund_limit": refund_limit, "proof": base64.b64encode(proof).decode()}
 
@@ -160,7 +158,7 @@ class Year:
     def new_rules(self):
         self.decide("rules.activate", {"rules": 2, "block": None}, by_votes=False)
         for node in self.cluster.nodes:
-            self.until(lambda node=node: node.ledger()["rules"] == 2, f"node {node.number}: rules")
+            until(lambda node=node: node.ledger()["rules"] == 2, f"node {node.number}: rules")
 
     def shops(self):
         """The wallet enrols ten shops. One of them sells a coffee with its till."""
@@ -246,7 +244,7 @@ class Year:
 
         def late():
             return [code for number, code in list(loot) if self.book.outcomes[number][0] > dead]
-        self.until(late, "the thief tries again")
+        until(late, "the thief tries again")
         over.set()
         thread.join()
         check(set(late()) == {"key_revoked"}, f"after the revocation: {late()}")
@@ -271,7 +269,7 @@ class Year:
                     {"base": base, "nodes": [entry], "promote": [], "remove": [old.number]})
         node.launch()
         self.cluster.nodes.append(node)
-        self.until(lambda: self.votes(number), f"node {number} votes")
+        until(lambda: self.votes(number), f"node {number} votes")
         old.stop()
         self.cluster.nodes.remove(old)
 
@@ -279,13 +277,6 @@ class Year:
         newest = self.ask("/v1/memberships?limit=500")["data"][-1]
         voters = [each["node"] for each in newest["voters"]]
         return newest["phase"] == "final" and number in voters and len(voters) == NODES
-
-    @staticmethod
-    def until(holds, what):
-        deadline = time.monotonic() + RECOVERY_S
-        while not holds():
-            check(time.monotonic() < deadline, f"it never came true: {what}")
-            time.sleep(0.1)
 
     def moved(self):
         """A node gets another port, and the others find it there."""

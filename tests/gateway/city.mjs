@@ -1,8 +1,8 @@
-// The city that all tests of the gateway share: one ledger, five gateways, and the services around them.
+// The city of a test file: one ledger, five gateways, and the services around them.
 // Importing this file founds it. Tests run one after the other, each with people and cards of its own.
 import { Gateway } from './gateway.mjs';
 import { ledger } from './ledger.mjs';
-import { env, folder, gatewayProgram, isPostgres, isSanitized, port, programs, root, stopAll } from './machine.mjs';
+import { ending, env, folder, gatewayProgram, isPostgres, isSanitized, port, programs, root, stopAll } from './machine.mjs';
 import { members } from './settings.mjs';
 import { resetStandIns } from './stand_ins.mjs';
 
@@ -33,3 +33,5 @@ export const city = {
     await Promise.all(Object.values(gateways).map((gateway) => gateway.reset()));
   },
 };
+
+Object.assign(ending, { stop: city.stop, audit: () => city.tanji(`audit ${city.url} --policy ledger/genesis.json`) });

@@ -52,10 +52,7 @@ async function startPostgres(bin) {
   const user = serverUser();
   const [data, at] = [`${folder}/postgresql`, port()];
   fs.mkdirSync(data, { mode: 0o700 });
-  if (user.uid) {
-    fs.chmodSync(folder, 0o711);
-    fs.chownSync(data, user.uid, user.gid);
-  }
+  if (user.uid) fs.chownSync(data, user.uid, user.gid);
   const options = { ...user, env, cwd: data };
   await run(`${bin}/initdb`, ['-D', data, '-U', 'tanji', '-A', 'trust', '-E', 'UTF8', '--no-sync'], options);
   const settings = ['listen_addresses=127.0.0.1', 'unix_socket_directories=', 'max_connections=400', 'shared_buffers=32MB'];

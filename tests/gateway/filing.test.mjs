@@ -47,7 +47,6 @@ describe('a launch in China', { skip }, () => {
       await context.close();
       assert.deepEqual(faults, []);
     });
-    await page.clock.setSystemTime(Date.now());
     await page.addInitScript((state) => (localStorage['tanji.wallet'] ??= state), JSON.stringify(stateOf(me)));
     await page.goto(url);
     return page;

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { failures, openPages, settled, show } from '../../api/pages/test/browser.mjs';
 import { chat, city, until, wallet } from './city.mjs';
+import { ending } from './machine.mjs';
 import { browser, look, openOffice, press, skip, textIn } from './office/browser.mjs';
 import { staffOf } from './office/office.mjs';
 import { attest, submit } from './people.mjs';
@@ -11,6 +12,7 @@ import { riders } from './providing.mjs';
 const day = 86_400;
 const announced = () => chat.of('wallet').filter((line) => line.includes('rules history --keep-days 36500'));
 let batch, rider;
+ending.audit = null; // it needs the entries that the horizon deletes
 
 async function warningsAfter(days) {
   await city.advance(days * day);
@@ -63,7 +65,6 @@ test('the public pages work behind the horizon', { skip }, async () => {
   const { size } = await city.get('/v1/ledger');
   await until(async () => JSON.parse((await city.get('/log/savings/2')).savings).size >= size, 'new signed sums');
   const window = await openPages(await browser(), city.url, { locale: 'en' });
-  await window.page.clock.setSystemTime(Date.now());
   await window.page.goto(city.url);
   await settled(window);
   assert.match(await textIn(window), /11\.2[^]*checked by your device/);

@@ -2,20 +2,12 @@
 // and a proxy that records requests and can change or drop them.
 import { once } from 'node:events';
 import http from 'node:http';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { until as poll } from '../end_to_end/story.mjs';
 
 /** Only ends a test that hangs. */
 export const patienceMs = 120_000;
 
-/** Polls until `ask` returns something truthy, and returns that. */
-export async function until(ask, what = `${ask}`) {
-  for (let end = performance.now() + patienceMs, pause = 20; ; pause = Math.min(250, pause * 1.5)) {
-    const found = await ask();
-    if (found) return found;
-    if (performance.now() > end) throw new Error(`never came true: ${what}`);
-    await sleep(pause);
-  }
-}
+export const until = (ask, state) => poll(ask, state, patienceMs);
 
 const isRaw = (body) => typeof body === 'string' || Buffer.isBuffer(body);
 const bytesOf = (body) => (isRaw(body) ? body : JSON.stringify(body));

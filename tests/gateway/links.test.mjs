@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { createPublicKey, verify } from 'node:crypto';
 import fs from 'node:fs';
 import { afterEach, before, describe, test } from 'node:test';
+import { pae } from '../end_to_end/story.mjs';
 import { base64, bike, chat, city, consentText, envelopeOf, fresh, hooks, metro, policyText, sha256, shop, until, wallet } from './city.mjs';
 import { freshCard, people, person, report, ride, settle, ticketFor } from './people.mjs';
 import { specification } from './specification.mjs';
@@ -28,8 +29,7 @@ function peerMessage(verb, body, { key = wallet.key, type = 'application/vnd.tan
 const tell = (gateway, envelope) => gateway.post('/v1/peer', envelope, { as: null });
 
 function isSignedBy({ payloadType, payload, signatures }, key) {
-  const bytes = Buffer.from(payload, 'base64');
-  const signed = Buffer.concat([Buffer.from(`DSSEv1 ${payloadType.length} ${payloadType} ${bytes.length} `), bytes]);
+  const signed = pae(payloadType, Buffer.from(payload, 'base64'));
   const publicKey = createPublicKey({ format: 'jwk', key: { kty: 'OKP', crv: 'Ed25519', x: Buffer.from(key.publicKey).toString('base64url') } });
   return signatures.some(({ sig }) => verify(null, signed, publicKey, Buffer.from(sig, 'base64')));
 }

@@ -1,20 +1,22 @@
-// What all parts of the test city share: its folder, ports, processes, clock and the SDK.
-//
-// The clock starts on a 10 June that is over a month ahead, so no test meets midnight, the end of a month or New
-// Year by chance. Programs get it through a preloaded library, and this process through `Date`.
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+// What all parts of the test city share: its folder, ports, processes and the SDK. Importing this file puts the
+// script under tests/story.
+import { spawn, spawnSync } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { enterStory, freePorts } from '../end_to_end/story.mjs';
+
+export { shiftClock } from '../end_to_end/story.mjs';
+
+enterStory();
 
 export const root = fileURLToPath(new URL('../..', import.meta.url)).replace(/\/$/, '');
 export const programs = path.resolve(process.env.TANJI_PROGRAMS);
 export const gatewayProgram = path.resolve(process.env.TANJI_GATEWAY || `${programs}/tanji-gateway`);
 export const isPostgres = Boolean(process.env.TANJI_POSTGRESQL);
-export const folder = fs.mkdtempSync(`${tmpdir()}/tanji-gateway-`);
+export const folder = process.env.TANJI_STORY;
 export const fresh = () => randomBytes(16).toString('hex');
 export const sha256 = (text) => createHash('sha256').update(text).digest('hex');
 
@@ -29,9 +31,9 @@ export function lacks(...needs) {
 // --- sanitizers ---
 
 export const isSanitized = spawnSync('grep', ['-q', '__asan_init', gatewayProgram]).status === 0;
-// Reports go to files, because many tests expect a gateway to fail or kill it. The clock is loaded before the runtime.
+// Reports go to files, because many tests expect a gateway to fail or kill it.
 const sanitizerOptions = {
-  ASAN_OPTIONS: `${process.env.ASAN_OPTIONS ?? ''}:verify_asan_link_order=0:log_path=${folder}/sanitizer`,
+  ASAN_OPTIONS: `${process.env.ASAN_OPTIONS}:log_path=${folder}/sanitizer`,
   UBSAN_OPTIONS: `print_stacktrace=1:log_path=${folder}/sanitizer`,
 };
 
@@ -43,8 +45,8 @@ function sanitizerReports() {
 
 // --- ports ---
 
-const portCount = 75;
-const firstPort = Number(execFileSync('python3', [`${root}/tests/end_to_end/ports.py`, `${portCount}`]));
+const portCount = 200;
+const firstPort = freePorts(portCount);
 let portsUsed = 0;
 
 /** The first of `count` ports that nothing else uses. */
@@ -54,35 +56,15 @@ export function port(count = 1) {
   return firstPort + portsUsed - count;
 }
 
-// --- the clock ---
-
-const RealDate = Date;
-let aheadMs = 0;
-globalThis.Date = new Proxy(RealDate, {
-  construct: (_, values, type) => Reflect.construct(RealDate, values.length ? values : [RealDate.now() + aheadMs], type),
-  get: (_, name) => (name === 'now' ? () => RealDate.now() + aheadMs : RealDate[name]),
-});
-
-export function shiftClock(ms) {
-  aheadMs += Math.round(ms);
-  // Running programs have the file mapped, so it is overwritten in place.
-  fs.writeFileSync(`${folder}/clock`, new BigInt64Array([BigInt(aheadMs) * 1_000_000n]), { flag: 'r+' });
-}
-
-// Scripts measure, so their programs wait for the disk. Those of tests do so only with TANJI_FSYNC=1.
-const isDurable = process.env.TANJI_FSYNC || !process.argv[1].endsWith('/run.mjs') || process.argv[2]?.endsWith('.mjs');
-const preloaded = [`${root}/tests/end_to_end/chaos_clock.c`, ...(isDurable ? [] : [`${root}/tests/gateway/no_sync.c`])];
-execFileSync('cc', ['-shared', '-fPIC', '-O1', '-o', `${folder}/clock.so`, ...preloaded, '-ldl']);
-fs.writeFileSync(`${folder}/clock`, Buffer.alloc(8));
-shiftClock(Date.parse(`${new Date(Date.now() + 240 * 86_400_000).getUTCFullYear()}-06-10T10:00:00+08:00`) - Date.now());
-
 // --- processes ---
 
-fs.mkdirSync(`${folder}/home`);
+// Scripts measure, so their programs wait for the disk. Those of tests do so only with TANJI_FSYNC=1.
+const isDurable = process.env.TANJI_FSYNC || !process.argv[2]?.endsWith('.test.mjs');
+const inherited = ['HOME', 'LC_ALL', 'NO_COLOR', 'TANJI_TEST_CLOCK', 'TANJI_TEST_DATE_SHIFT_S'];
 export const env = {
-  ...{ PATH: `${path.dirname(gatewayProgram)}:${programs}:${process.env.PATH}`, HOME: `${folder}/home` },
-  ...{ LC_ALL: 'C.UTF-8', NO_COLOR: '1', ...sanitizerOptions },
-  ...{ LD_PRELOAD: `${folder}/clock.so`, TANJI_TEST_CLOCK: `${folder}/clock`, TANJI_TEST_TIME_PASSES: '1' },
+  ...Object.fromEntries(inherited.map((name) => [name, process.env[name]])),
+  ...{ PATH: `${path.dirname(gatewayProgram)}:${programs}:${process.env.PATH}`, ...sanitizerOptions },
+  ...{ LD_PRELOAD: `${folder}/clock.so${isDurable ? '' : ` ${folder}/no_sync.so`}`, TANJI_TEST_TIME_PASSES: '1' },
 };
 const children = new Set();
 
@@ -123,14 +105,15 @@ export async function stopAll() {
   await Promise.all([...children].map((child) => (child.kill(child.lastSignal), child.ended)));
 }
 
+/** How run.mjs ends the city. A city may add an audit, and stop more gently. */
+export const ending = { audit: null, stop: stopAll };
+
 process.on('exit', () => {
   for (const child of children) child.kill(child.lastSignal);
   for (const report of sanitizerReports()) {
     fs.writeSync(2, `A sanitizer fails this run:\n${report}\n`);
     process.exitCode = 1;
   }
-  if (process.env.TANJI_KEEP) console.log(`kept ${folder}`);
-  else fs.rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
 });
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 

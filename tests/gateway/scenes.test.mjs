@@ -335,7 +335,6 @@ describe('scenes', () => {
       context.after(() => browser.close());
       const window = await openPages(browser, city.url, { ...phone, locale: 'zh-CN' });
       const { page } = window;
-      await page.clock.setSystemTime(Date.now());
       const [me, meter, first] = [await person({ cards: [] }), freshCard(), today() - 9];
       const der = Buffer.from(`302e020100300506032b657004220420${me.seed}`, 'hex').toString('base64');
       const buffer = Buffer.from(`-----BEGIN PRIVATE KEY-----\n${der}\n-----END PRIVATE KEY-----\n`);

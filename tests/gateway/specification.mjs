@@ -1,6 +1,7 @@
 // Compares the gateways' answers and webhooks, and the requests that they accepted, with the OpenAPI specification.
 // A difference fails the process at its exit, whichever tests or script it ran.
 import fs from 'node:fs';
+import { dirname } from 'node:path';
 import { Oracle } from '../contract/oracle.mjs';
 import { root } from './machine.mjs';
 
@@ -14,6 +15,11 @@ const differences = new Set();
 process.on('exit', () => {
   for (const difference of differences) fs.writeSync(2, `FAILED, differs from openapi.json: ${difference}\n`);
   if (differences.size) process.exitCode = 1;
+  if (!process.env.TANJI_ROUTES) return;
+  // For routes.mjs.
+  const succeeded = [...oracle.seen].filter(([, statuses]) => statuses.has(200) || statuses.has(202));
+  fs.mkdirSync(dirname(process.env.TANJI_ROUTES), { recursive: true });
+  fs.writeFileSync(process.env.TANJI_ROUTES, JSON.stringify(succeeded.map(([id]) => id)));
 });
 
 function requestFaults(operation, text) {

@@ -2,8 +2,9 @@
 // a stolen gateway.
 import assert from 'node:assert/strict';
 import { afterEach, describe, test } from 'node:test';
-import { city, fresh, gateways, hooks, lacks, launch, policyText, sha256, shop, until, wallet } from './city.mjs';
+import { city, fresh, gateways, hooks, lacks, launch, metro, policyText, sha256, shop, until, wallet } from './city.mjs';
 import { freshCard, person, phone, report, ride, settle, ticketFor } from './people.mjs';
+import { csvOf, deliver } from './providing.mjs';
 import { members } from './settings.mjs';
 
 /** Restarts a gateway with a new service key, which the test may revoke. */
@@ -17,10 +18,11 @@ async function withSpareKey(gateway) {
 describe('story', () => {
   afterEach(() => city.reset());
 
-  test('150 points from the metro and 150 from a bicycle buy a coffee for 200', async () => {
+  test("150 points from the metro's file and 150 from a bicycle buy a coffee for 200", async () => {
     await shop.start();
     const li = await person({ cards: ['metro', 'bike'] });
-    await report('metro', [ride(li.cards.metro, 3213)]);
+    deliver(csvOf([ride(li.cards.metro, 3213)]));
+    assert.deepEqual(await metro.runJobs('rides_inbox'), []);
     await settle('metro');
     assert.equal(await li.points(), 150);
     await assert.rejects(li.buy(), { code: 'insufficient_points' });

@@ -476,7 +476,6 @@ describe('verdicts', () => {
       context.after(() => browser.close());
       const window = await openPages(browser, city.url, { locale: 'en' });
       const { page } = window;
-      await page.clock.setSystemTime(Date.now());
 
       await page.goto(`${city.url}/#/batches/${heavy}`);
       await page.getByText('A program recomputed the records, and no person checked one').first().waitFor();

@@ -30,7 +30,6 @@ describe('the wallet page', () => {
       // The provider's own forms load a font from the internet, so `authorize` fills them in.
       await page.route(`${openId.issuer}/**`, async (route) => leadTo(route, await openId.authorize(route.request().url(), user)));
       await page.route(linkingPage, async (route) => leadTo(route, `${redirect}#/wallet/link?ticket=${await ticketFor('metro', card)}`));
-      await page.clock.setSystemTime(Date.now());
       await page.addInitScript('navigator.storage.persist = async () => (globalThis.askedToPersist = true)');
       await page.goto(redirect + path);
       return window;
@@ -145,7 +144,6 @@ describe('the wallet page', () => {
     await shows(page, '[data-warning=recovery]');
     await page.close();
     await city.advance(86_400 + 60);
-    await second.page.clock.setSystemTime(Date.now());
     await second.page.reload();
     await shows(second.page, '[data-total]', '560 g');
     await refundAndCorrect(second.page, trip);

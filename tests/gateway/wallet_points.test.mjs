@@ -100,7 +100,6 @@ describe('bonuses and shortfalls in the wallet', { skip }, () => {
     const key = { name: 'holder.pem', mimeType: 'text/plain', buffer: Buffer.from(pem) };
     for (const [language, locale] of [['zh', 'zh-CN'], ['en', 'en']]) {
       const window = (windows[language] = await openPages(browser, city.url, { ...screens.phone, locale }));
-      await window.page.clock.setSystemTime(Date.now());
       await window.page.goto(`${city.url}/#/wallet/key`);
       await window.page.check('[data-open=key] [type=checkbox]'); // keeps the key across reloads
       await screens.submitKey(window.page, { account: me.account, key });

@@ -43,7 +43,6 @@ async function webPhone(page) {
     const url = await openId.authorize(route.request().url(), user);
     await route.fulfill({ contentType: 'text/html', body: `<script>location.replace(${JSON.stringify(url)})</script>` });
   });
-  await page.clock.setSystemTime(Date.now());
   await page.goto(`${redirect}#/wallet`);
   return {
     page,

@@ -12,23 +12,14 @@ import tempfile
 import time
 import urllib.error
 import urllib.request
-from collections.abc import Callable
 from typing import Any
 
 STORIES = pathlib.Path(__file__).resolve().parents[1] / "end_to_end"
 sys.path.append(str(STORIES))
 from ports import free_ports  # noqa: E402
+from story import PATIENCE_S, clock_environment, set_clock, until  # noqa: E402
 
-PATIENCE_S = 600  # ends a script that hangs
 Json = dict[str, Any]
-
-
-def until(holds: Callable[[], bool], what: str) -> None:
-    deadline = time.monotonic() + PATIENCE_S
-    while not holds():
-        if time.monotonic() > deadline:
-            sys.exit(f"never came true: {what}")
-        time.sleep(0.1)
 
 
 def ask(url: str, token: str = "") -> tuple[int, str]:
@@ -52,22 +43,15 @@ def ask_with_retries(url: str, token: str = "") -> tuple[int, str]:
 
 
 class Clock:
-    """What the programs take for the time of day, as seconds before or after the real one."""
+    """What the programs take for the time of day, as seconds before or after this script's."""
 
     def __init__(self, folder: pathlib.Path) -> None:
-        built = os.environ.get("TANJI_TEST_CLOCK_LIBRARY")
-        self.library = built or folder / "clock.so"
         self.file = folder / "clock"
-        if not built:
-            subprocess.run(["cc", "-shared", "-fPIC", "-O1", "-o", self.library,
-                            STORIES / "chaos_clock.c", "-ldl"], check=True)
-        self.file.write_bytes(bytes(8))
-        self.ahead = 0.0
+        self.shift(0)
 
     def shift(self, seconds: float) -> None:
         self.ahead = seconds
-        with open(self.file, "r+b") as file:  # running programs have it in their memory
-            file.write(int(seconds * 1e9).to_bytes(8, sys.byteorder, signed=True))
+        set_clock(seconds, self.file)
 
     def now(self) -> float:
         return time.time() + self.ahead
@@ -83,9 +67,7 @@ class Release:
         home = folder / "home"
         home.mkdir(exist_ok=True)
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(home), "LC_ALL": "C.UTF-8",
-                            "NO_COLOR": "1", "TANJI_NODE": self.url,
-                            "LD_PRELOAD": str(self.clock.library),
-                            "TANJI_TEST_CLOCK": str(self.clock.file)}
+                            "NO_COLOR": "1", "TANJI_NODE": self.url, **clock_environment(self.clock.file)}
         self.node: subprocess.Popen[bytes] | None = None
 
     def run(self, *words: object, refused: str = "") -> str:

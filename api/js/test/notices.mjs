@@ -7,8 +7,8 @@ import { execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { until as poll } from '../../../tests/end_to_end/story.mjs';
 import { cosign, keyOf, open, overFetch } from 'tanji-kit';
 
 const [demo, build] = process.argv.slice(2);
@@ -19,12 +19,7 @@ const operator = keyOf(new Uint8Array(Buffer.from(pem, 'base64').subarray(-32)))
 const place = join(demo, 'notices-place.txt');
 let said = '';
 
-async function until(holds) {
-  for (let tries = 0; !holds(); tries += 1) {
-    if (tries > 6000) throw new Error(`waited in vain; the back end said:\n${said}`);
-    await sleep(100);
-  }
-}
+const until = (holds) => poll(holds, () => `${holds}; the back end said:\n${said}`);
 
 function start() {
   const sample = fileURLToPath(new URL('../sample/notices.mjs', import.meta.url));

@@ -1,15 +1,13 @@
 #!/usr/bin/env node
 // A newcomer on a phone in `tanjid demo --city`, with its real gateways:
 //
-//     node test/city.mjs PROGRAMS FOLDER [TIME]
+//     node test/city.mjs PROGRAMS FOLDER
 //
 // Opens an account, links a card, rides, has a coffee sold at the till and gives 500 g, and prints how long that
 // took. A second coffee's code opens without the node, and the shop's API key sells it. Every other role does its
-// task. The gateways end with the demo. TIME, such as 2027-01-02T09:00+08:00, sets the clocks of demo and browser.
+// task. The gateways end with the demo.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { readFileSync } from 'node:fs';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
 import { openBrowser, openPages, openWindow, settled } from './browser.mjs';
 import { figuresAgree } from './demo_figures.mjs';
@@ -18,18 +16,10 @@ import { firstDay, lookAt, ownData, phone, redeemCoffee, shows, tap, visit } fro
 import { editOfferDetails } from './offer_details.mjs';
 import { readPayouts } from './payouts.mjs';
 
-const [programs, folder, time] = process.argv.slice(2);
-const aheadMs = time ? Date.parse(time) - Date.now() : 0;
-if (time) {
-  const source = fileURLToPath(new URL('../../../tests/end_to_end/chaos_clock.c', import.meta.url));
-  execFileSync('cc', ['-shared', '-fPIC', '-o', `${folder}/clock.so`, source, '-ldl']);
-  writeFileSync(`${folder}/clock`, new BigInt64Array([BigInt(aheadMs) * 1_000_000n]));
-  Object.assign(process.env, { LD_PRELOAD: `${folder}/clock.so`, TANJI_TEST_CLOCK: `${folder}/clock` });
-}
-const localDay = () => Math.floor((Date.now() + aheadMs + 8 * 3_600_000) / 86_400_000);
+const [programs, folder] = process.argv.slice(2);
+const localDay = () => Math.floor((Date.now() + 8 * 3_600_000) / 86_400_000);
 const dayOfStart = localDay();
 const alliance = await Alliance.start(programs, folder, '--city', '--nodes', '1');
-delete process.env.LD_PRELOAD;
 const { url } = alliance;
 const { gateways } = alliance.facts;
 
@@ -38,7 +28,7 @@ async function sellByApi({ page }) {
   const granted = await fetch(`${gateways.wallet.url}/v1/grants`, {
     method: 'POST',
     headers: { 'Authorization': `Bearer ${gateways.wallet.api_key}`, 'Content-Type': 'application/json' },
-    body: JSON.stringify({ grants: [{ id: 'second', account, points: 20_000, reason: 'other', time: new Date(Date.now() + aheadMs - 1_000).toISOString().replace(/\.\d+/, '') }] }),
+    body: JSON.stringify({ grants: [{ id: 'second', account, points: 20_000, reason: 'other', time: new Date(Date.now() - 1_000).toISOString().replace(/\.\d+/, '') }] }),
   });
   assert.deepEqual((await granted.json()).results, ['accepted']);
   await shows(page, '[data-balance=city-points]', /^20,560$/);
@@ -104,8 +94,7 @@ try {
   await figuresAgree(alliance, () => localDay() === dayOfStart);
   for (const [member, gateway] of Object.entries(gateways)) assert.ok((await fetch(`${gateway.url}/readyz`)).ok, `the demo did not wait for ${member}`);
   const window = await openPages(browser, url, { ...phone, locale: 'zh-CN' });
-  const { page, context } = window;
-  if (time) await context.clock.setSystemTime(Date.now() + aheadMs);
+  const { page } = window;
   await page.goto(`${url}/`);
   await page.locator('.places.lit').waitFor();
   const districts = await page.locator('.places b').allInnerTexts();
@@ -137,10 +126,9 @@ try {
   await keysStayLocal(url);
   assert.equal((await fetch(`${url}/gateways/wallet/metrics`)).status, 404);
   assert.equal((await fetch(`${url}/gateways/wallet/v1/me`)).status, 401);
-  // Their windows have the real clock.
-  if (!time) await playRoles(browser, url);
-  if (!time) await editOfferDetails(browser, url);
-  if (!time) await readPayouts(browser, url);
+  await playRoles(browser, url);
+  await editOfferDetails(browser, url);
+  await readPayouts(browser, url);
   await visitOffice(browser);
 } finally {
   await browser.close();

@@ -1,22 +1,22 @@
 #!/usr/bin/env node
 // The operator's page in Chromium, before four nodes that are killed, filled and stopped:
 //
-//     node test/operator.mjs PROGRAMS FOLDER FIRST_PORT [PICTURES]
+//     node test/operator.mjs PROGRAMS FOLDER [PICTURES]
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { openSync, statfsSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { violationsOf } from './accessibility.mjs';
-import { stopProgram } from '../../../tests/contract/alliance.mjs';
+import { freePorts, stopProgram, until } from '../../../tests/end_to_end/story.mjs';
 import { openBrowser, openWindow, patienceMs, usePages } from './browser.mjs';
 
-const [programs, folder, firstPort, pictures] = process.argv.slice(2);
+const [programs, folder, pictures] = process.argv.slice(2);
+const firstPort = freePorts(40);
 const members = ['metro', 'ev', 'wallet', 'registry'];
 const four = `${folder}/four`;
 const running = new Map();
 
-const portOf = (member, more) => Number(firstPort) + 10 * members.indexOf(member) + more;
+const portOf = (member, more) => firstPort + 10 * members.indexOf(member) + more;
 const pageOf = (member) => `http://127.0.0.1:${portOf(member, 2)}`;
 const keyOf = (member) => `${four}/${member}/${member}.key`;
 const run = (program, ...words) => execFileSync(`${programs}/${program}`, words, { encoding: 'utf8' });
@@ -38,11 +38,6 @@ async function statusOf(member) {
   return answer?.json();
 }
 
-async function until(holds, what) {
-  for (const end = Date.now() + patienceMs; !(await holds()); await sleep(200)) {
-    assert.ok(Date.now() < end, `never came true: ${what}`);
-  }
-}
 const isReady = async (member) => (await statusOf(member))?.failed.length === 0;
 
 async function openPage(browser, member, options) {
@@ -194,7 +189,7 @@ async function loseTheMajority(desk) {
   await lookAt(desk, 'majority-lost');
 }
 
-run('tanjid', 'cluster', 'new', '--members', members.join(), '--origin', 'log.example/operator', '--out', four, '--loopback', '--port', firstPort);
+run('tanjid', 'cluster', 'new', '--members', members.join(), '--origin', 'log.example/operator', '--out', four, '--loopback', '--port', `${firstPort}`);
 const browser = await openBrowser();
 try {
   for (const member of members) start(member);

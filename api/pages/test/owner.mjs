@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // A shop owner opens the desk with the shop's key and needs no command line, before a demo of one node:
 //
-//     node test/owner.mjs PROGRAMS FOLDER CLOCK_LIBRARY
+//     node test/owner.mjs PROGRAMS FOLDER
 //
 // The owner publishes an offer, a phone becomes a till and sells, the till is stolen and ended. When the month is
 // over, shop and metro close it, the shop confirms the payment, and the statement is printed. Its XLSX must equal
@@ -15,7 +15,7 @@ import { keepPictures, openBrowser, openPages, settled } from './browser.mjs';
 import { loadParts } from './parts.mjs';
 import { Shop, must, outcomeAt, type } from './tills.mjs';
 
-const [programs, folder, clockLibrary] = process.argv.slice(2);
+const [programs, folder] = process.argv.slice(2);
 const pictures = process.env.PICTURES; // a folder for screenshots
 const dayMs = 86_400_000;
 const daysToNextMonth = 33 - new Date(Date.now() + 8 * 3_600_000).getUTCDate();
@@ -231,7 +231,7 @@ async function later(days) {
   const ahead = Buffer.alloc(8);
   ahead.writeBigInt64LE(BigInt(days * dayMs) * 1_000_000n);
   writeFileSync(clock, ahead);
-  const settings = [`LD_PRELOAD=${clockLibrary}`, `TANJI_TEST_CLOCK=${clock}`, 'TANJI_TEST_TIME_PASSES=1'];
+  const settings = [`TANJI_TEST_CLOCK=${clock}`, 'TANJI_TEST_TIME_PASSES=1'];
   const words = ['env', ...settings, `${programs}/tanjid`, 'start', '-c', `${place.folder}/node.toml`];
   const isReady = () => fetch(`${place.api}/readyz`).then(({ ok }) => ok, () => false);
   return startProgram(words, `${folder}/later.log`, isReady);

@@ -12,7 +12,8 @@ import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { Alliance, freePort, stopProgram } from '../../../tests/contract/alliance.mjs';
+import { Alliance } from '../../../tests/contract/alliance.mjs';
+import { freePorts, stopProgram } from '../../../tests/end_to_end/story.mjs';
 import { openBrowser, openWindow, patienceMs } from './browser.mjs';
 import { checked, phone, shows, visit } from './in_wallet.mjs';
 
@@ -192,7 +193,7 @@ const scenes = {
   },
   // The demo's nodes share a process, so one of them cannot hang alone.
   async operator({ open, say }) {
-    const [members, port, out] = [['metro', 'ev', 'wallet', 'registry'], await freePort(), `${folder}/four-${say('zh', 'en')}`];
+    const [members, port, out] = [['metro', 'ev', 'wallet', 'registry'], freePorts(33), `${folder}/four-${say('zh', 'en')}`];
     const words = ['--members', members.join(), '--origin', 'log.example/try', '--out', out, '--loopback', '--port', `${port}`];
     execFileSync(`${programs}/tanjid`, ['cluster', 'new', ...words], { stdio: 'pipe' });
     const start = (member) => spawn(`${programs}/tanjid`, ['start', '-c', `${out}/${member}/node.toml`], { stdio: 'ignore' });

@@ -1,16 +1,15 @@
 #!/usr/bin/env node
-// What `tanji`, the till and the wallet say about refunds and vouchers (tests/end_to_end/refunds.sh).
+// What `tanji`, the till and the wallet say about refunds and vouchers.
 //
 //     node test/refunds.mjs PROGRAMS FOLDER
 //
-// FOLDER has clock.so, with which the node and `tanji` live through the day on which the points expire.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { violationsOf } from './accessibility.mjs';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
+import { shiftClock, until } from '../../../tests/end_to_end/story.mjs';
 import { openBrowser, openPages, settled } from './browser.mjs';
 import { openWithKey } from './in_wallet.mjs';
 import { next, openTill, outcomeAt, scan } from './tills.mjs';
@@ -19,20 +18,15 @@ const [programs, folder] = process.argv.slice(2);
 const pictures = process.env.PICTURES; // a folder for screenshots
 const dayMs = 86_400_000;
 
-const clock = { LD_PRELOAD: `${folder}/clock.so`, TANJI_TEST_CLOCK: `${folder}/clock`, TANJI_TEST_TIME_PASSES: '1' };
-const shiftClock = (ms, flag) => writeFileSync(clock.TANJI_TEST_CLOCK, BigInt64Array.of(BigInt(ms) * 1_000_000n), { flag });
-shiftClock(0, 'w');
-Object.assign(process.env, clock);
+process.env.TANJI_TEST_TIME_PASSES = '1';
 const alliance = await Alliance.start(programs, folder, '--nodes', '1', '--rules', '3');
-Object.keys(clock).forEach((name) => delete process.env[name]); // the browser keeps its own time
 const { url, facts } = alliance;
 const keyOf = (name) => `${alliance.folder}/keys/${name}.key`;
 const holder = facts.accounts[1];
 
 /** What it prints on both streams, after it has ended with this status. */
 function run(status, key, ...words) {
-  const home = { HOME: folder, XDG_STATE_HOME: `${folder}/state`, XDG_CONFIG_HOME: `${folder}/config` };
-  const env = { ...process.env, ...clock, ...home, TANJI_NODE: url, LC_ALL: 'C.UTF-8' };
+  const env = { ...process.env, TANJI_NODE: url };
   return new Promise((resolve, reject) => {
     execFile(`${programs}/tanji`, [...words, '--no-input', '--key', key], { env }, (fault, out, err) =>
       (fault?.code ?? 0) === status ? resolve(out + err) : reject(new Error(`${words} ended with ${fault?.code}: ${out}${err}`)),
@@ -192,9 +186,9 @@ async function expire(codes) {
   writeFileSync(`${folder}/points.json`, JSON.stringify({ ...programme, version: 2, refund_grace_days: 0 }));
   const governors = ['metro', 'ev', 'registry'].flatMap((name) => ['--also-key', keyOf(name)]);
   await run(0, keyOf('wallet'), 'publish', 'programme', `${folder}/points.json`, ...governors, '--yes');
-  shiftClock(400 * dayMs, 'r+');
+  shiftClock(400 * dayMs);
   const timeOfLedger = async () => (await (await fetch(`${url}/v1/ledger`)).json()).time;
-  while ((await timeOfLedger()) < Date.now() + 399 * dayMs) await sleep(100);
+  await until(async () => (await timeOfLedger()) > Date.now() - dayMs, 'ledger time has followed the clock');
   assert.match(await refund(codes.expiring, 10), /refunded {2}0 points of green-points {2}10 expired.*the customer gets 0/s);
   // The refund whose answer was lost is too old to be sent again. The ledger has it.
   assert.match(await refund(codes.lost, 7), /21 points of this purchase were already refunded.*no second refund/s);

@@ -6,6 +6,7 @@
 import assert from 'node:assert/strict';
 import { createHash, generateKeyPairSync, sign } from 'node:crypto';
 import { join, resolve } from 'node:path';
+import { pae } from '../../../tests/end_to_end/story.mjs';
 import { loadParts } from './parts.mjs';
 
 const sha256 = (...parts) => parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest('hex');
@@ -39,7 +40,7 @@ function answer(signers, more = {}, month = december) {
   const months = [{ month: '2026-12', grams: '9007199254740993', digest: sha256(december) }];
   const savings = JSON.stringify({ savings: 1, ledger, size: 90, time: now - 30_000, methodologies: [], months, ...more });
   const type = 'application/vnd.tanji.savings+json';
-  const signed = Buffer.from(`DSSEv1 ${type.length} ${type} ${Buffer.byteLength(savings)} ${savings}`);
+  const signed = pae(type, savings);
   const signatures = signers.map((cosigner) => ({
     cosigner,
     signature: sign(null, signed, keys.get(cosigner).privateKey).toString('base64'),

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The smaller commands of rules 4 in `tanji` and on the pages (tests/end_to_end/service_keys.sh).
+// The smaller commands of rules 4 in `tanji` and on the pages.
 //
 //     node test/service_keys.mjs PROGRAMS FOLDER
 import assert from 'node:assert/strict';

@@ -31,7 +31,6 @@ export async function openOffice(test, person, hash = '#/', locale = 'en') {
     const name = { '/': 'index', '/verifier': 'verifier' }[asked.path];
     return name ? { ...reply, body: fs.readFileSync(`${city.root}/api/pages/dist/office/${name}.html`) } : reply;
   };
-  await page.clock.setSystemTime(Date.now());
   if (person.gateway) await page.addInitScript((token) => globalThis.sessionStorage.setItem('tanji.office', token), await person.session());
   await page.goto(`${url}/${hash}`);
   await settled(window);

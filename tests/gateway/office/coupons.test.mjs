@@ -83,7 +83,6 @@ describe('coupons', () => {
     assert.ok([200, 201].includes(refund_days), `${refund_days}`);
     const customer = await openPages(await browser(), city.url, { ...phone, locale: 'en' });
     test.after(() => customer.context.close());
-    await customer.page.clock.setSystemTime(Date.now());
     const pem = `-----BEGIN PRIVATE KEY-----\n${base64(Buffer.from(`302e020100300506032b657004220420${me.seed}`, 'hex'))}\n-----END PRIVATE KEY-----\n`;
     await openWithKey(customer.page, city.url, { account: me.account, key: { name: 'me.pem', mimeType: 'text/plain', buffer: Buffer.from(pem) } }, `rewards/${offer}`);
     await customer.page.click('[data-redeem]');

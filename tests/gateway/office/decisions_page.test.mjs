@@ -36,7 +36,6 @@ async function openNode(test, open = openPages) {
     const payload = Buffer.from(/"payload":"([^"]*)/.exec(body)?.[1] ?? '', 'base64');
     sent.push(request.url(), JSON.stringify(request.headers()), body, `${payload}`);
   });
-  await page.clock.setSystemTime(Date.now());
   test.after(async () => {
     sent.push(await page.evaluate('JSON.stringify([localStorage, sessionStorage])'));
     await context.close();

@@ -1,5 +1,5 @@
 // The back offices of the test city, and their staff. Importing this file gives every gateway an office, and lets the
-// wallet grant points, so these tests have a city of their own.
+// wallet grant points.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { Proxy, city, fresh, gateways, request, wallet } from '../city.mjs';

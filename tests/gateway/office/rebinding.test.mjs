@@ -167,15 +167,13 @@ describe('rebinding', () => {
         const back = await openId.authorize(route.request().url(), user);
         await route.fulfill({ contentType: 'text/html', body: `<script>location.replace(${JSON.stringify(back)})</script>` });
       });
-      await page.clock.setSystemTime(Date.now());
       await page.goto(`${redirect}#/wallet/${path}`);
       return window;
     }
     const click = ({ page }, name) => page.getByRole('button', { name, exact: true }).click();
-    const pass = async (seconds, { page }) => {
+    const pass = async (seconds) => {
       await city.advance(seconds);
       await wallet.runJobs('rebindings');
-      await page.clock.setSystemTime(Date.now());
     };
 
     const lost = await openPhone('signup');
@@ -212,17 +210,17 @@ describe('rebinding', () => {
     await shows(lost.page, '[data-warning=rebinding] button', 'Cancel the change');
     await lookAt(lost, 'rebinding-warning');
     await lost.page.close();
-    await pass(3 * 86_400 - 600, found);
+    await pass(3 * 86_400 - 600);
     await click(found, 'Sign in to check the status');
     await shows(found.page, 'h1', 'Your request is approved');
     await lookAt(found, 'rebinding-waiting');
-    await pass(660, found);
+    await pass(660);
     await click(found, 'Sign in to check the status');
     await shows(found.page, '.w-point', 'The account has your new login');
     await lookAt(found, 'rebinding-done');
     await found.page.click('[data-recover-now]');
     await shows(found.page, '[data-recovery]');
-    await pass(86_400 + 60, found);
+    await pass(86_400 + 60);
     await found.page.reload();
     await shows(found.page, '[data-total]');
     await visit(found.page, 'rewards/shop.coffee');

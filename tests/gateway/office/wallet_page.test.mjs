@@ -29,7 +29,6 @@ describe('the wallet with a back office', { skip }, () => {
       await context.close();
       assert.deepEqual(faults.filter((fault) => fault !== `asks ${wallet.url}`), []);
     });
-    await page.clock.setSystemTime(Date.now());
     await page.addInitScript((state) => (localStorage['tanji.wallet'] ??= state), JSON.stringify(stateOf(person)));
     await page.goto(`${city.url}/#/wallet`);
     const press = (name) => page.getByRole('button', { name }).or(page.getByRole('link', { name })).last().click();

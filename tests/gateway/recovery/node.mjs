@@ -1,9 +1,9 @@
 // The city's only node: its process, commands and reads, its clock, and its backups.
 import assert from 'node:assert/strict';
-import { createPrivateKey, createPublicKey, generateKeyPairSync, sign } from 'node:crypto';
+import { Key } from '../../end_to_end/story.mjs';
 import { edit, launchNode, read } from '../founding.mjs';
 import { request, until } from '../http.mjs';
-import { env, envelopeOf, fresh, isAlive, port, run, sha256, shiftClock } from '../machine.mjs';
+import { env, envelopeOf, fresh, isAlive, port, run, shiftClock } from '../machine.mjs';
 
 export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;
@@ -43,17 +43,9 @@ export function stopNode(signal = 'SIGKILL') {
 // --- commands and reads ---
 
 /** Like the SDK's keys, which sign in JavaScript and so cost seconds in a long test. */
-function nativeKey(secret) {
-  const publicKey = createPublicKey(secret).export({ type: 'spki', format: 'der' }).subarray(-32);
-  return {
-    publicKey,
-    id: sha256(Buffer.concat([Buffer.from('tanji/key@v1\n\x01'), publicKey])).slice(0, 32),
-    sign: (type, text) => sign(null, Buffer.from(`DSSEv1 ${type.length} ${type} ${Buffer.byteLength(text)} ${text}`), secret),
-  };
-}
-
-export const freshKey = () => nativeKey(generateKeyPairSync('ed25519').privateKey);
-export const memberKey = (member) => nativeKey(createPrivateKey(read(`${member}/member/${member}.key`)));
+const likeSdk = (key) => Object.assign(key, { publicKey: key.public });
+export const freshKey = () => likeSdk(Key.fresh());
+export const memberKey = (member) => likeSdk(new Key(read(`${member}/member/${member}.key`)));
 export const envelope = (key, kind, payload) => envelopeOf(key, `application/vnd.tanji.${kind}+json`, payload);
 export const command = (key, type, body, { v = 1, id = fresh() } = {}) =>
   envelope(key, 'command', { type, v, ledger: city.ledger, id, not_after: now() + 300_000, salt: fresh(), body });

@@ -43,7 +43,7 @@ function addGateScene() {
   metro.edit((text) => `${text}\n[[rides.scene]]\nname = "gates"\nmap = "metro-gates"\nmethodology = "metro-shenzhen@2"\nregion = "440300"\n`);
 }
 
-/** Founds the city, unless an earlier test file has. `before` may change settings before the first start. */
+/** Founds the city, unless it has been founded. `before` may change settings before the first start. */
 export async function found({ before } = {}) {
   if (city.ledger) return;
   write('plan.toml', plan);

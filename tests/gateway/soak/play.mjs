@@ -15,8 +15,6 @@ const sizes = Object.fromEntries(Object.entries(parseArgs({ options }).values).m
 const [growthGoal, memoryGoalMib] = [1.25, 1024];
 // After an erasure, each node rewrites its whole state. Two periods without any show how the other costs grow.
 const hasErasures = (day) => !(day >= 13 && day <= 18) && !(day >= 47 && day <= 52);
-const wasKept = process.env.TANJI_KEEP ?? '';
-process.env.TANJI_KEEP = '1';
 let failedActions = 0;
 
 /**
@@ -147,5 +145,4 @@ for (const gateway of gateways) {
 judge(!failedActions && !stalls.size, `${failedActions} failed actions, ${stalls.size} stalls`);
 console.log(`${(sum(Object.values(cpuSeconds())) / 60).toFixed(1)} CPU-minutes in ${(process.uptime() / 60).toFixed(1)} minutes`);
 await stopAll();
-if (!process.exitCode) process.env.TANJI_KEEP = wasKept;
 process.exit();

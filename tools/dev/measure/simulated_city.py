@@ -8,6 +8,7 @@ import contextlib
 import datetime
 import hashlib
 import json
+import os
 import pathlib
 import random
 import secrets
@@ -52,7 +53,8 @@ class City:
         self.block_before_erasure = 0
         self.methodology = "metro-shenzhen@1"
         self.environment = ["env", "-i", f"HOME={place.folder}", f"TANJI_NODE=http://127.0.0.1:{self.port}",
-                            f"LD_PRELOAD={place.folder}/clock.so", "TANJI_TEST_CLOCK=clock", "TANJI_TEST_TIME_PASSES=1"]
+                            f"LD_PRELOAD={place.folder}/clock.so", "TANJI_TEST_CLOCK=clock", "TANJI_TEST_TIME_PASSES=1",
+                            "TANJI_TEST_DATE_SHIFT_S=" + os.environ.get("TANJI_TEST_DATE_SHIFT_S", "0")]
         place.run(["cc", "-shared", "-fPIC", "-O1", "-o", "clock.so", ROOT / "tests/end_to_end/chaos_clock.c", "-ldl"])
         self.write("clock", "")
         self.write("salt.hex", self.salt.hex())

@@ -1,0 +1,118 @@
+"""What the Python stories share: waits, programs, signatures and clocks. `helpers` and story.mjs are its counterparts.
+
+A clock is a file with the nanoseconds by which a program is ahead of the story's date; see chaos_clock.c. Under
+tests/story, all processes share one. A program may get its own, also without the runner.
+"""
+import base64
+import hashlib
+import json
+import os
+import subprocess
+import sys
+import time
+from collections.abc import Callable, Iterable, Mapping
+from pathlib import Path
+from typing import Any, Protocol, TypeVar
+
+TESTS = Path(__file__).resolve().parent.parent
+PATIENCE_S = 600  # only ends a test that hangs
+COMMAND_TYPE = "application/vnd.tanji.command+json"
+GRANT_TYPE = "application/vnd.tanji.read-grant+json"
+LIBRARIES = {"clock": TESTS / "end_to_end/chaos_clock.c", "no_sync": TESTS / "gateway/no_sync.c"}
+Found = TypeVar("Found")
+
+
+class Failed(Exception):
+    pass
+
+
+def check(holds: object, sentence: str) -> None:
+    if not holds:
+        raise Failed(sentence)
+
+
+def until(ask: Callable[[], Found], state: str | Callable[[], str]) -> Found:
+    """Polls until `ask` returns something true, and returns that. `state` describes the wait if it times out."""
+    deadline, pause = time.monotonic() + PATIENCE_S, 0.02
+    while not (found := ask()):
+        if time.monotonic() > deadline:
+            raise Failed(f"timed out: {state() if callable(state) else state}")
+        time.sleep(pause)
+        pause = min(0.2, pause * 1.5)
+    return found
+
+
+# --- programs ---
+
+def start(words: Iterable[object], log: Path, **options: Any) -> "subprocess.Popen[bytes]":
+    """Starts a program that appends both of its streams to `log`."""
+    with open(log, "ab") as file:
+        return subprocess.Popen([str(word) for word in words], stdin=subprocess.DEVNULL, stdout=file, stderr=file,
+                                **options)
+
+
+def start_node(program: Path, config: object, log: Path, settings: Mapping[str, object] = {},
+               **options: Any) -> "subprocess.Popen[bytes]":
+    """Starts a tanjid that has no rate limits and stops without a delay, unless `settings` say otherwise."""
+    unlimited = {f"rate.{bucket}": "[0,0]" for bucket in ("ip", "member", "signer", "compute")}
+    words = [f"--set={name}={value}" for name, value in {**unlimited, "drain.delay_s": 0, **settings}.items()]
+    return start([program, "start", "-c", config, *words], log, **options)
+
+
+# --- signatures ---
+
+class Key(Protocol):
+    id: str
+
+    def sign(self, message: bytes) -> bytes: ...
+
+
+def sign(key: Key, media: str, payload: bytes) -> bytes:
+    """Signs the payload's DSSE encoding."""
+    return key.sign(b"DSSEv1 %d %s %d %s" % (len(media), media.encode(), len(payload), payload))
+
+
+def signature(key: Key, media: str, payload: bytes) -> dict[str, str]:
+    return {"keyid": key.id, "sig": base64.b64encode(sign(key, media, payload)).decode()}
+
+
+def command_envelope(payload: bytes, *keys: Key) -> str:
+    return json.dumps({"payloadType": COMMAND_TYPE, "payload": base64.b64encode(payload).decode(),
+                       "signatures": [signature(key, COMMAND_TYPE, payload) for key in keys]})
+
+
+def read_grant(key: Key, ledger: str, account: str, not_after_s: float, scope: Iterable[str] = ("account",)) -> str:
+    """What follows `Bearer`."""
+    payload = json.dumps({"ledger": ledger, "account": account, "scope": list(scope),
+                          "not_after": int(not_after_s) * 1000}, separators=(",", ":")).encode()
+    text, proof = (base64.urlsafe_b64encode(each).decode().rstrip("=")
+                   for each in (payload, sign(key, GRANT_TYPE, payload)))
+    return f"tg1.{text}.{key.id}.{proof}"
+
+
+# --- clocks ---
+
+def library(name: str) -> Path:
+    """One of LIBRARIES, for LD_PRELOAD. Each version of its source is compiled once."""
+    source = LIBRARIES[name]
+    built = TESTS.parent / f"build/story/{name}-{hashlib.sha256(source.read_bytes()).hexdigest()[:12]}.so"
+    if not built.exists():
+        built.parent.mkdir(parents=True, exist_ok=True)
+        draft = built.with_suffix(f".{os.getpid()}")
+        subprocess.run(["cc", "-shared", "-fPIC", "-O1", "-o", draft, source, "-ldl"], check=True)
+        draft.replace(built)
+    return built
+
+
+def set_clock(seconds_ahead: float, clock: Path | None = None) -> None:
+    """By default the clock of the whole story. Running programs have the file mapped, so it is never truncated."""
+    with open(os.open(clock or os.environ["TANJI_TEST_CLOCK"], os.O_WRONLY | os.O_CREAT, 0o644), "wb") as file:
+        file.write(int(seconds_ahead * 10**9).to_bytes(8, sys.byteorder, signed=True))
+
+
+def clock_environment(clock: Path, time_passes: bool = False) -> dict[str, str]:
+    """The variables that give a program its own clock. With `time_passes`, it takes a shift for elapsed time."""
+    inherited = ("LD_PRELOAD", "TANJI_TEST_DATE_SHIFT_S", "ASAN_OPTIONS")
+    variables = ({name: os.environ[name] for name in inherited} if "TANJI_STORY" in os.environ
+                 else {"LD_PRELOAD": str(library("clock"))})
+    return {**variables, "TANJI_TEST_CLOCK": str(clock), **({"TANJI_TEST_TIME_PASSES": "1"} if time_passes else {})}
