@@ -76,7 +76,7 @@ describe('faults', () => {
     await bike.ok('/v1/links/end', { link: me.links.bike }, first);
   });
 
-  test('sales continue after the clock jumps ahead, and a clock that is behind is only an alarm', async () => {
+  test('sales continue after the clock jumps ahead, and a clock that is behind pauses jobs too', async () => {
     const { code } = await (await person({ cards: [], points: 200 })).buy();
     const setLead = await startWithClock(shop, 0);
     setLead(200 * day);
@@ -84,7 +84,7 @@ describe('faults', () => {
     assert.equal((await shop.post('/v1/redemptions/confirm', { code }, first)).body.state, 'confirmed');
     setLead(-3600);
     await until(() => heard(shop, "minutes behind the node's"));
-    assert.deepEqual([await isReady(shop), await shop.ok('/v1/jobs', {}, first)], [true, { failed: [] }]);
+    assert.deepEqual([await isReady(shop), refusal(await shop.post('/v1/jobs', {}, first))], [true, '503 clock_wrong']);
   });
 
   test('gateways that start hours ahead sell, sign up, link and pass on a withdrawal', async () => {

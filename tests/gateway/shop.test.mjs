@@ -67,17 +67,17 @@ describe('shop', () => {
     }
   });
 
-  test('a node builds no receipt for a sale, and one that still does changes no answer', async () => {
+  test('the gateway fetches a receipt that the reply lacks, and answers alike', async () => {
     const sent = () => shop.node.seen.findLast(({ path }) => path === '/v1/commands?until=certified').answer;
     const terms = ({ state, points, offer, quantity, ...rest }) => [state, points, offer, quantity, Object.keys(rest)];
     const sale = await sell();
-    assert.deepEqual([sent().command, sent().receipt], [sale.command, undefined]);
+    assert.deepEqual([sent().command, sent().receipt.certified], [sale.command, true]);
     shop.node.intercept = (asked, forward) => {
-      delete asked.headers.prefer;
+      asked.headers.prefer = 'return=minimal';
       return forward();
     };
     assert.deepEqual(terms(await sell()), terms(sale));
-    assert.equal(sent().receipt.certified, true);
+    assert.ok(shop.node.seen.some(({ path }) => path.startsWith(`/v1/commands/${sent().command}/receipt`)));
   });
 
   test('a reply that lacks a field stops a new sale, and not the retry of one that was made', async () => {

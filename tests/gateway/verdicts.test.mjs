@@ -283,16 +283,23 @@ describe('verdicts', () => {
     await signs(batch);
   });
 
-  test('it stops if the recomputation differs', async () => {
+  test('it stops if the node changes a result, a record or a document', async () => {
     for (const change of [(text) => text.replace(/"ug":"\d/, '"ug":"9'), (text) => text.replace(/"end":\d+/, (end) => `"end":${Number(end.slice(6)) + 1}`)]) {
       verifier.node.intercept = async ({ path }, forward) => {
         const reply = await forward();
         return path.endsWith('/records') ? { ...reply, body: change(reply.text) } : reply;
       };
       const batch = await submit(rides(2, 1000));
-      await stops([batch], 'recomputation', /recomputation differs/);
+      await stops([batch], 'unproven', /does not prove them/);
       await decide(batch, 'reject');
     }
+    verifier.node.intercept = async ({ path }, forward) => {
+      const reply = await forward();
+      return path.startsWith('/v1/factors/') ? { ...reply, body: `${reply.text} ` } : reply;
+    };
+    const batch = await submit(rides(2, 1000));
+    await stops([batch], 'recomputation', /recomputation differs/);
+    await decide(batch, 'reject');
   });
 
   test('it stops if the node hides the records or refuses the verdict, and only retries a node that is busy', async () => {

@@ -32,9 +32,10 @@ class FoundedGateway {
 
   edit = (change) => edit(`${this.folder}/gateway.toml`, change);
 
-  /** Sets values outside the tables. `undefined` removes one. */
+  /** Sets values outside the tables. `undefined` removes one. A sole entry of `nodes` is trusted, and several are alike. */
   set(values) {
-    for (const [name, value] of Object.entries(values)) {
+    const trust = values.nodes && { trusted_nodes: values.nodes.length === 1 ? values.nodes : undefined };
+    for (const [name, value] of Object.entries({ ...trust, ...values })) {
       const line = value === undefined ? '' : `${name} = ${JSON.stringify(value)}\n`;
       this.edit((text) => line + text.replace(RegExp(`^${name} *=.*\n`, 'm'), ''));
     }

@@ -25,7 +25,8 @@ namespace {
 constexpr std::string_view first_settings =
     R"(# The settings of tanji-gateway. Paths are relative to this file. Check them with: tanji-gateway check
 listen       = {listen}
-nodes        = [{nodes}]
+nodes        = [{nodes}]  # each of another member
+trusted_nodes = [{trusted}]  # yours or your host's; the others count only if two agree
 key          = {key}
 secret       = "gateway.secret"  # back it up, and never change it
 token_secret = "token.secret"    # replacing it ends all logins
@@ -157,6 +158,7 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
         first_settings,
         fmt::arg("listen", Json(options.listen).text()),
         fmt::arg("nodes", fmt::join(nodes, ", ")),
+        fmt::arg("trusted", nodes.front()),
         fmt::arg("key", Json(options.key).text()),
         fmt::arg("daily_at", verifies ? "06:00" : "04:00"),  // verifiers run after providers
         fmt::arg(
@@ -346,6 +348,17 @@ void register_staff(tools::Group& top, const std::vector<Part>& parts) {
     });
 }
 
+Message trust_flaw(const NodePool& nodes) {
+    if (nodes.names_trusted() || nodes.urls().size() == 1) {
+        return {};
+    }
+    return tr(
+        "the gateway believes every entry of `nodes`. Name your own node or your host at the top "
+        "of the settings: trusted_nodes = [{}]",
+        Json(nodes.first_trusted()).text()
+    );
+}
+
 void check_gateway(tools::CliContext& tool, Gateway& gateway) {
     check_pages(gateway.db());
     std::vector<Message> warnings = gateway.start();
@@ -359,7 +372,9 @@ void check_gateway(tools::CliContext& tool, Gateway& gateway) {
     }
     // Users do not notice these, so the gateway is ready in spite of them.
     for (const Message& risk :
-         {durability_flaw(gateway.db()), backup_gap(gateway).value_or(BackupGap()).advice}) {
+         {durability_flaw(gateway.db()),
+          backup_gap(gateway).value_or(BackupGap()).advice,
+          trust_flaw(gateway.nodes())}) {
         if (!risk.empty()) {
             tool.log_info(tr("warning: {}", risk));
         }
@@ -405,7 +420,9 @@ void register_gateway(tools::Group& top, const std::vector<Part>& parts) {
     InitOptions& options = init.run_with(init_gateway);
     options.known_parts = parts;
     init.option("--member", &options.member, "the member that runs the gateway").required();
-    init.option("--node", &options.node, "URL of a node, then fallbacks, separated by commas")
+    init.option(
+            "--node", &options.node, "URL of the trusted node, then of others, separated by commas"
+    )
         .or_env("TANJI_NODE");
     init.option("--genesis", &options.genesis, "read this genesis file instead of asking a node");
     init.option("--listen", &options.listen, "the address and port of the gateway");

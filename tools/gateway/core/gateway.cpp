@@ -160,13 +160,13 @@ std::vector<Message> Gateway::start() {
     }
     start_ledger_watch(*this, last);
     // A suspended gateway has to start too, to send its alarm and to run `recover`.
-    const std::optional<Message> suspension = node_->suspension();
-    node_->suspend(std::nullopt);
+    const std::optional<Message> suspension = nodes_->suspension();
+    nodes_->suspend(std::nullopt);
     for (const auto& check : core_->start_checks) {
         check();
     }
-    node_->suspend(suspension);
-    node_->on_doubt([this] { check_ledger(*this); });
+    nodes_->suspend(suspension);
+    nodes_->on_doubt([this] { check_ledger(*this); });
     if (suspension) {
         warn(*suspension);
     }

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "api/client/client.h"
+#include "tools/gateway/core/agreed_client.h"
 #include "tools/gateway/core/database.h"
 #include "tools/gateway/core/fields.h"
 #include "tools/gateway/core/node_client.h"
@@ -156,7 +157,11 @@ public:
     ~Gateway();
 
     Database& db() { return *db_; }
+    // Asks only trusted nodes.
     NodeClient& node() { return *node_; }
+    // For the requests that go on without one.
+    AgreedClient agreed() { return {*nodes_, *node_}; }
+    NodePool& nodes() { return *nodes_; }
     Outbox& outbox() { return *outbox_; }
     const std::string& member() const { return node_->member(); }
     // Of the settings file.
@@ -221,7 +226,7 @@ public:
     // Names a flaw of the set-up that does not stop the start. REQUIRES: inside on_start().
     void warn(const Message& flaw);
     // A part's jobs run one at a time across all instances, in the order of these calls. One that
-    // throws raises an alarm and runs again later. None starts while the clock is ahead.
+    // throws raises an alarm and runs again later. None starts while the clock is wrong.
     void every_round(std::string name, std::function<void()> job);
     void daily(std::string name, std::function<void()> job);
     // A number for /metrics and the daily line. It must be cheap.
@@ -334,6 +339,7 @@ private:
     FieldReader settings_;
     std::unique_ptr<Core> core_;
     std::unique_ptr<Database> db_;
+    std::unique_ptr<NodePool> nodes_;
     std::unique_ptr<NodeClient> node_;
     std::unique_ptr<Outbox> outbox_;
     std::map<std::type_index, std::shared_ptr<void>> states_;

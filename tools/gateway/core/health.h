@@ -1,4 +1,4 @@
-// What /readyz and the alarms say about this instance's database, node and clock. Two threads
+// What /readyz and the alarms say about this instance's database, nodes and clock. Threads
 // check them and keep the results in memory, so reading those never waits. A fault that lasts
 // raises an alarm once a day, which bypasses the outbox while the database cannot store it.
 
@@ -18,8 +18,11 @@ namespace tanji::gateway {
 
 class Gateway;
 
-// 503 `clock_wrong`, for what must wait while the clock is ahead of the node's.
-Problem clock_ahead();
+// 503 `clock_wrong`, for what must wait while the nodes do not confirm the clock.
+Problem clock_wrong();
+// Whether the clock differs by over a day from the only node that gives the time, so that either
+// may be right. Without `trusted_nodes`, a clock that is behind counts as the wrong one.
+bool is_time_unknown(Gateway& gateway);
 
 // When an instance last checked the database, if one has.
 std::optional<TimeS> last_probe(Gateway& gateway);
@@ -28,7 +31,7 @@ class Health {
 public:
     // Writes to the database, because a full or read-only one can still be read.
     void check_database(Gateway& gateway);
-    // Checks node and clock, and raises all alarms. REQUIRES: one thread calls it.
+    // Raises all alarms, by what the probes of nodes have found. REQUIRES: one thread calls it.
     void watch(Gateway& gateway);
     // Notes the failure of a request or job. After one of the database, the next check writes more.
     void note(const Problem& problem);
@@ -45,11 +48,19 @@ private:
     };
 
     std::optional<Message> database_fault();
-    void follow(Gateway& gateway, const std::string& kind, const std::optional<Message>& fault);
+    void watch_nodes(Gateway& gateway);
+    void watch_clocks(Gateway& gateway);
+    void follow(
+        Gateway& gateway,
+        const std::string& kind,
+        bool is_faulty,
+        const Message& fault,
+        const std::string& subject = {}
+    );
 
-    std::map<std::string, Streak> streaks_;  // by kind of alarm
+    std::map<std::string, Streak> streaks_;  // by kind and subject of alarm
     TimeS noted_absence_ = 0;                // its end
-    std::atomic<bool> lacks_node_ = false;
+    TimeS trusted_seen_ = 0;
     std::atomic<bool> doubts_database_ = false;
 
     std::mutex mutex_;  // guards what follows

@@ -1,8 +1,8 @@
 // The scheduler, and the core's own jobs. Each part has a thread, which runs the part's jobs under
 // a lock in the database, so any instance may run them but never two at once. A daily job stores
 // the day of its last success, and therefore runs once after any downtime. Each kind of outbox row
-// has a thread too, so that a slow receiver delays no other kind. While the clock is ahead of the
-// node's, no job starts, because jobs delete what is old and mark days as done.
+// has a thread too, so that a slow receiver delays no other kind. No job starts unless the nodes
+// confirm the clock (clock.h). One that needs a trusted node waits for it without an alarm.
 
 #include "tools/gateway/core/jobs.h"
 
@@ -61,8 +61,10 @@ void check_own_key(Gateway& gateway) {
 }
 
 // A job that a loss or an absence has interrupted has not failed. Its second run reconciles first.
-void run_again_if_outdated(NodeClient& node, const std::function<void()>& job) {
-    const auto view = [&] { return std::pair(node.ledger().ledger, node.last_absence().until); };
+void run_again_if_outdated(Gateway& gateway, const std::function<void()>& job) {
+    const auto view = [&] {
+        return std::pair(gateway.node().ledger().ledger, gateway.nodes().last_absence().until);
+    };
     const auto before = view();
     try {
         job();
@@ -182,10 +184,11 @@ bool Gateway::is_due(const Job& job) {
 
 // REQUIRES: the lock of the job's part.
 bool Gateway::run_job(Job& job, bool is_forced) {
+    const ConfirmedTime confirmed_time;
     const std::string name = job.part + " " + job.name;
     const std::string day = std::to_string(job_day());
     try {
-        run_again_if_outdated(*node_, job.run);
+        run_again_if_outdated(*this, job.run);
         if (job.is_daily && !is_stopping_ && marked("daily " + name) != day) {
             mark("daily " + name, day);
         }
@@ -201,6 +204,11 @@ bool Gateway::run_job(Job& job, bool is_forced) {
             log(why.english);
         }
         job.failing_since = job.failing_since.value_or(time);
+        if (const auto nodes = nodes_->readiness();
+            problem.status == 503 && !nodes.has_trusted && nodes.has_quorum) {
+            job.failing_since = time;  // Health raises the alarm if that lasts
+            return false;
+        }
         // The pause equals the age of the failure, up to a limit: exponential backoff.
         job.paused_until = time + std::min<std::chrono::steady_clock::duration>(
                                       time - *job.failing_since, job_failure_grace
@@ -220,8 +228,11 @@ std::vector<std::string> Gateway::run_jobs(const std::vector<std::string>& names
         const bool is_known = std::ranges::count(core_->jobs, name, &Job::name) > 0;
         need(is_known, 404, "job_unknown", tr("this gateway has no job {}", name));
     }
-    if (node_->is_clock_ahead()) {
-        throw clock_ahead();
+    if (!nodes_->readiness().has_trusted || !clock_state().is_confirmed) {
+        nodes_->probe_all();
+    }
+    if (nodes_->is_clock_wrong()) {
+        throw clock_wrong();
     }
     check_ledger(*this);
     outbox_->send_due("ledger", true);  // jobs build on the outcomes
@@ -229,7 +240,7 @@ std::vector<std::string> Gateway::run_jobs(const std::vector<std::string>& names
     for (Job& job : core_->jobs) {
         if (names.empty() || contains(names, job.name)) {
             db_->exclusively("jobs " + job.part, true, [&] {
-                if (is_stopping_ || node_->is_clock_ahead() || !run_job(job, true)) {
+                if (is_stopping_ || nodes_->is_clock_wrong() || !run_job(job, true)) {
                     failed.push_back(job.name);
                 }
             });
@@ -269,6 +280,9 @@ std::vector<std::jthread> Gateway::start_jobs() {
         });
     };
     repeat(interval, [this] { core_->health.check_database(*this); });
+    for (const std::string& url : nodes_->urls()) {  // apart, because a node may hang
+        repeat(check_interval_min, [this, url, interval] { nodes_->probe(url, interval); });
+    }
     repeat(interval, [this] { core_->health.watch(*this); });
     repeat(interval, [this] { check_ledger(*this); });
     repeat(interval, [this] { detect_restore(*this); });
@@ -290,7 +304,7 @@ std::vector<std::jthread> Gateway::start_jobs() {
         repeat(core_->round, [this, part] {
             db_->exclusively("jobs " + part.first, false, [&] {
                 for (Job* job : part.second) {
-                    if (!is_stopping_ && !node_->is_clock_ahead() && is_due(*job)) {
+                    if (!is_stopping_ && !nodes_->is_clock_wrong() && is_due(*job)) {
                         run_job(*job, false);
                     }
                 }
@@ -301,7 +315,7 @@ std::vector<std::jthread> Gateway::start_jobs() {
         repeat(std::min(core_->round, std::chrono::milliseconds(1'000)), [this, kind] {
             // A message would be sent again and again if its answer cannot be stored. Webhook
             // receivers refuse a wrong time, which would use up the retries.
-            if (core_->health.can_store() && !(kind == "webhook" && node_->is_clock_ahead())) {
+            if (core_->health.can_store() && !(kind == "webhook" && nodes_->is_clock_wrong())) {
                 outbox_->send_due(kind, false);
             }
         });

@@ -98,7 +98,8 @@ void each_batch_since(
         list_batches_at(node.anonymous(), target, take);
         return;
     }
-    std::vector<std::string> urls = node.usable_urls();
+    std::vector<std::string> urls =
+        gateway.nodes().suspension() ? NodePool::Urls() : gateway.nodes().trusted_urls();
     std::map<std::string, Hash> unconfirmed = list_batch_digests(urls, target);
     std::string previous;
     const auto compare = [&](const JsonValue& batch) {

@@ -21,6 +21,7 @@ constexpr TimeS certification_lag_s = 300;
 
 struct WatchedNode {
     tools::Remote remote;
+    bool is_trusted = false;
     NodeHistory history = {};
     std::optional<Hash> other_history = {};  // its ledger, if its last answer differed
 };
@@ -40,6 +41,9 @@ struct LedgerWatch {
             }
         }
         return found;
+    }
+    bool has_trusted(HistoryKind kind) {
+        return std::ranges::any_of(nodes_of(kind), &WatchedNode::is_trusted);
     }
 };
 
@@ -97,8 +101,10 @@ LogPosition ask_all_nodes(Gateway& gateway, LedgerWatch& watch) {
     }
 }
 
-// With several nodes, two must have it. Otherwise one could make all others seem to diverge.
-std::optional<LogPosition> newer_checkpoint(LedgerWatch& watch, const LogPosition& known) {
+// With several nodes, a quorum must have it. Otherwise one could make all others seem to diverge.
+std::optional<LogPosition> newer_checkpoint(
+    LedgerWatch& watch, const LogPosition& known, std::size_t quorum
+) {
     std::vector<WatchedNode*> nodes = watch.nodes_of(HistoryKind::continues);
     std::ranges::sort(nodes, std::greater(), [](auto* node) {
         return node->history.position.size;
@@ -108,8 +114,11 @@ std::optional<LogPosition> newer_checkpoint(LedgerWatch& watch, const LogPositio
         const auto confirms = [&](WatchedNode* other) {
             return tools::try_call([&] { return has_checkpoint(other->remote, offered); }) == true;
         };
-        if (offered.size > known.size &&
-            (watch.nodes.size() == 1 || std::any_of(nodes.begin(), node, confirms))) {
+        if (offered.size <= known.size) {
+            break;
+        }
+        if (watch.nodes.size() == 1 ||
+            std::cmp_greater_equal(1 + std::count_if(nodes.begin(), node, confirms), quorum)) {
             return offered;
         }
     }
@@ -167,10 +176,12 @@ void rewind_to(
 std::optional<LogPosition> agreed_successor(Gateway& gateway, LedgerWatch& watch) {
     const std::vector<WatchedNode*> nodes = watch.nodes_of(HistoryKind::successor);
     const bool is_one_enough =
-        !gateway.node().needs_agreement() && watch.nodes_of(HistoryKind::continues).empty();
+        !gateway.node().needs_agreement() && !watch.has_trusted(HistoryKind::continues);
     const auto cut_of = [](const WatchedNode* node) { return node->history.position; };
     for (const WatchedNode* node : nodes) {
-        if (is_one_enough || std::ranges::count(nodes, cut_of(node), cut_of) >= 2) {
+        const auto agreeing = std::ranges::count(nodes, cut_of(node), cut_of);
+        if ((is_one_enough && node->is_trusted) ||
+            std::cmp_greater_equal(agreeing, gateway.nodes().quorum())) {
             return cut_of(node);
         }
     }
@@ -194,11 +205,12 @@ void choose_nodes(Gateway& gateway, LedgerWatch& watch, const Hash& ledger) {
             usable.push_back(node.remote.url());
         }
     }
-    NodeClient& client = gateway.node();
+    NodePool& pool = gateway.nodes();
     // One node alone does not outvote two.
     if (usable.size() >= std::min(others.size(), 2UZ)) {
-        client.use(ledger, usable);
-        client.suspend(std::nullopt);
+        gateway.node().use(ledger);
+        pool.use(ledger, usable);
+        pool.suspend(std::nullopt);
         for (const auto& [number, other] : others) {
             const Message text =
                 tr("entry {} of `nodes` has another history, of the ledger {}. The gateway avoids "
@@ -214,9 +226,9 @@ void choose_nodes(Gateway& gateway, LedgerWatch& watch, const Hash& ledger) {
            "operators. If those entries are lost for good, run: tanji-gateway recover --ledger {}",
            others.begin()->second.hex());
     if (is_careful(gateway)) {
-        client.suspend(text);
+        pool.suspend(text);
     } else {
-        client.use(client.ledger().ledger, client.urls());
+        pool.use(gateway.node().ledger().ledger, pool.urls());
     }
     gateway.alarm("ledger_diverged", gateway.marked(position_mark).value(), text);
 }
@@ -256,12 +268,13 @@ void start_ledger_watch(Gateway& gateway, std::optional<TimeS> last_alive) {
         const Hash id = last_alive ? ledger_in_use(remote, *last_alive) : client.ledger().ledger;
         gateway.mark_if_absent(position_mark, log_position_text({.ledger = id, .time = now()}));
     }
-    for (const std::string& url : client.urls()) {
+    for (const std::string& url : gateway.nodes().urls()) {
+        const bool is_trusted = gateway.nodes().is_trusted(url);
         tools::ClientOptions options{.nodes = url, .timeout_s = 0};  // the client adds five seconds
-        if (!is_careful(gateway)) {  // only a reconciliation has to wait for an answer
+        if (!is_careful(gateway) || !is_trusted) {  // only a reconciliation has to wait
             options.read_retry_s = 0;
         }
-        gateway.state<LedgerWatch>().nodes.push_back({tools::Remote(options)});
+        gateway.state<LedgerWatch>().nodes.push_back({tools::Remote(options), is_trusted});
     }
     check_ledger(gateway);
 }
@@ -280,11 +293,10 @@ bool check_ledger(Gateway& gateway) {
         known = ask_all_nodes(gateway, watch);
     }
     choose_nodes(gateway, watch, known.ledger);
-    if (const auto newer = newer_checkpoint(watch, known)) {
+    if (const auto newer = newer_checkpoint(watch, known, gateway.nodes().quorum())) {
         store_checkpoint(gateway, known, *newer);
     }
-    watch.is_confirmed =
-        !watch.nodes_of(HistoryKind::continues).empty() && !gateway.node().suspension();
+    watch.is_confirmed = watch.has_trusted(HistoryKind::continues) && !gateway.nodes().suspension();
     watch.last_complete_check = watch.checks_begun;
     return watch.is_confirmed;
 }
@@ -295,7 +307,7 @@ void accept_ledger(Gateway& gateway, std::string_view id) {
     const LogPosition known = ask_all_nodes(gateway, watch);
     const auto node = std::ranges::find_if(watch.nodes, [&](const WatchedNode& each) {
         const auto& [kind, position] = each.history;
-        return kind != HistoryKind::unknown && kind != HistoryKind::continues &&
+        return each.is_trusted && kind != HistoryKind::unknown && kind != HistoryKind::continues &&
                position.ledger.hex() == id;
     });
     if (node == watch.nodes.end()) {

@@ -1,23 +1,19 @@
-// The gateway's only client of the nodes. Any thread may call it. It pools failover clients
-// (remote.h), authenticates with read grants that the gateway's key signs, and waits briefly when a
-// node limits its rate. It also keeps the gateway's clock: the header Date of each reply shows how
-// far this machine's clock differs from the node's.
+// The gateway's client of the nodes that its member trusts (node_pool.h). No call here reaches
+// another node, so a caller may act on the answers, and waits while the trusted nodes are away.
+// Requests that must go on then use agreed_client.h. Even a trusted node's word is not enough for a
+// command's outcome or a batch that gets a verdict: those need a certified receipt. The client
+// authenticates with read grants that the gateway's key signs. Any thread may call it.
 
 #pragma once
 
 #include "ledger/base/crypto.h"
-#include "ledger/base/time.h"
 #include "ledger/log/envelope.h"
-#include "ledger/log/record.h"
-#include "tools/gateway/core/bulkhead.h"
-#include "tools/gateway/core/fields.h"
-#include "tools/lib/client/remote.h"
+#include "tools/gateway/core/node_pool.h"
 #include "tools/lib/client/replies.h"
 
 #include <atomic>
 #include <functional>
 #include <list>
-#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -25,89 +21,22 @@
 #include <string_view>
 #include <vector>
 
+namespace tanji::tools {
+class ReceiptVerifier;
+struct ProvenBatch;
+}  // namespace tanji::tools
+
 namespace tanji::gateway {
 
-// The response of a node, a peer or another server.
-struct Answer {
-    int status = 0;       // 0: there was none
-    JsonValue json = {};  // null unless the body is one JSON value
-    std::string text = {};
-
-    bool ok() const { return status >= 200 && status < 300; }
-    std::string code() const { return json.text_in("code"); }
-    // The same refusal for the gateway's own caller. No response, or a refusal of the gateway's
-    // credential, is 503.
-    Problem problem() const;
-};
-
-// Getters for the fields of a node's reply that decide a payment. The lenient ones of json_fields.h
-// would read a missing field as 0 or empty, and so could pay twice or never. These throw a Failure
-// that names the field. required_field() also accepts null.
-const JsonValue& required_field(const JsonValue& object, std::string_view name);
-std::string required_text(const JsonValue& object, std::string_view name);
-std::int64_t required_number(const JsonValue& object, std::string_view name);
-Amount required_amount(const JsonValue& object, std::string_view name);
-const JsonValue::Array& required_list(const JsonValue& object, std::string_view name);
-
-// One record of a batch, with the ledger's result.
-struct BatchRecord {
-    std::int64_t index = 0;
-    std::optional<ledger::Record> record;  // nothing if it was erased
-    std::string outcome;                   // such as `counted`; empty if it was erased
-    Amount micrograms = 0;
-    // What has happened to the record since: nothing, `excluded`, `revoked`, `freed` or `replaced`.
-    std::string later;
-};
-// Reads a line of GET /v1/activities/{id}/records. Throws like required_field().
-BatchRecord read_batch_record(const JsonValue& line);
-
-// If the gateway's clock and the node's differ by more than this, one of them is wrong.
-inline constexpr TimeMs clock_tolerance_ms = 300'000;
-// Requests are served up to this lead, which covers a wrong time zone.
-inline constexpr TimeMs clock_lead_served_ms = 86'400'000;
-// How far this machine's clock is ahead of the node's, as of the last reply. It shows a jump of
-// this clock at once.
-TimeMs clock_lead_ms();
-
-// For all that the gateway signs or stores: this machine's clock, or the node's if this one is
-// behind, or leads by more than the tolerance.
-TimeMs clock_ms();
-TimeS now();
-// For the expiry of tokens and API keys, which no reply of a node may revive: the later clock.
-// While this one leads by more than the tolerance, time continues from when the two last agreed, if
-// they have since the start.
-TimeS credential_time();
-// In the ledger's time zone.
-Day day_of(TimeS time);
-inline Day today() {
-    return day_of(now());
-}
-// 32 random hexadecimal digits.
-std::string random_id();
-
-// Whether a member, as GET /v1/members/{member} has it, is active and has the role now, for
-// this slug if there is one.
-bool has_role(const JsonValue& member, std::string_view role, std::string_view slug = {});
-
-// These fields of an object, for comparisons.
-std::string fields_text(const JsonValue& object, std::initializer_list<const char*> names);
-// What two nodes must say alike about a batch. Other fields can differ between releases.
-std::string batch_essentials(const JsonValue& batch);
 // 503 `node_unavailable`.
 Problem nodes_disagree();
 
-// A shorter time without contact counts as a restart.
-inline constexpr TimeS unnoticed_absence_s = 600;
-
 class NodeClient {
 public:
-    // More threads than these get no response instead of waiting for a node.
-    static constexpr std::size_t callers_max = 512;
+    NodeClient(NodePool& pool, std::string key_file);
 
-    NodeClient(const std::vector<std::string>& urls, const std::string& key_file);
-
-    // Learns the ledger and the key's owner. Throws Failure unless the ledger has rules 4 and the
-    // key is a valid service or till key.
+    // Learns the ledger, its time zone and the key's owner. Throws Failure unless the ledger has
+    // rules 4 and the key is a valid service or till key.
     void connect();
 
     // These are known after connect().
@@ -115,6 +44,9 @@ public:
     const std::string& member() const { return member_; }
     bool is_till() const { return is_till_; }
     bool may_sign(std::string_view type) const;
+    // Whether the genesis file gives the member no node, or the settings trust a second one. A
+    // trusted node may then be another member's.
+    bool has_host() const { return has_host_; }
 
     // The ledger's rules version, as of the last refresh_rules(). Governors can activate a new
     // version at any time, so each instance refreshes it every few seconds until it is the newest
@@ -125,24 +57,23 @@ public:
 
     const SigningKey& key() const { return key_; }
     const std::string& key_file() const { return key_file_; }
-    // The URL of the first node in the settings.
-    std::string first_node() const;
-    // The header fields Authorization and Tanji-Purpose, valid for five minutes at least.
-    tools::Fields credential();
 
-    // These return any status. `fields` are added to the credential, or replace its purpose.
+    // --- Reads ---
+
+    // Returns any status. `fields` are added to the credential, or replace its purpose.
     Answer get(std::string_view target, const tools::Fields& fields = {});
-    // A body of several lines is sent as NDJSON.
-    Answer post(std::string_view target, std::string_view body);
     // A GET with a member's bearer token. A token is valid only at the node that made it, so this
-    // asks the first node, and never fails over.
-    Answer get_with_token(std::string_view target, const std::string& token) const;
+    // asks the first trusted node, and never fails over.
+    Answer get_with_token(std::string_view target, const std::string& token);
     // A client without the gateway's credential, for one thread. Use it for public data: for a
     // member, the node would also read each batch's records.
     tools::Remote anonymous() const;
 
-    // Whether a single node's word is not enough: the gateway is careful, and has several nodes.
-    bool needs_agreement() const { return distrusts_single_node && urls_.size() > 1; }
+    // Whether a single node's word is not enough for a reconciliation: the gateway is careful, and
+    // has several nodes without `trusted_nodes`.
+    bool needs_agreement() const {
+        return is_careful && !pool_.names_trusted() && pool_.urls().size() > 1;
+    }
     // Like get(). If agreement is needed, the answer is 503 unless two nodes give the same
     // status and `essentials`. If `fields` is nullopt, it sends no credential.
     Answer get_agreed(
@@ -150,14 +81,6 @@ public:
         const std::function<std::string(const Answer&)>& essentials,
         const std::optional<tools::Fields>& fields = tools::Fields()
     );
-
-    // Returns the dry run's success or final refusal. Throws if a later attempt may succeed, so
-    // that the calling job runs again soon.
-    Answer dry_run(std::string_view target, std::string_view body);
-    // Signs and sends a command without the outbox, for callers that can see on the ledger whether
-    // it was executed. A dry run comes first, because the log would keep a refused command.
-    // Returns and throws like dry_run().
-    Answer execute(const tools::Draft& draft, std::string_view query = {});
 
     // The body of a successful GET. Otherwise throws its problem().
     JsonValue read(std::string_view target);
@@ -167,63 +90,57 @@ public:
     void each(const std::string& target, const std::function<void(const JsonValue&)>& take);
     // There are none if the node has pruned them.
     std::vector<BatchRecord> read_records(const std::string& batch);
+    // The batch as its receipt has it. Throws a Failure, whose cause is `unproven` if the proof is
+    // false.
+    tools::ProvenBatch prove_batch(const std::string& id);
 
-    // A short read that only a node with a leader answers. It does not queue behind other calls.
-    Answer probe();
-    // Whether the clock leads by more than the tolerance. After a jump, it first asks a node.
-    bool is_clock_ahead();
+    // --- Commands. A body is an envelope; for a batch, its records follow, one per line ---
 
     // A signed command as an envelope, valid for `command_seconds`. `id` is 32 hexadecimal digits.
     std::string command(std::string_view id, const tools::Draft& draft) const;
     // Adds the gateway's signature to an envelope of any payload type.
     std::string sign(ledger::Envelope envelope) const;
 
-    // --- For the detection of losses (ledger_watch.h, recovery.h) ---
+    // Returns the dry run's success or final refusal. Throws if a later attempt may succeed, so
+    // that the calling job runs again soon.
+    Answer dry_run(std::string_view target, std::string_view body);
+    // Returns a success or a recorded refusal as the certified leaf has it, a refusal that the
+    // ledger does not record, or an undecided answer. A false proof is undecided.
+    Answer submit(std::string_view target, std::string_view body);
+    // Signs and sends a command without the outbox, for callers that can see on the ledger whether
+    // it was executed. A dry run comes first, because the log would keep a refused command.
+    // Returns and throws like dry_run().
+    Answer execute(const tools::Draft& draft);
 
-    // All nodes of the settings, each once.
-    const std::vector<std::string>& urls() const { return urls_; }
-    // Those in use. One that has failed in get_agreed() comes last.
-    std::vector<std::string> usable_urls() const;
-    // Signs for this ledger, and asks only these nodes. After a change, calls that are under way
-    // get no response.
-    void use(const Hash& id, const std::vector<std::string>& urls);
-    // While there is a reason, only probe() reaches a node.
-    void suspend(const std::optional<Message>& reason);
-    std::optional<Message> suspension() const;
-    // `check` runs before a reply is returned that suggests another ledger or a shorter log.
-    // REQUIRES: no other thread runs.
-    void on_doubt(std::function<void()> check) { check_ledger_ = std::move(check); }
+    // --- For the core ---
 
-    // A time between two replies that was longer than unnoticed_absence_s.
-    struct Absence {
-        TimeS from = 0;
-        TimeS until = 0;
-        bool was_paused = false;  // the machine's uptime lacks that time, as in a resumed snapshot
-    };
-    Absence last_absence() const;
-    // Whether the next reply will end an absence.
-    bool is_out_of_contact() const;
+    // Signs for this ledger, and verifies its receipts.
+    void use(const Hash& id);
+    // `report` gets the node and the flaw. REQUIRES: no other thread runs.
+    void on_false_proof(std::function<void(const std::string& url, const Message& flaw)> report) {
+        report_false_proof_ = std::move(report);
+    }
 
     TimeS command_seconds = 120;
-    bool distrusts_single_node = false;
+    bool is_careful = false;
 
 private:
-    static constexpr std::size_t connections_max = 48;  // a node accepts 64 from one address
+    friend class AgreedClient;
 
-    // Asks that node, or else any.
-    Answer ask(
-        const std::function<tools::Reply(tools::Remote&)>& request, const std::string& url = {}
-    );
-    tools::Fields with_credential(const tools::Fields& fields);
-    void note_contact(const tools::Reply& reply);
-    void check_if_doubtful(
-        const std::string& url,
-        const tools::Reply& reply,
-        const std::map<std::string, TreeSize>& before
+    // These refer to their arguments.
+    NodePool::Request getting(std::string_view target, const tools::Fields& fields);
+    NodePool::Request posting(std::string_view target, std::string_view body);
+    // The header fields Authorization and Tanji-Purpose, valid for five minutes at least.
+    tools::Fields credential();
+    std::shared_ptr<tools::ReceiptVerifier> verifier() const;
+    std::function<std::string(const std::string&)> getter_at(const std::string& url, bool may_wait);
+    // Like submit(), at one node of any kind. A refusal without a receipt is that node's word.
+    Answer submit_at(
+        const std::string& url, std::string_view target, std::string_view body, bool may_wait
     );
 
-    std::vector<std::string> urls_;
-    std::function<void()> check_ledger_;
+    NodePool& pool_;
+    std::function<void(const std::string&, const Message&)> report_false_proof_;
     std::string key_file_;
     SigningKey key_;
     std::list<tools::LedgerInfo> ledgers_{1};  // earlier ones stay, because threads may read them
@@ -231,24 +148,16 @@ private:
     std::atomic<std::uint64_t> rules_ = 0;
     std::string member_;
     bool is_till_ = false;
+    bool has_host_ = false;
     std::vector<std::string> types_;
 
-    Bulkhead bulkhead_{connections_max, callers_max};
-    std::mutex jump_mutex_;  // guards the next member
-    TimeMs probed_offset_ = 0;
-
     mutable std::mutex mutex_;  // guards what follows
-    tools::ClientOptions options_;
-    std::vector<std::string> usable_urls_;
-    std::optional<Message> suspension_;
-    std::uint64_t generation_ = 0;               // counts the changes by use()
-    std::map<std::string, TreeSize> certified_;  // by node
-    TimeS last_contact_ = 0;
-    TimeS uptime_at_contact_ = 0;
-    Absence absence_;
-    std::multimap<std::string, tools::Remote> idle_;  // by their nodes
+    std::shared_ptr<tools::ReceiptVerifier> verifier_;
     std::string grant_;
     TimeS granted_at_ = 0;
 };
+
+// Throws the answer of a dry run if a later attempt may succeed, and otherwise returns it.
+Answer decided_dry_run(Answer answer);
 
 }  // namespace tanji::gateway

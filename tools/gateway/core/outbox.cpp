@@ -4,6 +4,7 @@
 #include "tools/gateway/core/registry.h"
 #include "tools/lib/base/format.h"
 
+#include <array>
 #include <atomic>
 #include <future>
 #include <memory>
@@ -67,11 +68,6 @@ bool robot_accepted(const Answer& answer) {
     return answer.ok() && (errcode == "0" || errcode == "\"0\"");
 }
 
-Answer answer_from(const Problem& problem) {
-    const Json body = problem.json();
-    return {.status = problem.status, .json = json_of(body.text()), .text = body.text()};
-}
-
 Answer post_json(
     Gateway& gateway,
     const std::string& url,
@@ -113,20 +109,6 @@ Problem unknown_outcome() {
 }
 
 }  // namespace
-
-// Quotes only status and error code, because the rest of the body could repeat a secret.
-std::string delivery_failure(const Answer& answer) {
-    if (answer.status == 0) {
-        return fmt::format("no response ({})", answer.text);
-    }
-    std::string text = fmt::format("HTTP {}", answer.status);
-    for (const char* name : {"errcode", "code"}) {
-        if (const JsonValue* value = answer.json.find(name)) {
-            text += fmt::format(", {} {:.40}", name, to_canonical_text(*value));
-        }
-    }
-    return text;
-}
 
 JsonValue payload_in(std::string_view submission) {
     const JsonValue envelope = json_of(submission.substr(0, submission.find('\n')));
@@ -254,7 +236,7 @@ JsonValue Outbox::execute(
     const std::function<Submission()>& prepare,
     bool* is_replay
 ) {
-    if (gateway_.node().suspension()) {  // a stored answer may no longer be true
+    if (gateway_.nodes().suspension()) {  // a stored answer may no longer be true
         throw Answer().problem();
     }
     const auto is_known = [&] {
@@ -270,7 +252,7 @@ JsonValue Outbox::execute(
     const auto store = [&] {
         const Submission submission = prepare();
         if (submission.needs_dry_run) {
-            const Answer dry_run = gateway_.node().dry_run(submission.target, submission.body);
+            const Answer dry_run = gateway_.agreed().dry_run(submission.target, submission.body);
             if (dry_run.code() == "id_reused") {
                 throw already_executed();
             }
@@ -290,7 +272,7 @@ JsonValue Outbox::execute(
             throw;
         }
     }
-    Answer answer = deliver(id);
+    Answer answer = deliver(id, Reach::all_nodes);
     if (!answer.ok()) {
         throw answer.problem();
     }
@@ -462,7 +444,7 @@ std::optional<ExecutedCommand> Outbox::last_executed(LeafIndex first, TimeS time
     return last != newest.end() ? std::optional(*last) : std::nullopt;
 }
 
-std::optional<Answer> Outbox::send_command(const Row& row) {
+std::optional<Answer> Outbox::send_command(const Row& row, Reach reach) {
     NodeClient& node = gateway_.node();
     const JsonValue payload = payload_in(row.text("body"));
     const std::string id = payload.text_in("id");
@@ -470,10 +452,12 @@ std::optional<Answer> Outbox::send_command(const Row& row) {
     Answer answer;
     // Sending an expired command that the ledger lacks would log a refusal and use up its id.
     if (std::cmp_less_equal(not_after, clock_ms())) {
-        answer = node.get_agreed(
-            fmt::format("/v1/commands/{}?not_after={}", id, not_after),
-            [](const Answer& each) { return each.json.text_in("status"); }
-        );
+        const std::string target = fmt::format("/v1/commands/{}?not_after={}", id, not_after);
+        constexpr std::array<std::string_view, 2> fields{"status", "leaf_index"};
+        const auto status_of = [](const Answer& each) { return each.json.text_in("status"); };
+        answer = reach == Reach::all_nodes && !node.needs_agreement()
+                     ? gateway_.agreed().get(target, fields)
+                     : node.get_agreed(target, status_of);
         if (answer.json.text_in("status") == "expired") {
             return expired_unexecuted();
         }
@@ -482,7 +466,9 @@ std::optional<Answer> Outbox::send_command(const Row& row) {
         }
     }
     if (answer.code() != "command_too_old") {
-        answer = node.post(row.text("target") + "?until=certified", row.text("body"));
+        answer = reach == Reach::all_nodes
+                     ? gateway_.agreed().submit(row.text("target"), row.text("body"))
+                     : node.submit(row.text("target"), row.text("body"));
     }
     if (answer.code() == "command_too_old") {
         gateway_.alarm(
@@ -496,13 +482,9 @@ std::optional<Answer> Outbox::send_command(const Row& row) {
         return has_ended ? std::optional(expired_unexecuted()) : std::nullopt;
     } else if (answer.code() == "id_reused") {
         return answer_from(already_executed());
-    } else if (answer.ok() ? !flag_of(answer.json, "certified") : !is_final_refusal(answer)) {
+    } else if (!answer.is_proven && !is_final_refusal(answer)) {
         return std::nullopt;
     }
-    std::erase_if(std::get<JsonValue::Object>(answer.json.value), [](const JsonMember& member) {
-        return member.name == "receipt" || (member.name == "outcome" && !member.value.is_scalar());
-    });
-    answer.text = to_canonical_text(answer.json);
     return answer;
 }
 
@@ -553,7 +535,7 @@ std::optional<Answer> Outbox::send_message(const Row& row) {
     return answer_from({504, kind + "_unreachable", why});
 }
 
-Answer Outbox::deliver(const std::string& id) {
+Answer Outbox::deliver(const std::string& id, Reach reach) {
     const auto in_flight = gateway_.state<RowsInFlight>().add(id);
     Database& db = gateway_.db();
     const auto row = db.one("SELECT * FROM outbox WHERE id = $1", {id});
@@ -570,7 +552,8 @@ Answer Outbox::deliver(const std::string& id) {
     // The nonce tells this row from a later one with the same id.
     const std::string& nonce = row->text("nonce");
     const bool is_command = row->text("kind") == "ledger";
-    const std::optional<Answer> answer = is_command ? send_command(*row) : send_message(*row);
+    const std::optional<Answer> answer =
+        is_command ? send_command(*row, reach) : send_message(*row);
     if (!answer) {
         const TimeS pause =
             is_command ? command_retry_s

@@ -54,8 +54,6 @@ struct ExecutedCommand {
 JsonValue payload_in(std::string_view submission);
 // 422 `idempotency_key_reused`.
 Problem key_reused();
-// Why a server did not take a message. It may be logged.
-std::string delivery_failure(const Answer& answer);
 
 class Outbox {
 public:
@@ -68,11 +66,12 @@ public:
     // refusal, 410 `command_expired`, or 504 `peer_unreachable` after the last retry.
     void on(std::string name, Handler handler);
 
-    // Executes a command once per `id`, which is any text, and returns the certified outcome
-    // without its receipt. A repeated call gets the first answer without `prepare`, or 422 if
-    // `request` differs; it sets `*is_replay`. Throws the refusal of the dry run or the ledger, 409
-    // `already_executed` if the ledger has other bytes under the command's id, or 503
-    // `outcome_unknown`, after which the outbox keeps sending. REQUIRES: outside a transaction.
+    // Executes a command once per `id`, which is any text, and returns the outcome that its receipt
+    // proves. It needs no trusted node (agreed_client.h). A repeated call gets the first answer
+    // without `prepare`, or 422 if `request` differs; it sets `*is_replay`. Throws the refusal of
+    // the dry run or the ledger, 409 `already_executed` if the ledger has other bytes under the
+    // command's id, or 503 `outcome_unknown`, after which the outbox keeps sending. REQUIRES:
+    // outside a transaction.
     JsonValue execute(
         const std::string& id,
         std::string_view request,
@@ -99,8 +98,9 @@ public:
         const Completion& completion = {}
     );
     // Sends a queued row now, or returns its stored answer. Throws 503 `outcome_unknown` if there
-    // is no final one yet. REQUIRES: outside a transaction.
-    Answer deliver(const std::string& id);
+    // is no final one yet. A command goes only to trusted nodes, because it can hold a coupon's
+    // code. REQUIRES: outside a transaction.
+    Answer deliver(const std::string& id) { return deliver(id, Reach::trusted_nodes); }
     // Deletes a row that has its answer.
     void forget(const std::string& id);
     // Deletes a row even if it was not sent yet. Its handler never runs.
@@ -129,6 +129,7 @@ public:
     void send_due(const std::string& kind, bool is_forced);
 
 private:
+    enum class Reach : std::uint8_t { trusted_nodes, all_nodes };
     struct Entry;
     struct Peer {
         std::string url;
@@ -138,8 +139,9 @@ private:
 
     std::string signed_message(const std::string& member, std::string_view verb, const Json& body);
     bool insert(const Entry& entry, TimeS due);
+    Answer deliver(const std::string& id, Reach reach);
     // One attempt. Nothing unless the answer is final.
-    std::optional<Answer> send_command(const Row& row);
+    std::optional<Answer> send_command(const Row& row, Reach reach);
     std::optional<Answer> send_message(const Row& row);
     std::string chat_body(const Message& line) const;
     void postpone(const std::string& id, const Message& why);

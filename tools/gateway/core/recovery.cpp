@@ -2,6 +2,7 @@
 
 #include "ledger/base/text.h"
 #include "tools/gateway/core/alarms.h"
+#include "tools/gateway/core/health.h"
 #include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/write_counters.h"
 #include "tools/lib/base/format.h"
@@ -95,26 +96,29 @@ Message with_next_steps(Gateway& gateway, const Message& loss, Message RecoveryS
 
 // The shared epoch, and the end of this instance's last absence.
 RecoveryEpoch current_epoch(Gateway& gateway) {
-    return {gateway.marked(epoch_mark).value_or(""), gateway.node().last_absence().until};
+    return {gateway.marked(epoch_mark).value_or(""), gateway.nodes().last_absence().until};
 }
 
 // A pass must not compare the database with a ledger that has gone back unnoticed.
 void need_known_ledger(Gateway& gateway) {
-    NodeClient& node = gateway.node();
-    if (node.is_out_of_contact()) {
-        node.probe();
+    NodePool& nodes = gateway.nodes();
+    if (nodes.is_out_of_contact()) {
+        nodes.probe_all();
+    }
+    if (nodes.is_clock_wrong()) {
+        throw clock_wrong();
     }
     const bool is_confirmed = check_ledger(gateway);
-    if (const auto suspension = node.suspension()) {
+    if (const auto suspension = nodes.suspension()) {
         throw Problem(503, "node_unavailable", *suspension);
     }
-    if (node.is_out_of_contact() || (is_careful(gateway) && !is_confirmed)) {
+    if (nodes.is_out_of_contact() || (is_careful(gateway) && !is_confirmed)) {
         throw Answer().problem();
     }
 }
 
 bool is_reconciled(Gateway& gateway, std::string_view part) {
-    if (gateway.node().is_out_of_contact()) {
+    if (gateway.nodes().is_out_of_contact()) {
         return false;
     }
     const RecoveryEpoch epoch = current_epoch(gateway);

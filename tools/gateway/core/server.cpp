@@ -337,9 +337,8 @@ api::Response Gateway::answer(
     call.bearer = api::bearer_token(request.field("authorization")).value_or("");
     try {
         try {
-            if (node_->is_clock_ahead() && clock_lead_ms() > clock_lead_served_ms &&
-                needs_right_clock(endpoint.line, endpoint.scope)) {
-                throw clock_ahead();
+            if (is_time_unknown(*this) && needs_right_clock(endpoint.line, endpoint.scope)) {
+                throw clock_wrong();
             }
             if (is_office) {
                 authorise_staff(call, request, endpoint);
@@ -414,7 +413,7 @@ std::unique_ptr<Gateway::Listener> Gateway::listen(bool is_office) {
     rules.limits.connections_per_address = 512;      // a back end has a pool
     rules.limits.witness_bytes_max = 1024UZ * 1024;  // a part of an upload
     rules.limits.requests_in_work =
-        spare_requests + NodeClient::callers_max + core_->servers.size() * server_callers_max;
+        spare_requests + NodePool::callers_max + core_->servers.size() * server_callers_max;
     rules.cors_origins = is_office ? std::vector<std::string>() : core_->origins;
     rules.has_public_routes = false;
     rules.utc_offset_minutes = tools::ledger_zone();

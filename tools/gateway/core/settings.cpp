@@ -2,6 +2,7 @@
 // FieldReader validates it like a request and reports every unknown or invalid setting at once.
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/daily_limits.h"
 #include "tools/gateway/core/database_watch.h"
 #include "tools/gateway/core/expiring_settings.h"
@@ -64,6 +65,20 @@ bool is_http_url(const std::string& url) {
     const std::string server = api::split_url(url).server;
     return url.find_first_of(" #") == std::string::npos && !server.contains('@') &&
            api::Client::open({.url = server, .ca_file = {}});
+}
+
+std::optional<NodePool::Urls> read_trusted_nodes(FieldReader& in, const NodePool::Urls& nodes) {
+    const NodePool::Urls trusted = in.texts("trusted_nodes");
+    if (!in.has("trusted_nodes")) {
+        return std::nullopt;
+    }
+    const auto is_listed = [&](const std::string& url) {
+        return std::ranges::count(nodes, node_url(url), node_url) > 0;
+    };
+    if (trusted.empty() || !std::ranges::all_of(trusted, is_listed)) {
+        in.error("trusted_nodes", tr("must list at least one URL, and only those of `nodes`"));
+    }
+    return trusted;
 }
 
 ListenAddress read_listen_address(FieldReader& in, std::string_view usual) {
@@ -197,7 +212,16 @@ Gateway::Gateway(const std::filesystem::path& settings_file, std::vector<Part> p
     if (nodes.empty() || !std::ranges::all_of(nodes, is_node)) {
         settings_.error("nodes", tr("must list at least one URL such as http://127.0.0.1:8460"));
     }
-    node_ = std::make_unique<NodeClient>(nodes, path(settings_, "key"));
+    nodes_ = std::make_unique<NodePool>(nodes, read_trusted_nodes(settings_, nodes));
+    node_ = std::make_unique<NodeClient>(*nodes_, path(settings_, "key"));
+    node_->on_false_proof([this](const std::string& url, const Message& flaw) {
+        const Message text =
+            tr("the node {} has no valid proof of what it said: {}. The gateway has not acted on "
+               "it. Tell that node's operator and the consortium",
+               url,
+               flaw);
+        alarm("proof_failed", past_event(url), text);
+    });
     node_->command_seconds = settings_.integer("command_seconds", 1, 3'600, 120);
     const std::string database = settings_.text_or("database", "gateway.sqlite", url_bytes_max);
     db_ = std::make_unique<Database>(
@@ -215,7 +239,7 @@ Gateway::Gateway(const std::filesystem::path& settings_file, std::vector<Part> p
     add_recovery(*this, settings_);
     add_database_watch(*this, settings_file);
     add_ledger_watch(*this);
-    node_->distrusts_single_node = is_careful(*this);
+    node_->is_careful = is_careful(*this);
     core.parts = std::move(parts);
     for (const Part& part : core.parts) {
         FieldReader in = section(part.name);

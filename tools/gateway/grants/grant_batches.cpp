@@ -60,7 +60,7 @@ private:
 
     Answer execute(const tools::Draft& draft) {
         need_reconciled(gateway_, "grants");
-        return node_.execute(draft, "?until=certified");
+        return node_.execute(draft);
     }
     void alarm_refusal(const Answer& answer);
 

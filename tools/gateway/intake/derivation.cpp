@@ -323,7 +323,7 @@ NewRows derive_due(Gateway& gateway, std::size_t pages_max) {
     RideValuer valuer(gateway);
     const std::string subject = random_id();
     for (; pages_max > 0 && !gateway.is_stopping() && has_due_days(db); --pages_max) {
-        if (gateway.node().is_clock_ahead()) {
+        if (gateway.nodes().is_clock_wrong()) {
             break;  // deadlines would seem to have passed
         }
         PageResult result;

@@ -84,7 +84,7 @@ public:
         const bool is_stored =
             intake_.store(delivery_, is_repeated_, namesake_ ? namesake_->id : 0, may_replace);
         // If the clock has jumped ahead, rows were refused as too late.
-        if (!is_stored || !file_.is_complete() || gateway_.node().is_clock_ahead()) {
+        if (!is_stored || !file_.is_complete() || gateway_.nodes().is_clock_wrong()) {
             return {};
         }
         derive_due(gateway_);  // so that the checks compare with what is wanted now

@@ -15,9 +15,11 @@ std::optional<TimeS> quiet_minutes_of_alarm(const std::string& kind) {
         {"counters_unsaved", 3},
         {"database_failing", 3},
         {"ledger_diverged", 3},
+        {"node_clock", 3},
         {"node_diverged", 3},
         {"node_missing", 3},
         {"outbox_stuck", 3},
+        {"trusted_node_missing", 3},
         {"inbox_unread", 30},
         // For a campaign, peer or job that is gone. Otherwise a success ends these sooner.
         {"campaign_waits", 48 * 60},

@@ -115,7 +115,7 @@ void add_office(Gateway& gateway, FieldReader& in) {
     if (!settings.origin.starts_with("https://") && !is_loopback_origin(settings.origin)) {
         in.error("origin", tr("must begin with https://, unless it is a loopback address"));
     }
-    const std::string node = read_origin(in, "node", gateway.node().first_node());
+    const std::string node = read_origin(in, "node", gateway.nodes().first_trusted());
     settings.is_demo = in.boolean("demo", false);
     settings.has_careful_staff = in.boolean("careful_staff", false);
     settings.tickets_a_day = in.integer("tickets_a_day", 0, 1'000'000, 100);

@@ -80,7 +80,7 @@ bool is_signed_by_merchant(
     Gateway& gateway, const ledger::Envelope& envelope, const std::string& offer
 ) {
     const std::string merchant = offer.substr(0, offer.find('.'));
-    const Answer member = gateway.node().get("/v1/members/" + merchant);
+    const Answer member = gateway.agreed().get_member(merchant);
     if (!member.ok() && member.status != 404) {
         throw member.problem();
     }

@@ -189,7 +189,22 @@ std::string offer_in_path(const Gateway& gateway, const Call& call) {
 }
 
 client::Offer read_offer(Gateway& gateway, const std::string& offer) {
-    const Answer answer = gateway.node().get("/v1/offers/" + offer);
+    static constexpr auto fields = std::to_array<std::string_view>(
+        {"programme",
+         "title",
+         "price",
+         "opens_at",
+         "closes_at",
+         "limit",
+         "cooldown_s",
+         "quantity_max",
+         "hold_s_max",
+         "refund_days",
+         "terms",
+         "pickup",
+         "stock.supplied"}
+    );
+    const Answer answer = gateway.agreed().get("/v1/offers/" + offer, fields);
     need(answer.status != 404, 404, "offer_unknown", tr("this merchant has no such offer"));
     if (!answer.ok()) {
         throw answer.problem();

@@ -8,6 +8,7 @@
 #include "tools/gateway/users/users.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -36,9 +37,16 @@ std::string redemption_in_path(const Call& call) {
     return id;
 }
 
-// The node answers alike for another merchant's purchase and for an unknown one.
+// The node answers alike for another merchant's purchase and for an unknown one. No receipt shows
+// a merchant the offer or the quantity, so a host alone could relabel a cheap order.
 client::Redemption read_own_redemption(Gateway& gateway, const std::string& id) {
-    const Answer answer = gateway.node().get("/v1/redemptions/" + id);
+    static constexpr auto fields = std::to_array<std::string_view>(
+        {"state",        "offer",        "title",    "merchant",  "quantity",    "points",
+         "confirmed",    "refunded",     "returned", "remaining", "reserved_at", "hold_until",
+         "confirmed_at", "refund_until", "pickup",   "box",       "sold_at",     "till",
+         "invoice",      "voucher",      "steps"}
+    );
+    const Answer answer = gateway.agreed().get_for_sale("/v1/redemptions/" + id, fields);
     if (answer.ok()) {
         client::Redemption held = client::read_redemption(answer.json, gateway.node().rules());
         // An operator that also sells can read its users' purchases at other merchants.
@@ -122,9 +130,13 @@ Json confirm_by_code(Gateway& gateway, Call& call) {
         return answer.add({{"offer", held->offer}, {"quantity", held->quantity}});
     }
     // A retry: offer and quantity never change. The sale is made, so no other field may fail it.
-    const JsonValue sold = gateway.node().read("/v1/redemptions/" + redemption);
+    constexpr std::array<std::string_view, 2> fields{"offer", "quantity"};
+    const Answer sold = gateway.agreed().get_for_sale("/v1/redemptions/" + redemption, fields);
+    if (!sold.ok()) {
+        throw sold.problem();
+    }
     return answer.add(
-        {{"offer", member_of(sold, "offer")}, {"quantity", member_of(sold, "quantity")}}
+        {{"offer", member_of(sold.json, "offer")}, {"quantity", member_of(sold.json, "quantity")}}
     );
 }
 

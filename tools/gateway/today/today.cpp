@@ -308,7 +308,7 @@ void add_today(Gateway& gateway, FieldReader&) {
     });
     std::set<std::string>& watched = gateway.state<WatchedAddresses>().urls;
     watched = {in.text_or("origin", ""), in.text_or("node", "")};
-    watched.insert(gateway.node().urls().begin(), gateway.node().urls().end());
+    watched.insert(gateway.nodes().urls().begin(), gateway.nodes().urls().end());
     const TimeS interval_s = gateway.has("office") ? summary_interval_s : chat_only_interval_s;
     every(gateway, interval_s, "today_deadlines", store_deadline_items);
     if (!gateway.has("office")) {

@@ -3,6 +3,8 @@
 #include "tools/gateway/users/credentials.h"
 #include "tools/gateway/users/user_table.h"
 
+#include <array>
+
 namespace tanji::gateway {
 namespace {
 
@@ -60,7 +62,10 @@ Json user_json(const User& user) {
 }
 
 std::optional<client::AccountView> read_account(Gateway& gateway, const std::string& account) {
-    const Answer answer = gateway.node().get("/v1/accounts/" + account);
+    static constexpr auto fields = std::to_array<std::string_view>(
+        {"account", "kind", "state", "points", "credits", "erasure", "keys", "change", "closed_at"}
+    );
+    const Answer answer = gateway.agreed().get("/v1/accounts/" + account, fields);
     if (answer.status == 403 || answer.status == 404) {
         return {};
     }

@@ -3,6 +3,7 @@
 #include "tools/gateway/office/audit.h"
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/verdicts/monthly_sample.h"
+#include "tools/lib/verify/proven_batch.h"
 
 namespace tanji::assets {
 extern const std::string_view verifier_page;
@@ -51,14 +52,16 @@ Json read_batch_part(Gateway& gateway, Call& call) {
     return relayed(gateway.node().get(target, {{"Tanji-Purpose", "verification"}}));
 }
 
-// The root comes from the ledger, so nobody learns a sample before its batch is submitted.
+// The root comes from the receipt, so nobody learns a sample before its batch is submitted.
 Json prove_batch_draw(Gateway& gateway, Call& call) {
-    const client::Batch batch = gateway.node().read_batch(batch_to_verify(gateway, call));
-    audit_object(gateway, call, batch.id);
+    const std::string id = batch_to_verify(gateway, call);
+    const auto batch = tools::try_call([&] { return gateway.node().prove_batch(id); });
+    if (!batch) {
+        throw Problem(503, "node_unavailable", batch.error().translatable());
+    }
+    audit_object(gateway, call, id);
     const Bytes text = ledger::draw_text(
-        gateway.node().ledger().ledger,
-        CommandId::from_hex(batch.id).value(),
-        Hash::from_hex(required_text(batch.header, "records_root")).value()
+        gateway.node().ledger().ledger, batch->leaf.id, batch->header.records_root
     );
     return json_object({{"proof", sampling_key(gateway).prove(text).hex()}});
 }

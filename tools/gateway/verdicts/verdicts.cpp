@@ -1,9 +1,9 @@
-// Daily attestation by a program. It recomputes every waiting batch, and signs with the method
-// `program` unless a stop condition holds. It never rejects: a stopped batch waits for a person,
-// who gets an alarm daily. All waiting batches of a provider are examined before any is signed, so
-// that splitting a day into batches hides neither a person's total nor a deviation. A verdict needs
-// no outbox row, because a batch takes only one. The program ignores grants, which their grantor
-// attests. verdict_batches.h has the states of a batch.
+// Daily attestation by a program. It proves and recomputes every waiting batch, and signs with
+// the method `program` unless a stop condition holds. It never rejects: a stopped batch waits for a
+// person, who gets an alarm daily. All waiting batches of a provider are examined before any is
+// signed, so that splitting a day into batches hides neither a person's total nor a deviation. A
+// verdict needs no outbox row, because a batch takes only one. The program ignores grants, which
+// their grantor attests. verdict_batches.h has the states of a batch.
 
 #include "ledger/carbon/methodology/factor_set.h"
 #include "ledger/carbon/methodology/methodology.h"
@@ -17,6 +17,7 @@
 #include "tools/gateway/verdicts/verdict_reconciliation.h"
 #include "tools/lib/client/suggested_limits.h"
 #include "tools/lib/verify/objections.h"
+#include "tools/lib/verify/proven_batch.h"
 #include "tools/lib/verify/recheck.h"
 #include "tools/lib/verify/sampling.h"
 
@@ -242,10 +243,24 @@ private:
         return documents_[target];
     }
 
+    tools::ProvenBatch prove_listed(const client::Batch& batch) {
+        tools::ProvenBatch proven = gateway_.node().prove_batch(batch.id);
+        const ledger::BatchHeader& header = proven.header;
+        const std::string corrects = header.corrects ? header.corrects->hex() : "";
+        if (header.provider != provider_ || header.methodology != batch.methodology ||
+            header.factors != batch.factors || corrects != batch.corrects.value_or("") ||
+            header.count != batch.count || proven.leaf.time != batch.submitted_at) {
+            tools::fail(tools::Cause::unproven, tr("the node's list contradicts the receipt"));
+        }
+        return proven;
+    }
+
     // Recomputes the records into `examined`. Returns a reason to stop that needs no comparison
     // with other batches.
+    // Throws Failure as unproven unless the receipt proves the batch, its records and results.
     std::optional<VerdictStop> recompute(const client::Batch& batch, Examined& examined) {
         const std::string& id = batch.id;
+        const tools::ProvenBatch proven = prove_listed(batch);
         const Answer lines = gateway_.node().get("/v1/activities/" + id + "/records");
         if (lines.status == 403 || lines.status == 410) {
             return VerdictStop{
@@ -255,6 +270,9 @@ private:
         if (!lines.ok()) {
             throw lines.problem();
         }
+        auto parsed = tools::try_call([&] { return tools::parse_records(lines.text, id); });
+        auto records = std::move(parsed).value_or(std::vector<tools::ServedRecord>());
+        tools::check_records(proven, records);
         const auto methodology =
             ledger::read_methodology(document("methodologies", batch.methodology));
         const auto factors = ledger::read_factor_set(document("factors", batch.factors));
@@ -267,7 +285,6 @@ private:
         std::size_t counting = 0;
         const auto checked = tools::try_call([&] {
             const ledger::Methodology rules = tools::unwrap(tools::Cause::unproven, methodology);
-            auto records = tools::parse_records(lines.text, id);
             examined.scene = rules.by_interval ? "" : slug_of(batch.methodology);
             if (!batch.corrects) {  // a correction may keep a ride from before these checks
                 examined.impossible = find_impossible_rides(rules, records);
@@ -289,7 +306,7 @@ private:
             }
             return tools::recheck(
                 std::move(records),
-                batch.header,
+                proven.header_json,
                 rules,
                 tools::unwrap(tools::Cause::unproven, factors)
             );
@@ -364,7 +381,15 @@ private:
     void examine(const client::Batch& batch) {
         const std::string& id = batch.id;
         Examined examined{.shares = {provider_}};
-        const auto found = recompute(batch, examined);
+        const auto recomputed = tools::try_call([&] { return recompute(batch, examined); });
+        if (!recomputed && recomputed.error().cause == tools::Cause::unproven) {
+            // The batch may be right, so the next run examines it again.
+            const Message text =
+                tr("the trusted node does not prove them: {}", recomputed.error().translatable());
+            stop({id}, VerdictState::left, {"unproven", text});
+            return;
+        }
+        const std::optional<VerdictStop> found = tools::unwrap(recomputed);
         subtract_replaced(examined.shares, batch);
         const auto why = found ? found : exceeded_grams(examined.shares);
         // The public verdict has this report's digest. Without the salt, anybody could find the

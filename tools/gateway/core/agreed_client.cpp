@@ -1,0 +1,145 @@
+#include "tools/gateway/core/agreed_client.h"
+
+#include "tools/gateway/core/agreement.h"
+
+#include <array>
+#include <thread>
+
+namespace tanji::gateway {
+namespace {
+
+// The attempts then outlast an election, and the next probe of a trusted node that is back.
+constexpr std::chrono::milliseconds agreement_pause{700};
+
+JsonValue with_only(const JsonValue& object, AgreedClient::FieldNames fields) {
+    JsonValue::Object kept;
+    for (const std::string_view field : fields) {
+        const std::size_t dot = field.find('.');
+        const std::string_view name = field.substr(0, dot);
+        if (const JsonValue* value = object.find(name)) {
+            const bool is_part = dot != std::string_view::npos && value->object() != nullptr;
+            kept.push_back(
+                {std::string(name),
+                 is_part ? with_only(*value, std::array{field.substr(dot + 1)}) : *value}
+            );
+        }
+    }
+    return {std::move(kept)};
+}
+
+// Refusals agree on their codes. One node could still add any explanation.
+Answer common_answer(std::vector<Answer> answers) {
+    if (answers.front().is_proven || answers.front().ok()) {
+        return std::move(answers.front());
+    }
+    JsonValue::Object common = *answers.front().json.object();
+    std::erase_if(common, [&](const JsonMember& member) {
+        return std::ranges::any_of(answers, [&](const Answer& each) {
+            return to_canonical_text(member_of(each.json, member.name)) !=
+                   to_canonical_text(member.value);
+        });
+    });
+    JsonValue refusal{std::move(common)};
+    for (const auto& [name, usual] : {std::pair("detail", "code"), {"detail_zh", "detail"}}) {
+        if (refusal.find(name) == nullptr) {
+            JsonValue text = member_of(refusal, usual);
+            std::get<JsonValue::Object>(refusal.value).push_back({name, std::move(text)});
+        }
+    }
+    return answer_from(answers.front().status, std::move(refusal));
+}
+
+std::string without_signatures(std::string_view body) {
+    ledger::Envelope envelope = ledger::read_envelope(body).value();
+    envelope.signatures.clear();
+    return ledger::to_text(envelope);
+}
+
+}  // namespace
+
+// Successes agree if their texts are equal.
+Answer AgreedClient::decide(const Ask& ask, bool trusts_one) {
+    const bool has_fallback = pool_.has_fallback();
+    const auto ask_briefly = [&](const std::string& url) { return ask(url, false); };
+    Answer undecided;
+    for (int attempt = 0; attempt < agreement_attempts_max; ++attempt) {
+        NodePool::Urls voters = pool_.trusted_urls();
+        if (trusts_one) {
+            for (const std::string& url : std::exchange(voters, {})) {
+                Answer answer = ask(url, !has_fallback);
+                if (!answer.is_undecided()) {
+                    return answer;
+                }
+                undecided = std::move(answer);
+            }
+        }
+        std::ranges::copy(pool_.other_urls(), std::back_inserter(voters));
+        Poll poll = poll_nodes(voters, pool_.quorum(), ask_briefly, &Answer::text);
+        if (!poll.agreeing.empty()) {
+            std::ranges::for_each(poll.others, std::bind_front(&NodePool::demote, &pool_));
+            return common_answer(std::move(poll.agreeing));
+        }
+        if ((trusts_one && !has_fallback) || pool_.suspension()) {
+            break;
+        }
+        std::this_thread::sleep_for(agreement_pause);
+    }
+    return undecided;
+}
+
+Answer AgreedClient::read(std::string_view target, FieldNames fields, bool trusts_one) {
+    const NodePool::Request request = node_.getting(target, {});
+    std::optional<JsonValue> as_of;
+    const auto ask = [&](const std::string& url, bool may_wait) {
+        Answer answer = pool_.ask(url, request, may_wait);
+        if (!answer.ok()) {
+            return answer;
+        }
+        if (const JsonValue* time = answer.json.find("as_of"); time && pool_.is_trusted(url)) {
+            as_of = *time;
+        }
+        return answer_from(answer.status, with_only(answer.json, fields));
+    };
+    Answer answer = decide(ask, trusts_one);
+    if (answer.ok()) {
+        // A key that was added or revoked a moment ago has a time that this clock may not have
+        // reached.
+        const Json own = json_object({{"time", clock_ms() + ms_per_s}});
+        auto& members = std::get<JsonValue::Object>(answer.json.value);
+        members.push_back({"as_of", as_of ? std::move(*as_of) : json_of(own)});
+    }
+    return answer;
+}
+
+Answer AgreedClient::get(std::string_view target, FieldNames fields) {
+    return read(target, fields, true);
+}
+
+Answer AgreedClient::get_for_sale(std::string_view target, FieldNames fields) {
+    return read(
+        target, fields, !node_.has_host() || pool_.urls().size() == 1 || !pool_.names_trusted()
+    );
+}
+
+Answer AgreedClient::get_member(std::string_view member) {
+    constexpr std::array<std::string_view, 4> fields{"member", "status", "roles", "keys"};
+    return get("/v1/members/" + tools::query_value(member), fields);
+}
+
+Answer AgreedClient::dry_run(std::string_view target, std::string_view body) {
+    const std::string trial = fmt::format("{}?dry_run=true", target);
+    return decided_dry_run(decide([&](const std::string& url, bool may_wait) {
+        const std::string sent =
+            pool_.is_trusted(url) ? std::string(body) : without_signatures(body);
+        Answer answer = pool_.ask(url, node_.posting(trial, sent), may_wait);
+        return answer.ok() ? Answer{.status = 200} : answer;
+    }));
+}
+
+Answer AgreedClient::submit(std::string_view target, std::string_view body) {
+    return decide([&](const std::string& url, bool may_wait) {
+        return node_.submit_at(url, target, body, may_wait);
+    });
+}
+
+}  // namespace tanji::gateway
