@@ -266,12 +266,12 @@ describe('the outbox', () => {
     for (const [what, envelope] of Object.entries(wrong)) assert.equal(refusal(await send(envelope)), '401 peer_unknown', what);
 
     // The shop is a listed peer from now on, but not an operator.
-    await metro.restart({ peers: { shop: shop.url } });
     const { roles } = await city.get('/v1/members/shop');
     metro.node.intercept = async (asked, forward) => {
       const reply = await forward();
       return asked.path === '/v1/members/shop' ? { ...reply, body: { ...reply.body, roles: roles.filter(({ role }) => role !== 'operator') } } : reply;
     };
+    await metro.restart({ peers: { shop: shop.url } });
     assert.equal(refusal(await send(message({ from: 'shop' }, shop.key))), '401 peer_unknown');
     assert.equal(refusal(await send(message({ from: 'shop', do: 'dance' }, shop.key))), '404 message_unknown');
   });

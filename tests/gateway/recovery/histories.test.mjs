@@ -151,11 +151,12 @@ async function loseDatabases(some, firstWay) {
   for (const { gateway, isDetectable } of losses) {
     assert.ok((await gateway.recover(isDetectable ? '' : '--begin')).database, `${gateway.member} did not notice the loss`);
   }
-  const relinked = await linkAgain();
-  await repeat(journal.slice(0, firstStep), ...relinked);
-  await repeat(journal.slice(firstStep), ...some, ...relinked);
+  await repeat(journal.slice(firstStep), ...some);
   await checkUnharmed();
   for (const gateway of some) await finishRecovery(gateway);
+  // Lost links end only now.
+  for (const gateway of [wallet, metro]) assert.deepEqual(await gateway.jobs('endings'), []);
+  await repeat(journal, ...(await linkAgain()));
 }
 
 async function loseLedger() {

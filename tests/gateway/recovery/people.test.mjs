@@ -21,9 +21,24 @@ async function restore(gateway, backup) {
   await gateway.restore(backup);
   await compare();
   await gateway.finish();
+  await compare();
 }
 
 for (const restored of [wallet, metro]) {
+  test(`a rehearsed backup of ${restored.member} ends no link, and a finished recovery ends those that it lacks`, async () => {
+    const backup = await restored.backup();
+    const me = await person();
+    const [other, table] = restored === wallet ? [metro, 'links'] : [wallet, 'user_links'];
+    const reason = async () => (await other.sql(`SELECT reason FROM ${table} WHERE id = '${me.linkId}'`))[0].reason;
+    await restored.restore(backup);
+    await compare();
+    if (restored === metro) assert.equal(ok(await me.ask(`/v1/me/links/${me.linkId}`)).rides, null);
+    assert.match(JSON.stringify(await restored.recover()), /at least 1 card links that \w+ has and this database lacks/);
+    assert.equal(await reason(), null);
+    await restored.finish();
+    await until(async () => (await reason()) === 'lost');
+  });
+
   test(`after a restore of ${restored.member}, only the same account resumes a lost link, and loses no ride`, async () => {
     const [renewer, seller] = await people(2);
     const backup = await restored.backup();

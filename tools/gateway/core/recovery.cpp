@@ -241,8 +241,12 @@ std::optional<LostPeriod> last_restore(Gateway& gateway) {
     return marked_period(gateway, last_restore_mark);
 }
 
+std::optional<LostPeriod> open_restore(Gateway& gateway) {
+    return marked_period(gateway, open_restore_mark);
+}
+
 std::optional<LostPeriod> recovery_hold(Gateway& gateway) {
-    return is_careful(gateway) ? marked_period(gateway, open_restore_mark) : std::nullopt;
+    return is_careful(gateway) ? open_restore(gateway) : std::nullopt;
 }
 
 std::optional<TimeS> recovery_open_since(Gateway& gateway) {

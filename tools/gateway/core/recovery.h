@@ -86,7 +86,9 @@ void note_absence(Gateway& gateway, TimeS since);
 bool is_careful(Gateway& gateway);
 // The latest period that the database has lost, also if its recovery is finished.
 std::optional<LostPeriod> last_restore(Gateway& gateway);
-// That period, while its recovery is open and the gateway is careful. What the database had before
+// That period, while its recovery is open.
+std::optional<LostPeriod> open_restore(Gateway& gateway);
+// The same if the gateway is careful. What the database had before
 // its `until` may be outdated, and waits for a person.
 std::optional<LostPeriod> recovery_hold(Gateway& gateway);
 // When the open recovery, of database or ledger, was detected.

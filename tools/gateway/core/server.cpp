@@ -11,6 +11,7 @@
 #include "common/version/version.h"
 #include "ledger/base/text.h"
 #include "tools/gateway/core/database_watch.h"
+#include "tools/gateway/core/peers.h"
 #include "tools/gateway/core/registry.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/present_members.h"
@@ -35,6 +36,8 @@ constexpr std::size_t spare_requests = 256;
 // than 48 KiB.
 constexpr std::size_t keyless_body_bytes_max = 64UZ * 1024;
 constexpr TimeMs peer_message_life_max_ms = 600'000;
+// It has its own rate limits: see peers.h.
+constexpr std::string_view peer_route = "POST /v1/peer";
 constexpr std::uint32_t drain_ms = 15'000;
 
 std::string header_of(const api::Request& request, std::string_view name) {
@@ -80,7 +83,7 @@ bool needs_right_clock(std::string_view line, std::string_view scope) {
                                     : scope == "samples";
 }
 
-api::Route route_for(std::string_view line, bool needs_key) {
+api::Route route_for(std::string_view line, bool is_limited_by_address) {
     api::Route route;
     route.name = line;
     route.method = line.substr(0, line.find(' '));
@@ -94,7 +97,7 @@ api::Route route_for(std::string_view line, bool needs_key) {
     route.body = route.method == "POST"  ? api::BodyRule::fields
                  : route.method == "PUT" ? api::BodyRule::witness  // the rule for raw bytes
                                          : api::BodyRule::none;
-    route.bucket = needs_key ? api::Bucket::none : api::Bucket::ip;
+    route.bucket = is_limited_by_address ? api::Bucket::ip : api::Bucket::none;
     route.blocking = false;  // see listen()
     return route;
 }
@@ -111,6 +114,33 @@ void admit_staff(const Gateway::Office& office, Call& call, StaffRoles roles) {
 
 Problem origin_forbidden() {
     return {403, "origin_forbidden", tr("pages of this origin may not call the gateway")};
+}
+
+Problem peer_unknown() {
+    return {
+        401,
+        "peer_unknown",
+        tr("the message is not signed by a valid key of a known peer, or has expired")
+    };
+}
+
+// Whether a valid service key of this active member has signed the peer message.
+bool is_signed_by_peer(
+    const ledger::Envelope& envelope, const std::string& peer, const JsonValue& member
+) {
+    const ledger::EnvelopeSignature& signature = envelope.signatures.front();
+    const auto has_signed = [&](const JsonValue& each) {
+        if (each.text_in("keyid") != signature.keyid.hex() ||
+            !contains(words_of(each, "purposes"), "service")) {
+            return false;
+        }
+        const ledger::KeyRow key = tools::read_key(each, peer);
+        // A key that was revoked a moment ago has an end that this clock may not have reached.
+        return clock_ms() + ms_per_s < key.until &&
+               verify(key.key, dsse_message(peer_payload_type, envelope.payload), signature.sig);
+    };
+    return member.text_in("status") == "active" &&
+           std::ranges::any_of(list_of(member, "keys"), has_signed);
 }
 
 }  // namespace
@@ -134,60 +164,37 @@ JsonValue read_peer_message(const ledger::Envelope& envelope) {
 }
 
 Json Gateway::answer_peer(const Call& call) {
-    const auto check = [](bool holds) {
-        need(
-            holds,
-            401,
-            "peer_unknown",
-            tr("the message is not signed by a valid key of a known peer, or has expired")
-        );
-    };
     const auto envelope = ledger::read_any_envelope(to_canonical_text(call.body));
-    check(envelope.has_value());
-    const JsonValue message = read_peer_message(*envelope);
+    const JsonValue message = envelope ? read_peer_message(*envelope) : JsonValue();
     const std::string from = message.text_in("from");
+    const std::string verb = message.text_in("do");
     const TimeMs time = clock_ms();
     const auto not_after = static_cast<TimeMs>(number_of(message, "not_after"));
-    check(
-        message.text_in("ledger") == node_->ledger().ledger.hex() &&
-        message.text_in("to") == member() && outbox_->has_peer(from) && time < not_after &&
-        not_after <= time + peer_message_life_max_ms
-    );
-    const JsonValue sender = node_->read("/v1/members/" + tools::query_value(from));
-    const ledger::EnvelopeSignature& signature = envelope->signatures.front();
-    check(
-        sender.text_in("status") == "active" &&
-        std::ranges::any_of(
-            list_of(sender, "keys"),
-            [&](const JsonValue& each) {
-                if (each.text_in("keyid") != signature.keyid.hex() ||
-                    !contains(words_of(each, "purposes"), "service")) {
-                    return false;
-                }
-                const ledger::KeyRow key = tools::read_key(each, from);
-                // A key that was revoked a moment ago has an end that this clock may not have
-                // reached.
-                return time + ms_per_s < key.until &&
-                       verify(
-                           key.key,
-                           dsse_message(peer_payload_type, envelope->payload),
-                           signature.sig
-                       );
-            }
-        )
-    );
-    const auto handler = core_->peer_handlers.find(message.text_in("do"));
-    need(
-        handler != core_->peer_handlers.end(),
-        404,
-        "message_unknown",
-        tr("this gateway does not handle such messages")
-    );
-    const auto& [role, handle] = handler->second;
-    check(role.empty() || has_role(sender, role));
+    const auto handler = core_->peer_handlers.find(verb);
+    const bool is_handled = handler != core_->peer_handlers.end();
+    const std::string role = is_handled ? handler->second.first : "";
+    const auto is_verified = [&](bool reads_afresh) {
+        if (message.text_in("ledger") != node_->ledger().ledger.hex() ||
+            message.text_in("to") != member() || !outbox_->has_peer(from) || not_after <= time ||
+            not_after > time + peer_message_life_max_ms) {
+            return false;
+        }
+        const JsonValue sender = read_peer(*this, from, reads_afresh);
+        return is_signed_by_peer(*envelope, from, sender) &&
+               (role.empty() || has_role(sender, role));
+    };
+    // The peer may have a new key or role. The address pays for finding that out.
+    if (!is_verified(false)) {
+        charge_unverified_message(*this, call.address);
+        if (!is_verified(true)) {
+            throw peer_unknown();
+        }
+    }
+    need(is_handled, 404, "message_unknown", tr("this gateway does not handle such messages"));
+    charge_peer_message(*this, from, verb);
     const bool is_new = store_nonce(from + " " + message.text_in("nonce"), not_after / ms_per_s);
     need(is_new, 409, "message_replayed", tr("this message was received before"));
-    return handle({.from = from, .message = member_of(message, "body")});
+    return handler->second.second({.from = from, .message = member_of(message, "body")});
 }
 
 // In Prometheus's text format. The counters are those of all instances.
@@ -257,7 +264,8 @@ void Gateway::add_routes() {
         call.content_type = "text/plain; version=0.0.4";
         return Json::raw(metrics());
     });
-    route("POST /v1/peer", anyone, [this](Call& call) { return answer_peer(call); });
+    add_peer_limits(*this, core_->requests_a_second);
+    route(peer_route, anyone, [this](Call& call) { return answer_peer(call); });
     const auto run_named_jobs = [this](Call& call) {
         FieldReader in = call.fields();
         const std::vector<std::string> names = in.texts("jobs");
@@ -368,6 +376,9 @@ api::Response Gateway::answer(
                 "{}: {} {}: {}", endpoint.line, problem.status, problem.code, problem.detail.english
             ));
         }
+        if (problem.code == "rate_limited") {
+            response.with("Retry-After", "1");
+        }
         if (problem.code == "internal" || problem.code == "database_unavailable" ||
             problem.code == "node_unavailable") {
             problem.detail = tr("the gateway cannot complete the request now: try again later");
@@ -396,7 +407,7 @@ std::unique_ptr<Gateway::Listener> Gateway::listen(bool is_office) {
         }
         const bool needs_key =
             is_office ? endpoint.roles != staff_role::no_login : !endpoint.scope.empty();
-        api::Route added = route_for(endpoint.line, needs_key);
+        api::Route added = route_for(endpoint.line, !needs_key && endpoint.line != peer_route);
         added.handler = [this, &endpoint, is_office, &running = listener->running](
                             const api::RequestPtr& request, const api::Respond& respond
                         ) {

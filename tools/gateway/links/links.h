@@ -1,9 +1,9 @@
 // Links a provider's card to an account at a wallet operator, with signed consent. The provider
 // issues a single-use ticket, the holder signs it together with the consent text, and the operator
 // countersigns. The operator never learns the card, and the provider stores only its keyed hash. An
-// ended link never becomes live again: each gateway fetches its peers' endings, erasures and new
-// links nightly, and after every start, absence or loss. That repairs a restored backup of any age:
-// a link that one side has lost ends at both. With a new consent, the same account resumes it.
+// ended link never becomes live again. Comparing links with the peers (comparison.h) repairs a
+// restored backup of any age: a link that one side has lost ends at both. With a new consent, the
+// same account resumes it.
 
 #pragma once
 

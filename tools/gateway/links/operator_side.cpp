@@ -1,6 +1,8 @@
 // The wallet operator's side of a link: it checks that the consent is the account holder's,
 // countersigns it and sends it through the outbox. Phones and counters share the routes.
 
+#include "tools/gateway/core/bulkhead.h"
+#include "tools/gateway/core/peers.h"
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/links/sides.h"
@@ -10,13 +12,69 @@
 #include "tools/gateway/users/users.h"
 
 #include <algorithm>
+#include <chrono>
+#include <map>
+#include <mutex>
 #include <optional>
+#include <ranges>
+#include <set>
+#include <utility>
 
 namespace tanji::gateway {
 namespace {
 
 constexpr std::int64_t disputes_a_day = 10;
 constexpr std::size_t day_counts_max = 1'000;  // in a provider's status
+constexpr std::chrono::minutes status_kept{1};
+
+// Visits to the wallet ask providers for the status of links. They get a quarter of the calls to a
+// provider, so that linking finds room however many come, or however slowly it answers them.
+class LinkStatuses {
+public:
+    Answer ask(Gateway& gateway, const std::string& peer, const Json& request) {
+        std::unique_lock guard(mutex_);
+        Bulkhead& calls = calls_.try_emplace(peer, 16, 128).first->second;
+        guard.unlock();
+        const Bulkhead::Permit permit = calls.enter(std::chrono::seconds(2));
+        return permit ? gateway.outbox().ask_peer(peer, "status", request) : Answer();
+    }
+
+    void keep(const std::string& key, const Json& rides) {
+        const auto time = std::chrono::steady_clock::now();
+        const std::scoped_lock lock(mutex_);
+        if (time > swept_ + status_kept) {
+            std::erase_if(kept_, [&](const auto& each) { return each.second.until < time; });
+            swept_ = time;
+        }
+        kept_.insert_or_assign(key, Kept{rides, time + status_kept});
+    }
+
+    // Null after a minute.
+    Json kept(const std::string& key) {
+        const std::scoped_lock lock(mutex_);
+        const auto found = kept_.find(key);
+        const bool is_recent =
+            found != kept_.end() && std::chrono::steady_clock::now() <= found->second.until;
+        return is_recent ? found->second.rides : Json(nullptr);
+    }
+
+private:
+    struct Kept {
+        Json rides;
+        std::chrono::steady_clock::time_point until;
+    };
+
+    std::mutex mutex_;                       // guards what follows
+    std::map<std::string, Bulkhead> calls_;  // by provider
+    std::map<std::string, Kept> kept_;
+    std::chrono::steady_clock::time_point swept_;
+};
+
+// A provider can state any number. A day allows for its clock.
+TimeS start_stated_in(const JsonValue& answer) {
+    const auto latest = static_cast<std::uint64_t>(now() + 86'400);
+    return static_cast<TimeS>(std::min(number_of(answer, "since"), latest));
+}
 
 Json link_json(const UserLink& link) {
     return json_object(
@@ -44,10 +102,15 @@ UserLink link_in_path(Gateway& gateway, const User& user, const Call& call) {
 }
 
 // What the ticket's provider says about it: hint, text and first_day.
-JsonValue ask_about_ticket(Gateway& gateway, const std::string& ticket) {
+JsonValue ask_about_ticket(
+    Gateway& gateway, const std::string& account, const std::string& ticket
+) {
     const std::string provider = provider_of_ticket(ticket);
     if (!gateway.outbox().has_peer(provider)) {
         throw link_refusal("ticket_unknown");
+    }
+    if (!may_ask_peer_about(gateway, account)) {
+        throw rate_limited();
     }
     Answer details = gateway.outbox().ask_peer(provider, "show", json_object({{"ticket", ticket}}));
     FieldReader in(details.json);
@@ -82,7 +145,7 @@ Json preview_link(Gateway& gateway, const User& user, const Call& call) {
     FieldReader in = call.fields();
     const std::string ticket = in.text("ticket");
     in.finish();
-    const JsonValue details = ask_about_ticket(gateway, ticket);
+    const JsonValue details = ask_about_ticket(gateway, user.account, ticket);
     Json preview = json_object(
         {{"provider", provider_of_ticket(ticket)},
          {"kind", kind_of_ticket(details)},
@@ -112,7 +175,7 @@ Json preview_link(Gateway& gateway, const User& user, const Call& call) {
 
 // Stores the link and its message, unless the ticket is already in use here.
 void queue_consent(Gateway& gateway, const Consent& consent, const std::string& message) {
-    const JsonValue details = ask_about_ticket(gateway, consent.ticket);
+    const JsonValue details = ask_about_ticket(gateway, consent.account, consent.ticket);
     const std::string id = link_of_ticket(consent.ticket);
     const std::string envelope = gateway.node().sign(consent.envelope);
     gateway.db().transaction([&] {
@@ -160,9 +223,7 @@ void store_link_answer(Gateway& gateway, const Answer& answer, const std::string
         end_link(gateway, LinkSide::wallet, id, LinkState::lost);
     } else if (!answer.ok()) {
         delete_refused_link(gateway.db(), id);
-    } else if (const auto link = accept_user_link(
-                   gateway.db(), id, static_cast<TimeS>(number_of(answer.json, "since"))
-               )) {
+    } else if (const auto link = accept_user_link(gateway.db(), id, start_stated_in(answer.json))) {
         const Json event = user_link_event(gateway, id, link->peer, link->account);
         gateway.outbox().webhook("link.created", "operator " + id, event);
         gateway.count("links_created");
@@ -271,30 +332,35 @@ Json rides_in_status(const JsonValue& status) {
 }
 
 // Asks the link's provider. If that has ended the link, or has lost it with a restored backup, it
-// ends here too, and `link` is read again.
+// ends here too, and `link` is read again. A user who asks too often gets the last answer.
 Json ask_rides_of_link(Gateway& gateway, const User& user, UserLink& link, bool wants_days) {
-    const std::string id = link.id;
-    Json rides = nullptr;
-    if (!link.ended || may_keep_cover(link.state)) {
-        const std::string& peer = link.peer;
-        const Json request = json_object({{"link", id}, {"days", wants_days}});
-        const Answer status = wants_days
-                                  ? gateway.outbox().ask_peer_for_page(peer, "status", request)
-                                  : gateway.outbox().ask_peer(peer, "status", request);
-        const std::string_view lost = link_states().name(LinkState::lost);
-        const std::string reason = status.code() == "link_unknown"
-                                       ? std::string(lost)
-                                       : FieldReader(status.json).text_or("reason", "", 32);
-        if (!reason.empty() && (status.ok() || reason == lost)) {
-            gateway.db().transaction([&] {
-                end_link(gateway, LinkSide::wallet, id, reason, KnownTo::this_side);
-            });
-            link = link_of_user(gateway, user, id).value_or(link);
-        }
-        if (status.ok() && (!link.ended || number_of(status.json, "covers_until") > 0)) {
-            rides = rides_in_status(status.json);
-        }
+    if (link.ended && !may_keep_cover(link.state)) {
+        return nullptr;
     }
+    auto& statuses = gateway.state<LinkStatuses>();
+    const std::string id = link.id;
+    const std::string key = wants_days ? id + " days" : id;
+    if (!may_ask_peer_about(gateway, key)) {
+        return statuses.kept(key);
+    }
+    const Json request = json_object({{"link", id}, {"days", wants_days}});
+    const Answer status = wants_days
+                              ? gateway.outbox().ask_peer_for_page(link.peer, "status", request)
+                              : statuses.ask(gateway, link.peer, request);
+    const std::string_view lost = link_states().name(LinkState::lost);
+    const std::string reason = status.code() == "link_unknown"
+                                   ? std::string(lost)
+                                   : FieldReader(status.json).text_or("reason", "", 32);
+    if (!reason.empty() && (status.ok() || reason == lost)) {
+        gateway.db().transaction([&] {
+            end_link(gateway, LinkSide::wallet, id, reason, KnownTo::this_side);
+        });
+        link = link_of_user(gateway, user, id).value_or(link);
+    }
+    const bool has_rides =
+        status.ok() && (!link.ended || number_of(status.json, "covers_until") > 0);
+    Json rides = has_rides ? rides_in_status(status.json) : Json(nullptr);
+    statuses.keep(key, rides);
     return rides;
 }
 
@@ -353,74 +419,132 @@ Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
     return json_object({{"dispute", id}});
 }
 
-// This gateway's own signature proves whose link it was, but not that the consent still holds.
-void take_back_link(Gateway& gateway, const std::string& peer, const JsonValue& found) {
+// A link that only the provider has, with a consent that this gateway has signed.
+struct SignedLink {
+    UserLink link;
+    std::string consent;
+    std::string reason;  // empty: it is live at the provider
+};
+
+// Removes the link from `asked`. Throws 403 unless it was there, and this gateway has signed.
+SignedLink read_signed_link(
+    Gateway& gateway, const std::string& peer, const JsonValue& found, std::set<std::string>& asked
+) {
     FieldReader in(found);
     const Consent consent = read_consent(in.value("consent"), std::nullopt);
-    const std::string hint = in.text("hint", 16);
-    const TimeS since = in.integer("since", 0, time_s_max);
-    const std::string reason = in.text_or("reason", link_states().name(LinkState::lost), 32);
-    if (in.has_errors() || consent.provider != peer) {
+    SignedLink read{
+        .link =
+            {.id = link_of_ticket(consent.ticket),
+             .peer = peer,
+             .account = consent.account,
+             .kind = kind_of_ticket(found),
+             .hint = in.text("hint", 16),
+             .terms = consent.terms,
+             .since = start_stated_in(found)},
+        .consent = to_text(consent.envelope),
+        .reason = in.text_or("reason", "", 32),
+    };
+    if (in.has_errors() || consent.provider != peer || asked.erase(read.link.id) == 0) {
         throw link_refusal("consent_not_signed");
     }
     check_countersigned(gateway, consent, gateway.member());
-    const std::string id = link_of_ticket(consent.ticket);
-    const auto view = read_account(gateway, consent.account);
+    return read;
+}
+
+// Nothing if the provider did not answer. REQUIRES: at most `consents_per_message` links.
+std::optional<std::vector<SignedLink>> ask_for_consents(
+    Gateway& gateway, const std::string& peer, const std::vector<std::string>& ids
+) {
+    const Answer answer =
+        gateway.outbox().ask_peer(peer, "consents", json_object({{"links", ids}}));
+    if (!answer.ok() && answer.code() != "message_unknown") {  // release 0.4.0 returns no consents
+        return std::nullopt;
+    }
+    std::set<std::string> asked(ids.begin(), ids.end());
+    std::vector<SignedLink> links;
+    bool has_unsigned = false;
+    for (const JsonValue& found : std::views::take(list_of(answer.json, "data"), std::ssize(ids))) {
+        try {
+            links.push_back(read_signed_link(gateway, peer, found, asked));
+        } catch (const Problem& problem) {
+            if (problem.is_retryable()) {
+                throw;
+            }
+            has_unsigned = true;
+        }
+    }
+    if (has_unsigned) {
+        const Message text =
+            tr("{} has a link without a consent that this gateway has signed", peer);
+        gateway.alarm("links_lost", "unsigned " + peer, text);
+    }
+    return links;
+}
+
+// This gateway's own signature proves whose link it was, but not that the consent still holds.
+void take_back_link(Gateway& gateway, const SignedLink& found) {
+    const UserLink& link = found.link;
+    const auto view = read_account(gateway, link.account);
     Database& db = gateway.db();
     db.transaction([&] {
-        db.lock("erasure " + consent.account);
-        const UserLink link{
-            .id = id,
-            .peer = peer,
-            .account = consent.account,
-            .kind = kind_of_ticket(found),
-            .hint = hint,
-            .terms = consent.terms,
-            .since = since,
-        };
-        if (!insert_user_link(db, link, to_text(consent.envelope))) {
+        db.lock("erasure " + link.account);
+        if (!insert_user_link(db, link, found.consent)) {
             return;
         }
         if (view && view->state != "closed") {
             add_older_user(db, *view);
         }
-        end_link(gateway, LinkSide::wallet, id, reason, KnownTo::both_sides);
+        if (found.reason.empty()) {
+            end_link(gateway, LinkSide::wallet, link.id, LinkState::lost);
+        } else {
+            end_link(gateway, LinkSide::wallet, link.id, found.reason, KnownTo::both_sides);
+        }
         if (view && view->closed_at) {
-            end_links_of(gateway, consent.account);
+            end_links_of(gateway, link.account);
         }
         const TimeMs on_ledger = view ? view->erasure_asked_at.value_or(0) : 0;
-        const TimeS erased = std::max(on_ledger, last_user_erasure(db, consent.account)) / ms_per_s;
-        if (erased > 0 && erased + 1 >= since) {  // an erasure moves `since` to its next second
-            forget_rides_of(gateway, consent.account, erased);
+        const TimeS erased = std::max(on_ledger, last_user_erasure(db, link.account)) / ms_per_s;
+        // An erasure moves `since` to its next second.
+        if (erased > 0 && erased + 1 >= link.since.value()) {
+            forget_rides_of(gateway, link.account, erased);
         }
     });
 }
 
 }  // namespace
 
-bool take_back_links(Gateway& gateway, const std::string& peer, std::span<const std::string> ids) {
-    while (!ids.empty() && !gateway.is_stopping()) {
-        const auto page = ids.first(std::min(ids.size(), consents_per_message));
-        ids = ids.subspan(page.size());
-        const Json request = json_object({{"links", std::vector(page.begin(), page.end())}});
-        const Answer answer = gateway.outbox().ask_peer(peer, "consents", request);
-        if (!answer.ok()) {
-            return answer.code() == "message_unknown";  // release 0.4.0 returns no consents
+bool take_back_links(Gateway& gateway, const std::string& peer, const std::set<std::string>& ids) {
+    std::vector<std::string> page;
+    for (const std::string& id : ids) {
+        page.push_back(id);
+        if (page.size() < consents_per_message && id != *ids.rbegin()) {
+            continue;
         }
-        for (const JsonValue& found : list_of(answer.json, "data")) {
-            try {
-                take_back_link(gateway, peer, found);
-            } catch (const Problem& problem) {
-                if (problem.is_retryable()) {
-                    throw;
-                }
-                const Message text =
-                    tr("{} has a link without a consent that this gateway has signed", peer);
-                gateway.alarm("links_lost", "unsigned " + peer, text);
-            }
+        const auto links = ask_for_consents(gateway, peer, std::exchange(page, {}));
+        if (!links || gateway.is_stopping()) {
+            return false;
+        }
+        for (const SignedLink& link : *links) {
+            take_back_link(gateway, link);
         }
     }
-    return ids.empty();
+    return true;
+}
+
+// A provider can keep a consent that it has refused, whose link this database has deleted. But the
+// consent's text was stored with that link, and stays.
+std::optional<bool> has_consent_of_other_database(
+    Gateway& gateway, const std::string& peer, const std::set<std::string>& ids
+) {
+    std::vector<std::string> first(ids.begin(), ids.end());
+    first.resize(std::min(first.size(), consents_per_message));
+    const auto links = ask_for_consents(gateway, peer, first);
+    if (!links) {
+        return std::nullopt;
+    }
+    return std::ranges::any_of(*links, [&](const SignedLink& found) {
+        return !gateway.db().one("SELECT digest FROM terms WHERE digest = $1", {found.link.terms});
+    });
 }
 
 void tell_holder_of_ending(Gateway& gateway, const std::string& id, LinkState state) {
@@ -524,6 +648,7 @@ void forget_rides_of(Gateway& gateway, std::string_view account, TimeS at) {
 }
 
 void add_operator_links(Gateway& gateway) {
+    gateway.state<LinkStatuses>();
     using Handler = Json (*)(Gateway&, const User&, const Call&);
     const auto add =
         [&gateway](const char* method, const char* path, Handler phone, Handler counter) {

@@ -5,6 +5,7 @@
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/link_table/card_links.h"
 #include "tools/gateway/links/card_shapes.h"
+#include "tools/gateway/links/comparison.h"
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/links/scene_terms.h"
@@ -31,6 +32,7 @@ constexpr TimeS ticket_life_s = 600;
 constexpr std::int64_t cards_per_account_max = 3;  // and as many meters
 constexpr TimeS until_tolerance_s = 60;            // for the caller's clock
 constexpr Day status_days = 31;
+constexpr std::int64_t peer_disputes_a_day = 2'000;  // each is a webhook in the outbox
 constexpr TimeS relearning_s = 3'600;  // after a restore, until the peers have told their endings
 
 // The member of a request that has the number.
@@ -425,9 +427,9 @@ Json accept_consent(Gateway& gateway, const PeerCall& call) {
     FieldReader in = FieldReader(call.message).object("former");
     // Just after a restore, the operator may not know yet that its live link is lost.
     const auto lost = last_restore(gateway);
-    const TimeS live_since = lost && now() <= lost->until + relearning_s
-                                 ? in.integer("live_since", 0, time_s_max, 0)
-                                 : 0;
+    const bool may_be_unaware =
+        lost && (now() <= lost->until + relearning_s || has_untold_losses(gateway, call.from));
+    const TimeS live_since = may_be_unaware ? in.integer("live_since", 0, time_s_max, 0) : 0;
     const FormerLink former{
         .since = std::max(in.integer("since", 0, time_s_max, 0), live_since),
         .erased = in.integer("erased", 0, time_s_max, 0)
@@ -453,12 +455,16 @@ Json accept_consent(Gateway& gateway, const PeerCall& call) {
     return json_object({{"link", id}, {"since", since}});
 }
 
-// The link that the message names, if it is the sender's.
+// The link that the message names, if it is the sender's. `link_unknown` makes the operator end it,
+// so that answer waits until a recovery is finished.
 CardLink link_of_peer(Gateway& gateway, const PeerCall& call) {
     const std::string id = FieldReader(call.message).hex("link", link_id_digits);
     const auto links =
         find_card_links(gateway.db(), "WHERE id = $1 AND peer = $2", {id, call.from});
     if (links.empty()) {
+        need(
+            !recovery_hold(gateway), 409, "recovery_open", tr("the provider is restoring its data")
+        );
         throw link_refusal("link_unknown");
     }
     return links.front();
@@ -566,6 +572,8 @@ Json report_dispute(Gateway& gateway, const PeerCall& call) {
     const std::string id = in.hex("dispute", link_id_digits);
     const Dispute dispute = read_dispute(in);
     in.finish();
+    gateway.db().transaction([&] { gateway.limit("disputes:" + call.from, 1, peer_disputes_a_day); }
+    );
     const auto ride = gateway.db().one(
         "SELECT number FROM rides WHERE batch = $1 AND n = $2 AND link = $3",
         {dispute.batch, dispute.index, link}

@@ -8,7 +8,7 @@
 
 #include <cstdint>
 #include <optional>
-#include <span>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -34,16 +34,25 @@ bool end_link(
     Gateway& gateway, LinkSide side, const std::string& id, std::string_view reason, KnownTo known
 );
 
+// The body of the peer message `end`.
+Json ending_message(const std::string& id, std::string_view reason);
+void alarm_lost_links(Gateway& gateway, const std::string& peer);
+
 // The part of end_link() that stores a provider's ending, and deletes the rides that the consent no
 // longer covers.
 std::optional<EndedLink> end_provider_link(
     Gateway& gateway, const std::string& id, std::string_view reason
 );
 
-// At an operator: stores links that only the provider still has, as ended ones, and passes on their
-// accounts' erasures. Returns false if the provider did not answer. REQUIRES: outside a
-// transaction.
-bool take_back_links(Gateway& gateway, const std::string& peer, std::span<const std::string> ids);
+// At an operator: stores those of the provider's links whose consent this gateway has signed, as
+// ended ones. It has the provider end the live ones, and passes on their accounts' erasures.
+// Returns false if the provider did not answer. REQUIRES: outside a transaction.
+bool take_back_links(Gateway& gateway, const std::string& peer, const std::set<std::string>& ids);
+// At an operator: whether one of the provider's first links has a consent that this gateway has
+// signed, but not with this database. Nothing if the provider did not answer.
+std::optional<bool> has_consent_of_other_database(
+    Gateway& gateway, const std::string& peer, const std::set<std::string>& ids
+);
 // At an operator: sends the holder a message, unless they have ended the link themselves.
 void tell_holder_of_ending(Gateway& gateway, const std::string& id, LinkState state);
 

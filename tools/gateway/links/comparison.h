@@ -1,0 +1,28 @@
+// Compares this gateway's links with those of its providers and operators: nightly, and after every
+// start, absence or loss. It learns their endings and erasures, and has them end the live links
+// that it has lost.
+//
+// A peer's list is its unsigned word, so it changes only links that the two share:
+//
+// - A link that this gateway does not know is stored only with a consent that it has signed. Only
+//   such a consent can open a recovery, so a provider's gateway only raises an alarm.
+// - A comparison stops at 2,000 other unknown links, or after five minutes, and resumes after a
+//   pause.
+// - A careful gateway ends lost links only after a person has finished its recovery. So a backup
+//   that is started for a rehearsal ends none.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+#include <string>
+
+namespace tanji::gateway {
+
+// Whether this gateway was restored, and may not have told the peer yet which links it has lost.
+bool has_untold_losses(Gateway& gateway, const std::string& peer);
+
+// Registers the jobs, the steps of a recovery, and the peer messages `endings`, `end` and `forget`.
+void add_link_comparison(Gateway& gateway);
+
+}  // namespace tanji::gateway
