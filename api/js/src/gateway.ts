@@ -254,6 +254,17 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
     /** With the wallet's key unless stated. */
     login,
 
+    /** Ends the token at the gateway. A later call logs in again with the wallet's key, so delete that too. */
+    async logOut(): Promise<void> {
+      await loggingIn?.catch(() => undefined);
+      const token = session?.token;
+      session = undefined;
+      if (!token) return;
+      await send('/v1/logins/end', {}, token).catch((refusal: Refusal) => {
+        if (refusal.code !== 'token_invalid') throw refusal;
+      });
+    },
+
     /** Gives the wallet's account a login of another way, issuer or AppID. Only its first one can recover it. */
     addLogin: (proof: LoginProof): Promise<void> => bindLogin(proof, 'adds'),
 

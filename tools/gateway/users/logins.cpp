@@ -1,5 +1,5 @@
 // Logins by WeChat, OpenID Connect, the phone's key, and one tap on demo ledgers. Each yields a
-// token. Tokens and login attempts are authenticated by a MAC, so anonymous callers make the
+// token (tokens.h). Login attempts are authenticated by a MAC, so anonymous callers make the
 // gateway store only a few refusals an account. An attempt is recorded when it succeeds, which
 // prevents its replay.
 
@@ -9,14 +9,13 @@
 #include "tools/gateway/users/freezes.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/phones.h"
+#include "tools/gateway/users/tokens.h"
 #include "tools/gateway/users/user_table.h"
 #include "tools/gateway/users/users.h"
 
-#include <array>
 #include <atomic>
 #include <expected>
 #include <mutex>
-#include <sstream>
 #include <vector>
 
 namespace tanji::gateway {
@@ -25,13 +24,6 @@ namespace {
 using tools::query_value;
 
 constexpr std::string_view login_payload_type = "application/vnd.tanji.login+json";
-constexpr std::string_view token_prefix = "tw1.";
-constexpr std::string_view key_login_prefix = "key ";
-// The token of a stale session, or one with a union login, has a second line. Its purpose
-// differs, so older instances refuse it. A third line has the sealed phone number.
-constexpr std::string_view extended_token = "extended token";
-constexpr std::string_view stale_line = "stale";  // otherwise the line is the union login
-constexpr TimeS token_seconds = 3'600;
 constexpr TimeS attempt_seconds = 600;
 constexpr TimeS discovery_seconds = 3'600;
 // Later visits use the phone's key, so every OpenID login can demand a fresh authentication.
@@ -157,11 +149,7 @@ Credential need_attempt(Gateway& gateway, std::string_view way, std::string_view
 }
 
 void use_attempt(Gateway& gateway, const Credential& attempt) {
-    const auto added = gateway.db().run(
-        "INSERT INTO used_attempts (expires, id) VALUES ($1, $2) ON CONFLICT DO NOTHING",
-        {attempt.expires, attempt.content}
-    );
-    if (added == 0) {
+    if (!use_up_credential(gateway.db(), attempt)) {
         throw login_refused();
     }
 }
@@ -546,19 +534,7 @@ Session key_login(Gateway& gateway, FieldReader& in) {
             tr("This login has another account, or the account has another login")
         );
     });
-    return {.login = {}, .account = account};
-}
-
-std::string token_of(Gateway& gateway, const Session& session) {
-    const std::string first =
-        session.login.empty() ? std::string(key_login_prefix) + session.account : session.login;
-    std::string second = session.is_fresh ? session.union_login : std::string(stale_line);
-    second += session.phone.empty() ? "" : '\n' + seal_phone(gateway, session.phone);
-    const TimeS expires = session.began + token_seconds;
-    return std::string(token_prefix) +
-           (second.empty()
-                ? make_credential(gateway, "token", first, expires)
-                : make_credential(gateway, extended_token, first + '\n' + second, expires));
+    return {.login = {}, .account = account, .key = key};
 }
 
 Json log_in(Gateway& gateway, const Call& call) {
@@ -627,29 +603,17 @@ std::optional<Credential> check_credential(
     return is_valid ? read : std::nullopt;
 }
 
-Session session_of(Gateway& gateway, std::string_view token) {
-    const std::string_view text =
-        token.starts_with(token_prefix) ? token.substr(token_prefix.size()) : "";
-    auto read = check_credential(gateway, "token", text);
-    read = read ? read : check_credential(gateway, extended_token, text);
-    if (!read) {
-        throw Problem(401, "token_invalid", tr("You are not logged in. Log in again"));
-    }
-    std::istringstream lines(read->content);
-    std::array<std::string, 3> parts;
-    for (std::string& part : parts) {
-        std::getline(lines, part);
-    }
-    const auto& [first, second, phone] = parts;
-    const bool is_by_key = first.starts_with(key_login_prefix);
-    return {
-        .login = is_by_key ? "" : first,
-        .account = is_by_key ? first.substr(key_login_prefix.size()) : "",
-        .began = read->expires - token_seconds,
-        .union_login = second == stale_line ? "" : second,
-        .is_fresh = second != stale_line,
-        .phone = unseal_phone(gateway, phone),
-    };
+bool use_up_credential(Database& db, const Credential& credential) {
+    const std::int64_t added = db.run(
+        "INSERT INTO used_attempts (expires, id) VALUES ($1, $2) ON CONFLICT DO NOTHING",
+        {credential.expires, credential.content}
+    );
+    return added > 0;
+}
+
+bool is_used_up(Database& db, const Credential& credential) {
+    const char* const sql = "SELECT id FROM used_attempts WHERE expires=$1 AND id=$2";
+    return db.one(sql, {credential.expires, credential.content}).has_value();
 }
 
 std::optional<User> user_of_openid(Gateway& gateway, std::string_view openid) {
@@ -724,6 +688,7 @@ void add_logins(Gateway& gateway, FieldReader& in) {
             }
         });
     }
+    add_tokens(gateway);
     gateway.describe("logins", [&ways] { return Json(ways.names); });
     gateway.route("POST /v1/logins/begin", anyone, [&gateway](Call& call) {
         return begin_login(gateway, call);

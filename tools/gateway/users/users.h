@@ -57,8 +57,9 @@ struct Session {
     std::string union_login = {};  // see bindings.cpp; only if the login had no account
     bool is_fresh = true;          // the provider authenticated the person when it began
     std::string phone = {};        // the number that the provider has verified; see phones.h
+    std::string key = {};  // the phone's, after a login with it. Tokens of release 0.5.0 lack it
 };
-// Throws 401 `token_invalid`.
+// Throws 401 `token_invalid`, also for a token that has ended (tokens.h).
 Session session_of(Gateway& gateway, std::string_view token);
 // The digest that a recovery in this session has to name.
 std::string evidence_of(Gateway& gateway, const Session& session);
@@ -103,6 +104,10 @@ struct Credential;
 std::optional<Credential> check_credential(
     Gateway& gateway, std::string_view purpose, std::string_view text
 );
+// Records the content for as long as the credential is valid. Returns false if it was recorded
+// before.
+bool use_up_credential(Database& db, const Credential& credential);
+bool is_used_up(Database& db, const Credential& credential);
 
 void add_logins(Gateway& gateway, FieldReader& in);
 

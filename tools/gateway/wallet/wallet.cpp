@@ -113,9 +113,6 @@ void add_wallet(Gateway& gateway, FieldReader& in) {
     }
     gateway.describe("providers", [providers] { return Json(providers); });
 
-    gateway.authenticate("/v1/me", [&gateway](const Call& call) {
-        session_of(gateway, call.bearer);
-    });
     FieldReader login = in.object("login");
     add_logins(gateway, login);
     add_phone_check(gateway, login);

@@ -1,0 +1,91 @@
+// When a citizen's token ends before its hour is over: by signing out, and with its key.
+import assert from 'node:assert/strict';
+import { createHmac } from 'node:crypto';
+import fs from 'node:fs';
+import { afterEach, describe, test } from 'node:test';
+import { city, fresh, openId, sdk, wallet } from './city.mjs';
+import { overHttp, person, phone } from './people.mjs';
+
+const said = ({ status, body }) => `${status} ${body.code ?? ''}`.trim();
+const read = async (bearer) => said(await wallet.get('/v1/me', { as: null, bearer }));
+const change = async (bearer) => said(await wallet.post('/v1/me', {}, { as: null, bearer }));
+const signOut = async (bearer) => said(await wallet.post('/v1/logins/end', {}, { as: null, bearer }));
+const clientOf = (me) => sdk.openGateway(me.wallet, { url: wallet.url, request: overHttp, patienceMs: 0 });
+const lastToken = () => wallet.front.seen.findLast(({ path }) => path === '/v1/logins').answer.token;
+
+async function tokenOf(me, proof) {
+  await clientOf(me).login(proof);
+  return lastToken();
+}
+
+async function byOpenId(user) {
+  const { url, attempt } = await wallet.ok('/v1/logins/begin', { login: 'oidc' }, { as: null });
+  const { searchParams: back } = new URL(await openId.authorize(url, user));
+  return { login: 'oidc', code: back.get('code'), state: back.get('state'), attempt };
+}
+
+/** As release 0.5.0 made it, without a key or nonce. */
+function oldToken(line, expires) {
+  const withLength = (word) => [Buffer.from(word.length.toString(16).padStart(16, '0'), 'hex'), Buffer.from(word)];
+  const mac = (key, ...words) => createHmac('sha256', key).update(Buffer.concat(words.flatMap(withLength))).digest('hex');
+  const secret = mac(Buffer.from(fs.readFileSync(`${wallet.folder}/gateway.secret`, 'utf8'), 'hex'), 'tokens');
+  const content = Buffer.from(line).toString('base64url');
+  return `tw1.${content}.${expires}.${mac(secret, 'credential', 'wallet', 'token', content, `${expires}`)}`;
+}
+
+describe('tokens', () => {
+  afterEach(() => city.reset());
+
+  test('signing out ends that token for good, and no other', async () => {
+    const me = await person({ cards: [] });
+    const [first, second] = (await Promise.all([me.logIn(), me.logIn()])).map(({ body }) => body.token);
+    assert.equal(await signOut(first), '200');
+    await wallet.restart();
+    await wallet.runJobs('logins');
+    assert.deepEqual([await read(first), await change(first), await signOut(first)], Array(3).fill('401 token_invalid'));
+    assert.deepEqual([await read(second), await signOut(undefined)], ['200', '401 token_invalid']);
+  });
+
+  test('the SDK signs out, also twice', async () => {
+    const client = clientOf(await person({ cards: [] }));
+    await client.me();
+    const token = lastToken();
+    await client.logOut();
+    await client.logOut();
+    assert.equal(await read(token), '401 token_invalid');
+  });
+
+  test('removing a key ends its tokens and those of the login that it added: at once for changes, within a minute for reads', async () => {
+    const [me, second, finder] = [await person({ cards: [] }), await phone(), fresh()];
+    await clientOf(me).addLogin(await byOpenId(finder));
+    await me.wallet.addPhone(await second.wallet.join(me.account));
+    await second.wallet.removePhone(me.wallet.keyId);
+    await city.advance(86_400 - 1800);
+    const [changer, reader, added, kept] = [await tokenOf(me), await tokenOf(me), await tokenOf(me, await byOpenId(finder)), await tokenOf(second)];
+    const { token: first } = (await me.logIn()).body;
+    for (const token of [changer, reader, added]) assert.equal(await change(token), '200');
+
+    await city.advance(2000);
+    assert.deepEqual([await change(added), await change(changer), await read(reader)], Array(3).fill('401 token_invalid'));
+    wallet.node.down = true;
+    assert.deepEqual([await read(added), await read(changer), await read(reader)], Array(3).fill('401 token_invalid'));
+    assert.deepEqual([await read(kept), await change(first)], ['200', '200'], 'these need no node');
+  });
+
+  test("reads check a token's key at most once a minute", async () => {
+    const me = await person({ cards: [] });
+    const token = await tokenOf(me);
+    await city.advance(120);
+    wallet.node.seen = [];
+    for (let n = 0; n < 10; n++) assert.equal(await read(token), '200');
+    assert.equal(wallet.node.seen.filter(({ path }) => path === `/v1/accounts/${me.account}`).length, wallet.instances.length);
+  });
+
+  test('a token of release 0.5.0 works until it expires or signs out', async () => {
+    const me = await person({ cards: [] });
+    const [expiring, leaving] = [0, 1].map((n) => oldToken(`key ${me.account}`, Math.floor(Date.now() / 1000) + 3000 + n));
+    assert.deepEqual([await read(expiring), await change(expiring), await signOut(leaving), await read(leaving)], ['200', '200', '200', '401 token_invalid']);
+    await city.advance(3001);
+    assert.equal(await read(expiring), '401 token_invalid');
+  });
+});
