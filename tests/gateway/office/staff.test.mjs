@@ -74,6 +74,15 @@ describe('staff', () => {
     assert.equal((await logIn(person, await person.nextCode(), address)).status, 200);
   });
 
+  test('a code that the clock hint has confirmed does not log in when its time comes', async () => {
+    const person = await hire(office, 'clerk');
+    const step = Math.floor(Date.now() / 30_000) + 10;
+    assert.match((await logIn(person, codeOf(person.secret, step))).body.detail, /clocks/);
+    await city.advance(step * 30 - Math.floor(Date.now() / 1000));
+    assert.match((await logIn(person, codeOf(person.secret, step))).body.detail, /the code was used/);
+    assert.equal((await logIn(person, codeOf(person.secret, step + 1))).status, 200);
+  });
+
   test('a trivial password keeps working, but cannot be chosen, and a change ends the other sessions', async () => {
     const person = Object.assign(personAt(office), { password: '111111111111' });
     const { token } = await person.enrol(await invite(office, person.login, 'clerk'));

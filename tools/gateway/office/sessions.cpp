@@ -48,6 +48,10 @@ void need_not_held(bool is_held) {
     );
 }
 
+std::string revealed_step_id(std::int64_t staff, std::int64_t step) {
+    return fmt::format("revealed {} {}", staff, step);
+}
+
 // REQUIRES: inside a transaction.
 Json begin_session(Gateway& gateway, const Call& call, std::int64_t number) {
     const std::string token = "ts1." + to_base64url(random_bytes(32));
@@ -229,6 +233,18 @@ Staff staff_of_session(Gateway& gateway, const Call& call) {
 
 void end_sessions_of(Database& db, std::int64_t staff) {
     db.run("DELETE FROM sessions WHERE staff = $1", {staff});
+}
+
+void note_revealed_step(Database& db, std::int64_t staff, std::int64_t step) {
+    db.run(
+        "INSERT INTO login_failures (id, n, until) VALUES ($1, 1, $2) ON CONFLICT DO NOTHING",
+        {revealed_step_id(staff, step), step * totp_step_s + login_pause_s}
+    );
+}
+
+bool is_step_revealed(Database& db, std::int64_t staff, std::int64_t step) {
+    const char* const sql = "SELECT n FROM login_failures WHERE id = $1";
+    return db.one(sql, {revealed_step_id(staff, step)}).has_value();
 }
 
 void add_sessions(Gateway& gateway) {

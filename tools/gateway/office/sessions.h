@@ -15,6 +15,11 @@ namespace tanji::gateway {
 Staff staff_of_session(Gateway& gateway, const Call& call);
 void end_sessions_of(Database& db, std::int64_t staff);
 
+// A refusal has shown that a code belongs to this time step. The steps before it stay usable, so
+// that the person can log in as soon as the clock is corrected.
+void note_revealed_step(Database& db, std::int64_t staff, std::int64_t step);
+bool is_step_revealed(Database& db, std::int64_t staff, std::int64_t step);
+
 void add_sessions(Gateway& gateway);
 
 }  // namespace tanji::gateway

@@ -457,6 +457,9 @@ CodeCheck accept_totp_code(Gateway& gateway, const Row& person, const std::strin
     const std::int64_t number = person.integer("id");
     const std::string secret = gateway.decrypt("totp", person.text("totp"));
     if (const auto step = step_of_code(secret, code, now())) {
+        if (is_step_revealed(db, number, *step)) {
+            return {};
+        }
         const std::int64_t changed = db.run(
             "UPDATE staff SET totp_step = $2, wrong_codes = 0 WHERE id = $1 AND totp_step < "
             "$2 AND wrong_codes < $3 AND password = $4",
@@ -465,6 +468,7 @@ CodeCheck accept_totp_code(Gateway& gateway, const Row& person, const std::strin
         return {.is_accepted = changed == 1};
     }
     if (const auto step = step_of_code(secret, code, now(), clock_error_max_s / totp_step_s)) {
+        note_revealed_step(db, number, *step);
         const bool is_usable =
             *step > person.integer("totp_step") && person.integer("wrong_codes") < wrong_codes_max;
         return {.clock_error = is_usable ? std::abs(now() / totp_step_s - *step) * totp_step_s : 0};

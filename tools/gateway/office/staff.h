@@ -64,9 +64,10 @@ struct CodeCheck {
     bool is_accepted = false;
     TimeS clock_error = 0;  // if only the difference of the clocks refuses the code
 };
-// Uses up a one-time code, or counts a wrong one. A code from within ten minutes is not counted.
-// Also refuses if the login is locked, or was reset since `person` was read. REQUIRES: the password
-// was right.
+// Uses up a one-time code, or counts a wrong one. A code from within ten minutes is not counted,
+// but is used up too: the answer names the clocks, and so would confirm a guess before it becomes
+// valid. Also refuses if the login is locked, or was reset since `person` was read. REQUIRES: the
+// password was right.
 CodeCheck accept_totp_code(Gateway& gateway, const Row& person, const std::string& code);
 // Returns false if the login was reset or disabled since `person` was read.
 bool replace_staff_password(Database& db, const Row& person, const std::string& hash);
