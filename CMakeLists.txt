@@ -253,7 +253,7 @@ target_link_libraries(anchors PUBLIC ledger anchor PRIVATE files client Threads:
 add_custom_target(version_source
     COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUTPUT=${PROJECT_BINARY_DIR}
             -DNEXT=${PROJECT_VERSION} -DRELEASE=${tanji_is_release} -DANONYMOUS=$<CONFIG:Debug>
-            -P ${PROJECT_SOURCE_DIR}/common/version/version.cmake
+            -P ${PROJECT_SOURCE_DIR}/node/version/version.cmake
     BYPRODUCTS ${PROJECT_BINARY_DIR}/version.cpp ${PROJECT_BINARY_DIR}/package_version.cmake
     COMMENT "Looking up the version" VERBATIM)
 add_library(version STATIC ${PROJECT_BINARY_DIR}/version.cpp)
@@ -307,7 +307,7 @@ foreach(program tanjid tanjid-demo)
 endforeach()
 
 # Files that people edit. The node reads those too, so it uses only the C library.
-tanji_library(characters common/characters)
+tanji_library(characters node/characters)
 target_link_libraries(characters PUBLIC proof)
 
 # Translated messages, also about such files.
@@ -460,7 +460,7 @@ endif()
 
 # One command each for what nobody should do by hand.
 file(GLOB_RECURSE tanji_sources CONFIGURE_DEPENDS
-    api/*.h api/*.cpp common/*.h common/*.cpp consensus/*.h consensus/*.cpp ledger/*.h ledger/*.cpp
+    api/*.h api/*.cpp consensus/*.h consensus/*.cpp ledger/*.h ledger/*.cpp
     node/*.h node/*.cpp tests/*.h tests/*.cpp tools/*.h tools/*.cpp)
 add_custom_target(format
     COMMAND clang-format-19 -i ${tanji_sources}

@@ -1,10 +1,10 @@
 #include "node/build_info.h"
 
-#include "common/version/version.h"
 #include "ledger/base/json.h"
 #include "ledger/base/rules.h"
 #include "node/net/wire.h"
 #include "node/storage/directory.h"
+#include "node/version/version.h"
 
 #include <algorithm>
 

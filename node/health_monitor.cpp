@@ -1,6 +1,5 @@
 #include "node/health_monitor.h"
 
-#include "common/version/version.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/governance/terms.h"
 #include "ledger/state/execution/parsed_command.h"
@@ -8,6 +7,7 @@
 #include "node/setup/key_expiry.h"
 #include "node/setup/member_file.h"
 #include "node/storage/directory.h"
+#include "node/version/version.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

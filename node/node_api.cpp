@@ -1,11 +1,11 @@
 #include "node/node_api.h"
 
 #include "api/server/credentials.h"
-#include "common/version/version.h"
 #include "node/build_info.h"
 #include "node/identity.h"
 #include "node/setup/setup.h"
 #include "node/startup.h"
+#include "node/version/version.h"
 
 #include <algorithm>
 #include <thread>

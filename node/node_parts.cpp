@@ -1,6 +1,5 @@
 #include "node/node_parts.h"
 
-#include "common/version/version.h"
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "ledger/erasure/erased_history.h"
@@ -10,6 +9,7 @@
 #include "node/recovery/backup.h"
 #include "node/service/stopped_block.h"
 #include "node/setup/witness.h"
+#include "node/version/version.h"
 
 #include <algorithm>
 #include <utility>

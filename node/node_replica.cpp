@@ -1,12 +1,12 @@
 // The part of Node::Parts that wires up replication. It restores Raft from the log and the
 // superblock, and connects the event loop to the log writer and the apply thread. It also decides
 // on log compaction: which blocks a snapshot replaces, and which a lagging follower still needs.
-#include "common/version/version.h"
 #include "ledger/base/rules.h"
 #include "ledger/erasure/erased_history.h"
 #include "ledger/snapshot/stored_records.h"
 #include "node/node_parts.h"
 #include "node/replica/membership_change.h"
+#include "node/version/version.h"
 
 #include <algorithm>
 

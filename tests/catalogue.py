@@ -68,7 +68,7 @@ def is_sentence_of_importer(file: Path, text: str) -> bool:
 def faults() -> Iterator[str]:
     catalogue = entries()
     patterns = {english for _, english in catalogue}
-    used = {text for folder in ("common", "ledger") for _, _, text in literals(folder)}
+    used = {text for folder in ("ledger", "node/characters") for _, _, text in literals(folder)}
     used |= meanings() | {"syntax error"}  # of Boost.JSON
     yield from (f"packs: no entry for {text!r}" for text in sorted(meanings() - patterns))
     for file, before, text in literals("tools"):

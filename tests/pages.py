@@ -24,7 +24,7 @@ from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 
-code = ("api", "common", "consensus", "ledger", "node", "packs", "tests", "tools")
+code = ("api", "consensus", "ledger", "node", "packs", "tests", "tools")
 untranslated = ("docs/formats.md", "docs/rules.md", "docs/errors.md", "docs/reference/cli.md",
                 "docs/reference/routes.md", "docs/operating/settings.md", "docs/operating/metrics.md",
                 "docs/operating/log-events.md")

@@ -1,7 +1,7 @@
 #include "node/setup/config.h"
 
-#include "common/characters/characters.h"
 #include "node/base/file.h"
+#include "node/characters/characters.h"
 #include "node/setup/config_keys.h"
 #include "node/setup/setup.h"
 

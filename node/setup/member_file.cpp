@@ -1,10 +1,10 @@
 #include "node/setup/member_file.h"
 
-#include "common/characters/characters.h"
 #include "ledger/base/ids.h"
 #include "ledger/base/json.h"
 #include "ledger/log/checkpoint.h"
 #include "node/base/file.h"
+#include "node/characters/characters.h"
 
 #include <algorithm>
 #include <array>

@@ -1,11 +1,11 @@
 #include "node/setup/setup.h"
 
-#include "common/characters/characters.h"
 #include "ledger/governance/successor.h"
 #include "ledger/log/checkpoint.h"
 #include "ledger/log/sample.h"
 #include "ledger/state/execution/decoded_block.h"
 #include "node/base/file.h"
+#include "node/characters/characters.h"
 #include "node/setup/member_file.h"
 
 #include <algorithm>

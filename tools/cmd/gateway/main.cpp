@@ -1,7 +1,7 @@
 // The entry point of `tanji-gateway`. Its subcommands are in commands.h, and its manual page
 // and shell completions are generated from their declarations. A usage error exits with status 2.
 
-#include "common/version/version.h"
+#include "node/version/version.h"
 #include "tools/cmd/gateway/commands.h"
 #include "tools/cmd/manual/help_formatter.h"
 #include "tools/cmd/terminal/subcommand.h"

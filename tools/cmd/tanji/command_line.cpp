@@ -1,6 +1,6 @@
 #include "tools/cmd/tanji/command_line.h"
 
-#include "common/version/version.h"
+#include "node/version/version.h"
 #include "tools/cmd/manual/help_formatter.h"
 #include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/founding/commands.h"

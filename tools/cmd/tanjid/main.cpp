@@ -2,8 +2,8 @@
 // manual page and shell completions are generated from the same declarations. A usage error exits
 // with status 2.
 
-#include "common/version/version.h"
 #include "node/build_info.h"
+#include "node/version/version.h"
 #include "tools/cmd/manual/help_formatter.h"
 #include "tools/cmd/manual/manual.h"
 #include "tools/cmd/tanjid/commands.h"

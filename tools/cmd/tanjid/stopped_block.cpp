@@ -6,7 +6,6 @@
 #include "node/service/stopped_block.h"
 
 #include "api/client/client.h"
-#include "common/version/version.h"
 #include "ledger/base/json.h"
 #include "ledger/ledger.h"
 #include "ledger/log/batch.h"
@@ -19,6 +18,7 @@
 #include "node/setup/config.h"
 #include "node/storage/crash_marker.h"
 #include "node/storage/startup.h"
+#include "node/version/version.h"
 #include "tools/cmd/tanjid/commands.h"
 #include "tools/cmd/tanjid/config_commands.h"
 #include "tools/cmd/tanjid/stopped_node.h"

@@ -1,12 +1,12 @@
 #include "tools/cmd/tanjid/stopped_node.h"
 
-#include "common/version/version.h"
 #include "ledger/base/json.h"
 #include "ledger/state/rocks/rocks_store.h"
 #include "ledger/state/store/rows.h"
 #include "node/base/file.h"
 #include "node/snapshot/folder.h"
 #include "node/telemetry/access_log.h"
+#include "node/version/version.h"
 
 #include <algorithm>
 #include <utility>

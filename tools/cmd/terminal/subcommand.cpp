@@ -1,6 +1,6 @@
 #include "tools/cmd/terminal/subcommand.h"
 
-#include "common/version/version.h"
+#include "node/version/version.h"
 #include "tools/cmd/manual/manual.h"
 
 #include <type_traits>

@@ -8,8 +8,8 @@
 #include "api/server/server.h"
 
 #include "api/server/credentials.h"
-#include "common/version/version.h"
 #include "ledger/base/text.h"
+#include "node/version/version.h"
 #include "tools/gateway/core/database_watch.h"
 #include "tools/gateway/core/peers.h"
 #include "tools/gateway/core/registry.h"

@@ -1,6 +1,6 @@
 #include "tools/lib/text/edited_text.h"
 
-#include "common/characters/characters.h"
+#include "node/characters/characters.h"
 
 #include <optional>
 

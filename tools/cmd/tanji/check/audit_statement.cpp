@@ -1,8 +1,8 @@
 #include "tools/cmd/tanji/check/audit_statement.h"
 
-#include "common/version/version.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/parties/scheme.h"
+#include "node/version/version.h"
 #include "tools/cmd/tanji/check/form.h"
 #include "tools/cmd/tanji/check/wording.h"
 #include "tools/lib/base/files.h"

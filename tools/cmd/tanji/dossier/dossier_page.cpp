@@ -1,6 +1,5 @@
 #include "tools/cmd/tanji/dossier/dossier_page.h"
 
-#include "common/version/version.h"
 #include "ledger/anchor/chain_reference.h"
 #include "ledger/anchor/evm_proof.h"
 #include "ledger/carbon/activities/commands.h"
@@ -8,6 +7,7 @@
 #include "ledger/log/batch.h"
 #include "ledger/log/command.h"
 #include "ledger/verify/audit/replay_leaf.h"
+#include "node/version/version.h"
 #include "tools/cmd/tanji/check/anchor_check.h"
 #include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/check/form.h"

@@ -1,7 +1,7 @@
 #include "tools/cmd/tanji/reading/reading.h"
 
-#include "common/version/version.h"
 #include "ledger/base/json.h"
+#include "node/version/version.h"
 #include "tools/cmd/tanji/activities/activities.h"
 #include "tools/cmd/tanji/activities/row_list.h"
 #include "tools/cmd/tanji/check/anchor_trust.h"

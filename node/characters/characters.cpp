@@ -1,4 +1,4 @@
-#include "common/characters/characters.h"
+#include "node/characters/characters.h"
 
 #include <algorithm>
 #include <array>
