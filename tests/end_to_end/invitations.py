@@ -3,6 +3,7 @@
 
     tests/story tests/end_to_end/invitations.py PROGRAMS
 """
+import contextlib
 import http.client
 import http.server
 import json
@@ -14,6 +15,7 @@ import subprocess
 import sys
 import tempfile
 import threading
+import tomllib
 import urllib.request
 from pathlib import Path
 
@@ -92,6 +94,9 @@ def plans():
         ('["merchant"]', '["registrar"]', "only one member"),
         ('["merchant"]', '["shop"]', "shop is not a role"),
         ('["merchant"]', '["operator"]', "cafe needs a node"),
+        ('"city" }', '"metro" }', "cafe: its host metro runs no node"),
+        ('"city" }', '"nobody" }', "no member nobody"),
+        ("node =", 'host = "city", node =', "city runs a node, so it needs no host"),
         ("cafe =", '"../cafe" =', "cannot name a member"),
         ("127.0.0.1", "city.example", "city needs an address"),
         ("port = 8440", 'url = "https://a.example; x"', "certco needs an address"),
@@ -136,6 +141,35 @@ def plans():
     for encoding in ("utf-8-sig", "utf-16", "gbk", "utf-8"):
         Path("plan.toml").write_bytes(plan().replace("\n", "\r\n").encode(encoding))
         repeats("plan", "invite")
+
+
+def hosts():
+    """Metro runs a second node here, which is not the plan's first."""
+    os.mkdir("hosts")
+    text = plan().replace('"SZMC", host = "city"', f'"SZMC", node = "127.0.0.1:{PORT + 4}"')
+    city, metro = (f"http://127.0.0.1:{port}" for port in (PORT, PORT + 3))
+    for folder, named, host, nodes, warning in [
+        ("registrar", 'host = "city", ', "city", [city, metro], None),
+        ("provider", 'host = "metro", ', "metro", [metro, city], "certco trusts the node of the provider metro"),
+        ("unnamed", "", "city", [city, metro], "certco has no node and names no host"),
+    ]:
+        os.mkdir(f"hosts/{folder}")
+        with contextlib.chdir(f"hosts/{folder}"):
+            Path("plan.toml").write_text(text.replace('host = "city", ', named))
+            said = found("invite", warning or "")
+            assert warning or "trusts the node" not in said, said
+            for member in MEMBERS:
+                found(join(member))
+            for member, listed in ("certco", nodes), ("metro", [metro, city]), ("city", [city, metro]):
+                settings = tomllib.loads(Path(member, "gateway/gateway.toml").read_text())
+                assert (settings["nodes"], settings["trusted_nodes"]) == (listed, listed[:1]), (folder, member)
+                assert settings["office"]["node"] == listed[0]
+            assert f"Host: {host}, {nodes[0]}" in Path("certco.secrets.txt").read_text()
+            assert "Host:" not in Path("metro.secrets.txt").read_text()
+            found("assemble " + " ".join(f"{member}.reply.json" for member in MEMBERS))
+            document = refused("approve founding.json --dir certco", warning or "")
+            assert f"votes on decisions\n      runs no node, and trusts that of its host {host}" in document
+    shutil.rmtree("hosts")
 
 
 def invitations():
@@ -207,7 +241,7 @@ def approvals():
 
 
 def changed_plans():
-    plan("port = 8440", 'port = 8440, node = "127.0.0.1:8441"')
+    plan('host = "city", port = 8440', 'port = 8440, node = "127.0.0.1:8441"')
     refused("assemble", "let certco join again")
     found("invite")
     refused(join("certco"), "approved another ledger")
@@ -395,6 +429,7 @@ with tempfile.TemporaryDirectory() as work:
     os.environ.update(TANJI_DRAIN_DELAY_S="0")
     os.chdir(work)
     plans()
+    hosts()
     invitations()
     approvals()
     changed_plans()

@@ -382,6 +382,9 @@ std::string Document::in_words(std::string_view language) const {
         values[name] += "\n  " + line.in(language);
     };
     for (const PlannedMember& member : plan.members) {
+        if (member.node.empty()) {
+            values["if_hosted"] = "";
+        }
         list("member_list", tr("{} {} {}", member.slug, both(member.name), member.url));
         const auto detail = [&](const Message& line) {
             list("member_list", Message("    ") + line);
@@ -401,9 +404,11 @@ std::string Document::in_words(std::string_view language) const {
             detail(tr("gives bonus points, which need no verifier"));
         }
         detail(member.governs() ? tr("votes on decisions") : tr("has no vote"));
-        if (!member.node.empty()) {
-            detail(tr("runs a node at {}, which stores all private records", member.node));
-        }
+        detail(
+            member.node.empty()
+                ? tr("runs no node, and trusts that of its host {}", member.host)
+                : tr("runs a node at {}, which stores all private records", member.node)
+        );
         for (const std::string& network : member.front_proxies) {
             detail(tr("trusts a proxy at {}", network));
         }

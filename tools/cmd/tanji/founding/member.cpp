@@ -102,13 +102,11 @@ void add_office_values(Values& values, const Plan& plan, const PlannedMember& se
             readers.push_back(other.slug);
         }
     }
-    // A node that this member runs, or else one that a browser reaches.
-    const std::string node = self.node.empty() ? plan.node_urls().front() : self.node_url();
     values.insert(
         {{"if_office", ""},
          {"office_listen", self.local(11)},
          {"office_origin", self.office_origin()},
-         {"office_node", node},
+         {"office_node", plan.member(self.host).node_url()},
          {"share_with", Json(readers).text()}}
     );
     // With several apps, a clerk hands out the bare code, which each of them reads.
@@ -151,17 +149,19 @@ Values settings_of(const Plan& plan, const PlannedMember& self) {
     if (self.grants()) {
         values["if_grants"] = "";
     }
-    std::vector<std::string> nodes = plan.node_urls();
-    set("origins", nodes);
-    if (!self.node.empty()) {
-        std::erase(nodes, self.node_url());
-        nodes.insert(nodes.begin(), "http://" + self.local(0));
+    const std::vector<std::string> nodes = plan.node_urls_for(self);
+    set("nodes", nodes);
+    set("trusted_nodes", std::array{nodes.front()});
+    values["node_list"] = fmt::to_string(fmt::join(nodes, ","));
+    set("origins", plan.node_urls());
+    if (self.node.empty()) {
+        values.insert({{"if_hosted", ""}, {"host_member", self.host}, {"host_url", nodes.front()}});
+    } else {
         values["if_node"] = "";
         set("peer_listen",
             self.node.starts_with("127.") ? self.node
                                           : "0.0.0.0" + self.node.substr(self.node.find(':')));
     }
-    set("nodes", nodes);
     if (self.has_gateway()) {
         values.insert(
             {{"if_gateway", ""}, {"listen", self.local(10)}, {"gateway_url", self.gateway_url()}}

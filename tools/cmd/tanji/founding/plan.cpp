@@ -129,6 +129,7 @@ PlannedMember read_member(JsonReader& in, const JsonMember& json) {
         }
     }
     member.node = optional("node");
+    member.host = optional("host");
     member.url = as_origin(optional("url"));
     member.office_url = as_origin(optional("office_url"));
     member.port = json.value.find("port") != nullptr ? in.integer("port", 1, 65'525) : 8460;
@@ -274,6 +275,38 @@ void check_node_addresses(const Plan& plan) {
     }
 }
 
+// Plans of earlier releases name no host, and their members used the first node.
+void choose_host(Plan& plan, PlannedMember& member) {
+    const auto runs_node = [](const PlannedMember& each) { return !each.node.empty(); };
+    if (runs_node(member)) {
+        if (!member.host.empty()) {
+            fail("{} runs a node, so it needs no host", member.slug);
+        }
+        member.host = member.slug;
+        return;
+    }
+    if (member.host.empty()) {
+        member.host = std::ranges::find_if(plan.members, runs_node)->slug;
+        plan.warnings.push_back(
+            tr("{} has no node and names no host, so it trusts the node of {}",
+               member.slug,
+               member.host)
+        );
+    }
+    const PlannedMember& host = plan.member(member.host);
+    if (!runs_node(host)) {
+        fail("{}: its host {} runs no node", member.slug, host.slug);
+    }
+    if (member.is("verifier") && host.is("provider")) {
+        plan.warnings.push_back(
+            tr("the verifier {} trusts the node of the provider {}, which could hide objections "
+               "from it: choose another host",
+               member.slug,
+               host.slug)
+        );
+    }
+}
+
 void check_members(Plan& plan) {
     check_node_addresses(plan);
     const bool is_on_one_machine = std::ranges::all_of(plan.members, [](const auto& member) {
@@ -312,6 +345,9 @@ void check_members(Plan& plan) {
             std::ranges::count_if(plan.members, &PlannedMember::governs), ledger::voters_max
         )) {
         fail("at most {} founders can govern: admit the others later", ledger::voters_max);
+    }
+    for (PlannedMember& member : plan.members) {
+        choose_host(plan, member);  // there is a node, because an operator runs one
     }
     if (plan.node_urls().size() < 3) {
         plan.risks.emplace(
@@ -608,6 +644,14 @@ std::vector<std::string> Plan::node_urls() const {
             urls.push_back(each.node_url());
         }
     }
+    return urls;
+}
+
+std::vector<std::string> Plan::node_urls_for(const PlannedMember& self) const {
+    const std::string trusted = member(self.host).node_url();
+    std::vector<std::string> urls = node_urls();
+    std::erase(urls, trusted);
+    urls.insert(urls.begin(), self.node.empty() ? trusted : "http://" + self.local(0));
     return urls;
 }
 

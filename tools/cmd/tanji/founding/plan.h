@@ -27,6 +27,7 @@ struct PlannedMember {
     Message name;
     std::vector<std::string> roles;
     std::string node;               // its peer address, or empty
+    std::string host;               // the member whose node it trusts: itself, if it runs one
     std::string url;                // empty: reachable only on its own machine
     std::string office_url;         // empty: likewise
     bool may_have_office = false;   // plans of 0.3.0 found none
@@ -90,6 +91,8 @@ struct Plan {
     const PlannedMember& member(const std::string& slug) const;
     std::vector<std::string> with_role(std::string_view role) const;
     std::vector<std::string> node_urls() const;
+    // The same as this member reaches them, with that of its host first.
+    std::vector<std::string> node_urls_for(const PlannedMember& self) const;
 };
 
 // Both fail if the plan is invalid, or has a risk that it does not accept.
