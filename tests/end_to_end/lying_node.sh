@@ -116,9 +116,11 @@ for words in swallow replay no_quorum changed_leaf more_points refused; do
 done
 
 reserve
-lie relabel
-said 4 confirm "$code" --key till.key --node "$liar,$TANJI_NODE"
-has 'name different goods'
+for words in relabel other_shop; do
+    lie "$words"
+    said 4 confirm "$code" --key till.key --node "$liar,$TANJI_NODE"
+    has 'disagree about the goods'
+done
 lie other_ledger
 said 4 confirm "$code" "${till[@]}"
 has 'not the pinned one'

@@ -51,12 +51,14 @@ def lie_about_read(request, lie, batch):
         return status, text.replace(batch, asked[1])
     path = f"/v1/activities/{batch}/records" if lie == "other_records" and "/records" in request.path else request.path
     status, text = forward(request, path, None)
-    if path.startswith("/v1/redemptions/"):  # the real node refuses a read grant for another ledger
-        status, text = redemptions[path] = redemptions[path] if lie == "other_ledger" else (status, text)
+    if path.startswith("/v1/redemptions/"):  # the real node refuses a read grant for another ledger or shop
+        status, text = redemptions[path] = redemptions[path] if lie.startswith("other_") else (status, text)
     if lie == "capped" and "/records" in path:
         text = re.sub(r'"outcome":"counted","ug":"\d+"', '"outcome":"capped","ug":"0"', text, count=1)
     elif lie == "relabel":
         text = text.replace('"quantity":1,', '"quantity":5,')
+    elif lie == "other_shop" and path.startswith("/v1/keys/"):
+        text = text.replace('"owner":"cafe"', '"owner":"metro"')
     elif lie == "other_ledger" and path == "/v1/ledger":
         text = text.replace(json.loads(text)["ledger"], "1" * 64)
     return status, text

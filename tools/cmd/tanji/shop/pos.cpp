@@ -330,12 +330,16 @@ bool compare_goods(
         if (reply && goods_fields(*reply) == goods_fields(said)) {
             return true;
         }
-        differing = reply || reply.error().cause == Exit::not_found ? url : differing;
+        // The first node named the shop for the read grant, so it could provoke a refusal here. A
+        // token is valid at one node only.
+        const bool refuses = !reply && reply.error().cause != Exit::unavailable &&
+                             !reply.error().code.empty() && tool.token_file.empty();
+        differing = reply || refuses ? url : differing;
     }
     if (!differing.empty()) {
         fail(
             Exit::unproven,
-            tr("{} and {} name different goods, so one of them is wrong. Hand over nothing",
+            tr("{} and {} disagree about the goods, so one of them is wrong. Hand over nothing",
                remote.url(),
                differing)
         );

@@ -42,8 +42,8 @@ client::Redemption fetch_redemption(PosSession& counter, const CommandId& redemp
 
 // No receipt proves to a merchant which goods were reserved, so one node could relabel a cheap
 // order. This compares `said`, the current node's reply for `target`, with the other nodes of
-// --node until one agrees about the goods. Fails as unproven if all that answer differ. Warns if
-// none answers, unless the current node runs on this machine. Returns whether one agrees.
+// --node until one agrees about the goods. Fails as unproven if all that answer differ or refuse.
+// Warns if none answers, unless the current node runs on this machine. Returns whether one agrees.
 bool compare_goods(
     const CliContext& tool,
     const Remote& remote,
