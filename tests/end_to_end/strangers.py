@@ -145,8 +145,7 @@ class Strangers:
     # --- commands ---
 
     def run(self, program, *words):
-        environment = {name: value for name, value in os.environ.items() if not name.startswith(("TANJI_", "XDG_"))}
-        environment.update(HOME=str(self.folder), TANJI_NODE=f"http://127.0.0.1:{self.port}")
+        environment = {**os.environ, "HOME": str(self.folder), "TANJI_NODE": f"http://127.0.0.1:{self.port}"}
         done = subprocess.run([self.programs / program, *map(str, words)], capture_output=True, text=True,
                               env=environment, cwd=self.folder, stdin=subprocess.DEVNULL, check=False)
         check(done.returncode == 0, f"{program} {words}: {done.stdout}{done.stderr}")
