@@ -72,7 +72,7 @@ JsonValue read_peer(Gateway& gateway, const std::string& peer, bool is_fresh) {
         return *known;  // another thread has read it meanwhile
     }
     const auto until = std::chrono::steady_clock::now() + peer_keys_kept;
-    const Answer answer = gateway.node().get("/v1/members/" + tools::query_value(peer));
+    const Answer answer = gateway.agreed().get_member(peer);
     if (!answer.ok() && answer.status != 404) {
         throw answer.problem();
     }

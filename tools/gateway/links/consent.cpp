@@ -3,6 +3,7 @@
 #include "tools/gateway/links/links.h"
 
 #include <algorithm>
+#include <array>
 
 namespace tanji::gateway {
 
@@ -126,7 +127,8 @@ Consent read_consent(const JsonValue& envelope, const std::optional<Hash>& ledge
 void check_countersigned(Gateway& gateway, const Consent& consent, const std::string& member) {
     const auto& signatures = consent.envelope.signatures;
     const KeyId last = signatures.empty() ? KeyId() : signatures.back().keyid;
-    const Answer key = gateway.node().get("/v1/keys/" + last.hex());
+    constexpr std::array<std::string_view, 2> fields{"owner", "public"};
+    const Answer key = gateway.agreed().get("/v1/keys/" + last.hex(), fields);
     if (!key.ok() && key.status != 404) {
         throw key.problem();
     }

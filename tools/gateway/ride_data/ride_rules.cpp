@@ -270,7 +270,7 @@ std::map<std::string, EarningPeriods> earning_periods(Gateway& gateway) {
 
 std::int64_t report_within_days(Gateway& gateway) {
     return gateway.state<RideSetup>()
-        .all_rules(gateway)
+        .last_valid_rules(gateway)
         .front()
         ->versions.front()
         .report_within_days;

@@ -119,8 +119,8 @@ std::string withdrawal_mark(const std::string& methodology);
 // By the keys of the scenes. REQUIRES: outside a transaction.
 std::map<std::string, EarningPeriods> earning_periods(Gateway& gateway);
 
-// The reporting deadline of the first scene's methodology. REQUIRES: outside a transaction, because
-// it may ask a node.
+// The reporting deadline of the first scene's methodology, as last loaded if no trusted node
+// answers. REQUIRES: outside a transaction, because it may ask one.
 std::int64_t report_within_days(Gateway& gateway);
 
 }  // namespace tanji::gateway
