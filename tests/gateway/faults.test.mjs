@@ -184,14 +184,15 @@ describe('faults', () => {
     const released = new Promise((resolve) => (release = resolve));
     metro.front.intercept = (_, forward) => (held++, released.then(() => forward()));
     wallet.node.intercept = ({ path }, forward) => (path.startsWith('/v1/offers/') ? released.then(() => forward()) : forward());
-    const pages = Array.from({ length: 140 }, () => ask(`/v1/me/links/${me.links.metro}`).finally(() => answered++));
+    const preview = () => wallet.post('/v1/me/links/preview', { ticket: `metro.${fresh()}` }, { bearer: me.token, ...first });
+    const pages = Array.from({ length: 140 }, () => preview().finally(() => answered++));
     const user = `u${fresh()}`;
     await wallet.ok('/v1/users', { user, policy: (await wallet.ok('/v1/gateway')).policy.digest, over_14: true });
     const orders = Array.from({ length: 70 }, () => wallet.post('/v1/redemptions', { user, offer: 'shop.none', order: 'a' }, first));
     await until(() => held >= 64 && answered >= 12 && wallet.node.seen.filter(({ path }) => path.startsWith('/v1/offers/')).length >= 48);
     assert.deepEqual([(await ask('/v1/me')).status, await isReady(wallet), held, answered], [200, true, 64, 12]);
     release();
-    assert.deepEqual(new Set((await Promise.all(pages)).map(({ status }) => status)), new Set([200]));
+    assert.deepEqual(new Set((await Promise.all(pages)).map(refusal)), new Set(['404 ticket_unknown', '503 peer_unavailable']));
     assert.deepEqual(new Set((await Promise.all(orders)).map(refusal)), new Set(['404 offer_unknown']));
   });
 
