@@ -16,7 +16,7 @@ Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' }, conf
 const { sheetsOf, columnsIn, faultOf, findRides, spellingsOf, statusOf, withPartner } = await loadParts(
   `export * from './src/parts/table_file.ts';
   export * from './src/verifier/rides_in_file.ts';
-  export * from './src/office/coupons_file.ts';`,
+  export * from './src/office/coupons/file.ts';`,
   join(process.argv[2], 'tables.mjs'),
 );
 const shared = new URL('../../../tests/table/shared/', import.meta.url);

@@ -1,15 +1,15 @@
 // The requests that a manager approves, by kind: their titles, and their previews in words.
 import { say } from '../text.js';
 import type { View } from '../view.js';
-import { campaignRequests } from './budget.js';
-import { deliveryRequests } from './deliveries.js';
-import { goodwillRequests } from './goodwill.js';
-import { rebindingRequests } from './rebinding.js';
+import { campaignRequests } from './budget/budget.js';
+import { deliveryRequests } from './deliveries/deliveries.js';
+import { goodwillRequests } from './cases/goodwill.js';
+import { rebindingRequests } from './support/rebinding.js';
 import type { OfficeContext } from './parts.js';
-import { invitationLink, staffPreview } from './staff.js';
-import { stationPreview } from './stations.js';
-import { cardRequests } from './support_cards.js';
-import { privacyRequests } from './support_privacy.js';
+import { invitationLink, staffPreview } from './staff/staff.js';
+import { stationPreview } from './deliveries/stations.js';
+import { cardRequests } from './support/cards.js';
+import { privacyRequests } from './support/privacy.js';
 
 export interface RequestKind {
   title: string;

@@ -2,15 +2,15 @@
 import { say } from '../text.js';
 import type { View } from '../view.js';
 import type { Role } from './api.js';
-import { Budget } from './budget.js';
-import { Cases } from './cases.js';
-import { Coupons } from './coupons.js';
-import { Decisions } from './decisions.js';
-import { Deliveries } from './deliveries.js';
+import { Budget } from './budget/budget.js';
+import { Cases } from './cases/cases.js';
+import { Coupons } from './coupons/coupons.js';
+import { Decisions } from './decisions/decisions.js';
+import { Deliveries } from './deliveries/deliveries.js';
 import type { OfficeContext } from './parts.js';
-import { StaffAndAudit } from './staff.js';
-import { Support } from './support.js';
-import { Today } from './today.js';
+import { StaffAndAudit } from './staff/staff.js';
+import { Support } from './support/support.js';
+import { Today } from './today/today.js';
 
 export interface Section {
   /** The section's name in the URL, as in `#/cases`. */

@@ -1,0 +1,206 @@
+// Requesting a campaign: its form, and the preview that author and approving manager both read.
+import { centsText } from '../../parts/money.js';
+import { count, dayNames, say } from '../../text.js';
+import { type View, html, useState } from '../../view.js';
+import { localTime, startOfDay } from '../../zone.js';
+import { post } from '../api.js';
+import { ListField, type ListColumn } from './campaign_list.js';
+import { Dialog, Form, chips, facts, field, textOf } from '../parts.js';
+import type { RequestKind } from '../requests.js';
+
+export type Trigger = 'sign-up' | 'check-in' | 'list';
+export type Outcomes = Record<'paid' | 'repeated' | 'unknown' | 'closing' | 'invalid', number>;
+
+export interface Terms {
+  currency: string;
+  micro_per_point: string;
+  day_budget: number;
+  month_budget: number;
+  points_max?: number;
+}
+
+interface Preview extends Terms {
+  name: string;
+  trigger: Trigger;
+  points: number;
+  budget: number;
+  first_day: string | null;
+  last_day: string | null;
+  rows: Outcomes | null;
+  cost_max: string;
+}
+
+export const worthOf = (points: number, terms: Terms): bigint =>
+  BigInt(points) * BigInt(terms.micro_per_point);
+
+export const triggerRules = (): Record<Trigger, string> => ({
+  'sign-up': say('首次出行到账后发放，每人一次', 'Once per person, after the first ride is issued'),
+  'check-in': say('在钱包里点一下，每天一次', 'One tap in the wallet, once a day'),
+  list: say('按上传的名单发放，每人一次', 'Once to each person on an uploaded list'),
+});
+
+export function outcomesText(rows: Outcomes): string {
+  const words: [number, string][] = [
+    [rows.repeated, say('行重复', 'repeated')],
+    [rows.unknown, say('行没有对应账户', 'without an account')],
+    [rows.closing, say('行正在注销', 'being closed')],
+    [rows.invalid, say('行无法识别', 'unreadable')],
+  ];
+  const all = count(words.reduce((total, [n]) => total + n, rows.paid));
+  const parts = [[rows.paid, say('人可领', 'to pay')] as const, ...words.filter(([n]) => n > 0)];
+  return (
+    say(`名单 ${all} 行：`, `List of ${all}: `) +
+    parts.map(([n, word]) => `${count(n)} ${word}`).join(say('，', ', '))
+  );
+}
+
+function previewView(preview: Preview): View {
+  const { name, points, budget, rows, currency, first_day: first, last_day: last } = preview;
+  const text = (amount: number): string => centsText(worthOf(amount, preview), currency);
+  const pairs: [string, View][] = [
+    [say('活动', 'Campaign'), name],
+    [say('规则', 'Rule'), triggerRules()[preview.trigger]],
+    rows
+      ? [say('对象', 'Who'), outcomesText(rows)]
+      : [say('日期', 'Days'), dayNames(startOfDay(first ?? ''), startOfDay(last ?? ''))],
+    [
+      say('每次', 'Each grant'),
+      say(
+        `${count(points)} 积分，合 ${text(points)}`,
+        `${count(points)} points, worth ${text(points)}`,
+      ),
+    ],
+    [say('最多人次', 'Grants at most'), count(Math.floor(budget / points))],
+    [say('最多花费', 'Costs at most'), html`<b>${centsText(preview.cost_max, currency)}</b>`],
+  ];
+  const mayWait =
+    budget > (rows ? Math.min(preview.day_budget, preview.month_budget) : preview.month_budget);
+  const [day, month] = [text(preview.day_budget), text(preview.month_budget)];
+  return html`
+    ${facts(pairs)}
+    ${mayWait && html`<p class="note">
+      ${say(
+        `本单位的赠送额度为每日 ${day}、每月 ${month}，超出的部分要等到次日或次月才到账。`,
+        `You may grant ${day} a day and ${month} a month. What exceeds that waits for the next day or month.`,
+      )}
+    </p>`}
+    ${rows && rows.unknown > 0 && html`<p>
+      <small>
+        ${say(
+          '手机号须经用户在钱包中验证，或已在柜台登记，才能对应到账户。',
+          'A phone number has an account only if it was verified in the wallet or entered at the counter.',
+        )}
+      </small>
+    </p>`}
+  `;
+}
+
+export const campaignRequests = (): Record<string, RequestKind> => ({
+  campaign: { title: say('新建活动', 'New campaign'), preview: previewView },
+});
+
+/** The budget is typed as money, unless points are worth nothing. */
+function budgetPoints(typed: string, { micro_per_point: price }: Terms): number {
+  return price === '0'
+    ? Number(typed)
+    : Number((BigInt(Math.round(Number(typed) * 100)) * 10_000n) / BigInt(price));
+}
+
+function periodFields(terms: Terms): View {
+  const today = localTime(Date.now()).slice(0, 10);
+  const money = terms.currency === 'CNY' ? say('元', 'yuan') : terms.currency;
+  const unit = terms.micro_per_point === '0' ? say('积分', 'points') : money;
+  return html`
+    ${field(say(`总预算（${unit}）`, `Budget (${unit})`), 'budget', {
+      type: 'number',
+      min: 0.01,
+      max: 1e9,
+      step: 0.01,
+    })}
+    ${field(say('开始日期', 'First day'), 'first_day', {
+      type: 'date',
+      min: today,
+      defaultValue: today,
+    })}
+    ${field(say('结束日期', 'Last day'), 'last_day', { type: 'date', min: today })}
+  `;
+}
+
+interface Props {
+  terms: Terms;
+  hasUsers: boolean;
+  /** Sign-up needs a verified phone number. */
+  needsPhone: boolean;
+}
+
+function Steps({ terms, hasUsers, needsPhone, close }: Props & { close: () => void }): View {
+  const [trigger, setTrigger] = useState<Trigger>(hasUsers ? 'sign-up' : 'list');
+  const [column, setColumn] = useState<ListColumn | null>(null);
+  const [draft, setDraft] = useState<{ body: object; preview: Preview } | null>(null);
+  const loadPreview = async (data: FormData): Promise<void> => {
+    const points = Number(textOf(data, 'points'));
+    const budget = budgetPoints(textOf(data, 'budget'), terms);
+    if (trigger !== 'list' && budget < points)
+      throw new Error(say('总预算不够发放一次。', 'The budget does not cover one grant.'));
+    const triggerFields =
+      trigger === 'list'
+        ? { entries: column?.entries ?? [] }
+        : { budget, first_day: textOf(data, 'first_day'), last_day: textOf(data, 'last_day') };
+    const body = { name: textOf(data, 'name'), trigger, points, ...triggerFields };
+    setDraft({ body, preview: await post('v1/campaigns', { ...body, dry_run: true }) });
+  };
+  const triggers: [Trigger, string][] = [
+    ['sign-up', say('新人礼', 'Sign-up bonus')],
+    ['check-in', say('每日签到', 'Check-in')],
+    ['list', say('名单发放', 'List')],
+  ];
+  const closeButton = html`<button type="button" onClick=${close}>${say('关闭', 'Close')}</button>`;
+  const backButton = html`<button type="button" onClick=${() => setDraft(null)}>
+    ${say('返回修改', 'Back')}
+  </button>`;
+  return html`
+    <div hidden=${draft !== null}>
+      ${hasUsers && chips(triggers, trigger, setTrigger)}
+      <p class="soft">${triggerRules()[trigger]}</p>
+      ${trigger !== 'list' && !needsPhone && html`<p class="note">
+        ${say(
+          '当前注册无需验证手机号，同一人可用多个账号、同一张卡重复领取，直至预算用完。如需限制，请运维人员在 [wallet.login] 中设置 phone = true。',
+          'Sign-up needs no verified phone number, so one person with one card can collect this under several logins, until the budget is spent. To limit that, ask your IT staff to set phone = true under [wallet.login].',
+        )}
+      </p>`}
+      <${Form} button=${say('预览', 'Preview')} act=${loadPreview} beside=${closeButton}>
+        ${field(say('活动名称', 'Name'), 'name', { maxLength: 40 })}
+        ${field(say('每次积分', 'Points each'), 'points', {
+          type: 'number',
+          min: 1,
+          max: terms.points_max,
+        })}
+        ${trigger === 'list'
+          ? html`<${ListField} chosen=${column} choose=${setColumn} />`
+          : periodFields(terms)}
+      <//>
+    </div>
+    ${draft && html`<${Form}
+      button=${say('提交复核', 'Request approval')}
+      act=${() => post('v1/campaigns', draft.body)}
+      beside=${html`${backButton}${closeButton}`}
+    >
+      ${previewView(draft.preview)}
+    <//>`}
+  `;
+}
+
+export function NewCampaign({ closed, ...props }: Props & { closed: () => void }): View {
+  const [isOpen, setOpen] = useState(false);
+  const close = (): void => {
+    setOpen(false);
+    closed();
+  };
+  const title = say('新建活动', 'New campaign');
+  return html`
+    <button class="small primary" onClick=${() => setOpen(true)}>${title}</button>
+    ${isOpen && html`<${Dialog} title=${title} close=${close}>
+      <${Steps} ...${props} close=${close} />
+    <//>`}
+  `;
+}

@@ -1,0 +1,239 @@
+// What a case is about, and what staff can do with it, by its source.
+import { count, say, titleOf } from '../../text.js';
+import { type View, html, useState } from '../../view.js';
+import { post, send } from '../api.js';
+import { alarmAdvice } from './alarms.js';
+import { type CaseProps, type Purchase, nameOfDay } from './words.js';
+import { AnswerForm } from './goodwill.js';
+import { Action, Form, facts, field, textOf } from '../parts.js';
+import { Rebinding } from '../support/rebinding.js';
+import { requestKinds } from '../requests.js';
+
+const textField = (label: string, maxlength: number, required = true): View => html`<label
+  class="field"
+>
+  <span>${label}</span>
+  <textarea name="text" rows="3" maxlength=${maxlength} required=${required} />
+</label>`;
+
+const sendText =
+  ({ theCase, changed }: CaseProps, action: string) =>
+  (data: FormData): Promise<void> =>
+    post(`v1/cases/${theCase.case}/${action}`, { text: textOf(data, 'text') || null }).then(
+      changed,
+    );
+
+function purchaseFacts(order: Purchase, { context }: CaseProps): [string, View][] {
+  const states: Record<string, string | undefined> = {
+    reserved: say('已下单，未核销', 'Reserved, not collected'),
+    released: say('已取消，积分已退回', 'Cancelled; the points are back'),
+    expired: say('已过期，积分已退回', 'Expired; the points are back'),
+  };
+  const sold = order.confirmed_on && nameOfDay(order.confirmed_on);
+  const pairs: [string, View][] = [
+    [
+      say('订单', 'Order'),
+      `${titleOf(order.title)} · ${count(order.confirmed || order.points)} ${say('积分', 'points')}`,
+    ],
+    [say('商户', 'Shop'), context.memberName(order.merchant)],
+    [
+      say('账本记录', 'On the ledger'),
+      states[order.state] ?? say(`${sold}已核销`, `Sold on ${sold}`),
+    ],
+  ];
+  if (order.refunded)
+    pairs.push([say('已退款', 'Refunded'), `${count(order.refunded)} ${say('积分', 'points')}`]);
+  if (order.last_refund_day && order.refunded < order.confirmed) {
+    const last = nameOfDay(order.last_refund_day);
+    const over = html`<span class="red">${last}${say('，已过期', ', passed')}</span>`;
+    pairs.push([say('商户可退款至', 'The shop can refund until'), order.refundable ? last : over]);
+  }
+  return pairs;
+}
+
+export function subjectOf(props: CaseProps): View {
+  const { theCase, context } = props;
+  const pairs = theCase.purchase ? purchaseFacts(theCase.purchase, props) : [];
+  if (theCase.order)
+    pairs.push([say('订单号', 'Order number'), html`<code>${theCase.order}</code>`]);
+  if (theCase.card) {
+    if (!theCase.peer)
+      pairs.push([say('报送方', 'Provider'), context.memberName(theCase.card.peer)]);
+    pairs.push([say('卡号尾号', 'Card ends in'), theCase.card.hint]);
+  }
+  if (theCase.day) pairs.push([say('日期', 'Day'), nameOfDay(theCase.day)]);
+  return pairs.length ? html`<div class="panel subject">${facts(pairs)}</div>` : null;
+}
+
+function forwardButton({ theCase, context, changed }: CaseProps): View {
+  const member = theCase.card?.peer ?? theCase.purchase?.merchant;
+  if (theCase.source !== 'citizen' || theCase.outcome || theCase.closed || !member) return null;
+  const name = context.memberName(member);
+  return html`<${Action}
+    label=${say(`转给${name}`, `Forward to ${name}`)}
+    button=${say('转出', 'Forward')}
+    act=${() => post(`v1/cases/${theCase.case}/forward`).then(changed)}
+  >
+    <p>
+      ${say(
+        '对方只会收到问题类别，以及订单或卡和日期，看不到用户的留言。对方回复后，仍由您答复用户。',
+        'They get the kind of problem and the order, or card and day, but not the user’s text. After their reply, you answer the user.',
+      )}
+    </p>
+  <//>`;
+}
+
+export const caseButtons = (props: CaseProps): View => html`<div class="row">
+  ${forwardButton(props)}
+  ${props.theCase.account && props.context.may('clerk', 'manager') && html`<a
+    class="button small"
+    href="#/support/${props.theCase.account}"
+  >
+    ${say('查看用户', 'View the user')}
+  </a>`}
+  <${Action}
+    label=${say('添加备注', 'Add a note')}
+    button=${say('保存', 'Save')}
+    act=${sendText(props, 'notes')}
+  >
+    ${textField(say('内部备注，只有本单位员工可见', 'Note, which only your own staff see'), 1000)}
+  <//>
+</div>`;
+
+export function Request(props: CaseProps): View {
+  const { theCase, context, changed } = props;
+  const [result, setResult] = useState<unknown>(null);
+  const kind = requestKinds()[theCase.kind];
+  const approve = async (): Promise<void> => {
+    const body = { digest: theCase.request?.digest };
+    const answer = await post<{ result: unknown }>(
+      `v1/cases/${theCase.case}/approve`,
+      body,
+    ).finally(changed);
+    setResult(answer.result);
+  };
+  const isOwn = theCase.author?.staff === context.me.staff;
+  const label = isOwn ? say('撤回申请', 'Withdraw the request') : say('驳回', 'Reject');
+  const dismiss = html`<${Action}
+    label=${label}
+    button=${label}
+    isDangerous
+    act=${sendText(props, 'close')}
+  >
+    ${textField(say('原因（选填）', 'Reason (optional)'), 1000, false)}
+  <//>`;
+  const choices = isOwn
+    ? html`
+        <p class="soft">
+          ${say(
+            '须由另一位主管批准后才会生效。',
+            'It takes effect only when another manager approves.',
+          )}
+        </p>
+        ${dismiss}
+      `
+    : html`<div class="row decide">
+        <${Form} button=${say('批准', 'Approve')} act=${approve} />
+        ${dismiss}
+      </div>`;
+  return html`
+    <div class="panel">${theCase.request && kind?.preview(theCase.request.preview, context)}</div>
+    ${!theCase.closed && choices}
+    ${result && kind?.result?.(result as never, context)}
+  `;
+}
+
+export function alarmSteps(props: CaseProps): View {
+  const { theCase, context } = props;
+  const [, next, name] = alarmAdvice(theCase.kind);
+  const section = context.sections.find((each) => each.name === name && context.may(...each.roles));
+  const done = say('办结', 'Close the case');
+  return html`<div class="panel">
+    <h2>${say('怎么处理', 'What to do')}</h2>
+    <p>${next}</p>
+    <div class="row">
+      ${section && html`<a class="button small" href="#/${section.name}">
+        ${say(`前往${section.title}`, `Go to ${section.title}`)}
+      </a>`}
+      ${!theCase.closed && theCase.kind !== 'recovery_disputed' && html`<${Action}
+        label=${done}
+        button=${done}
+        act=${sendText(props, 'close')}
+      >
+        <p>${say('如果再次发生，会生成新的工单。', 'If it happens again, a new case opens.')}</p>
+        ${textField(say('处理情况（选填）', 'What was done (optional)'), 1000, false)}
+      <//>`}
+    </div>
+  </div>`;
+}
+
+function refundButton({ theCase, changed }: CaseProps, order: Purchase): View {
+  const rest = order.confirmed - order.refunded;
+  if (!rest) return null;
+  if (!order.refundable) {
+    return html`<p class="soft">
+      ${say(
+        '已过退款期。如情况属实，请在回复中说明，钱包方可以补偿。',
+        'The time for a refund has passed. If the user is right, say so in your reply: the wallet can compensate.',
+      )}
+    </p>`;
+  }
+  const refund = (data: FormData): Promise<void> => {
+    const points = Number(textOf(data, 'points'));
+    const headers = { 'Idempotency-Key': `${theCase.order}-${order.refunded}-${points}` };
+    return send('POST', `v1/redemptions/${theCase.order}/refund`, { points }, headers).then(
+      changed,
+    );
+  };
+  return html`<${Action}
+    label=${say('退回积分', 'Refund the points')}
+    button=${say('退款', 'Refund')}
+    act=${refund}
+  >
+    <p>
+      ${say(
+        '积分立即退给用户，并从贵方的结算中扣除，不能撤销。',
+        'The user gets the points at once, and they are deducted from your payout. This cannot be undone.',
+      )}
+    </p>
+    ${field(say('积分', 'Points'), 'points', {
+      type: 'number',
+      min: 1,
+      max: rest,
+      defaultValue: rest,
+    })}
+  <//>`;
+}
+
+/** The form that answers and closes an open case of a citizen or another member. */
+export function nextStep(props: CaseProps): View {
+  const { theCase, context, changed } = props;
+  if (theCase.closed || theCase.outcome) return null;
+  if (theCase.source === 'citizen') {
+    return html`
+      ${theCase.kind === 'rebind' && html`<${Rebinding}
+        id=${theCase.case}
+        account=${theCase.account}
+        changed=${changed}
+      />`}
+      <${AnswerForm} ...${props} />
+    `;
+  }
+  if (theCase.source !== 'peer') return null;
+  const wallet = context.memberName(theCase.peer ?? '');
+  return html`<section>
+    ${theCase.purchase && refundButton(props, theCase.purchase)}
+    <${Form} button=${say('回复并办结', 'Reply and close')} act=${sendText(props, 'reply')}>
+      ${textField(
+        say(`回复${wallet}（200 字以内）`, `Reply to ${wallet} (up to 200 characters)`),
+        200,
+      )}
+      <p class="soft">
+        ${say(
+          '只有对方的客服能看到，由他们答复用户。请勿写入站点、时间或卡号。',
+          'Only their clerks see it, and they answer the user. Write no stations, times or card numbers.',
+        )}
+      </p>
+    <//>
+  </section>`;
+}

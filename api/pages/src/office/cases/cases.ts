@@ -1,0 +1,214 @@
+// Cases: the list, and beside it one case with its history.
+import type { Page } from '../../node.js';
+import { say, time } from '../../text.js';
+import { type View, html, useState } from '../../view.js';
+import { get, pathAfter, useGet, useLoaded } from '../api.js';
+import { Request, alarmSteps, caseButtons, nextStep, subjectOf } from './actions.js';
+import {
+  type Case,
+  type CaseMessage,
+  type Source,
+  type WholeCase,
+  deadlineOf,
+  historyEntry,
+  sourceNames,
+  stateTag,
+  titleOfCase,
+} from './words.js';
+import { type OfficeContext, Pager, chips, staffName, whenLoaded } from '../parts.js';
+
+function sourcesOf({ may, about }: OfficeContext): Source[] {
+  const has = (part: string): boolean => about.parts.includes(part);
+  const isVisible: Record<Source, boolean> = {
+    citizen: may('clerk', 'manager') && has('wallet'),
+    peer: may('clerk', 'manager') && (has('rides') || has('shop')),
+    alarm: may('data', 'manager'),
+    request: true,
+  };
+  return (Object.keys(isVisible) as Source[]).filter((source) => isVisible[source]);
+}
+
+function originOf(theCase: Case, { memberName }: OfficeContext): string {
+  if (theCase.peer)
+    return say(`${memberName(theCase.peer)}转来`, `From ${memberName(theCase.peer)}`);
+  if (theCase.author)
+    return say(`${staffName(theCase.author)}提交`, `By ${staffName(theCase.author)}`);
+  if (theCase.source === 'citizen') return say('用户反馈', 'From a user');
+  return theCase.times > 1
+    ? say(`异常 · ${theCase.times} 次`, `Alarm · ${theCase.times} times`)
+    : say('异常', 'Alarm');
+}
+
+/** A case's messages, starting with `page`. Each click loads one more page. */
+function History({
+  page,
+  id,
+  context,
+}: {
+  page: Page<CaseMessage>;
+  id: number;
+  context: OfficeContext;
+}): View {
+  const [isLonger, setLonger] = useState(false);
+  const more = isLonger
+    ? html`<${LaterHistory} after=${page.next} id=${id} context=${context} />`
+    : html`<li>
+        <button class="small" onClick=${() => setLonger(true)}>
+          ${say('显示后续记录', 'Show later entries')}
+        </button>
+      </li>`;
+  return html`${page.data.map((message) => historyEntry(message, context))}${page.next && more}`;
+}
+
+function LaterHistory({
+  after,
+  id,
+  context,
+}: {
+  after: string;
+  id: number;
+  context: OfficeContext;
+}): View {
+  const loaded = useGet<WholeCase>(pathAfter(`v1/cases/${id}`, after));
+  return whenLoaded(
+    loaded,
+    ({ messages }) => html`<${History} page=${messages} id=${id} context=${context} />`,
+  );
+}
+
+function datesOf({ opened, due, closed, closer }: Case): string {
+  if (closed)
+    return say(
+      `${time(closed * 1000)} 由${staffName(closer)}办结`,
+      `closed ${time(closed * 1000)} by ${staffName(closer)}`,
+    );
+  return due
+    ? say(`应在 ${time(due * 1000)} 前答复`, `due ${time(due * 1000)}`)
+    : time(opened * 1000);
+}
+
+function CaseDetail({
+  id,
+  context,
+  reloadList,
+}: {
+  id: string;
+  context: OfficeContext;
+  reloadList: () => void;
+}): View {
+  const loaded = useGet<WholeCase>(`v1/cases/${encodeURIComponent(id)}`);
+  const changed = (): void => {
+    loaded.reload();
+    reloadList();
+  };
+  return whenLoaded(loaded, (theCase) => {
+    const props = { theCase, context, changed };
+    return html`
+      <div class="row apart">
+        <div>
+          <h2 class="title">${titleOfCase(theCase)} ${stateTag(theCase, context)}</h2>
+          <small>
+            ${say('工单', 'Case')} ${theCase.case} · ${originOf(theCase, context)} · ${datesOf(
+              theCase,
+            )}
+          </small>
+        </div>
+        ${caseButtons(props)}
+      </div>
+      ${subjectOf(props)}
+      ${theCase.source === 'alarm' && alarmSteps(props)}
+      ${theCase.source === 'request' && html`<${Request} ...${props} />`}
+      <ol class="history">
+        <${History} page=${theCase.messages} id=${theCase.case} context=${context} />
+      </ol>
+      ${theCase.state === 'waiting' && html`<button class="small" onClick=${changed}>
+        ${say('刷新', 'Refresh')}
+      </button>`}
+      ${nextStep(props)}
+    `;
+  });
+}
+
+/**
+ * Merges one page of each source, in the order of case numbers. The result ends where the earliest of these pages
+ * ends: beyond that case, its source may have cases that were not loaded, which the next page would skip.
+ */
+async function loadCases(sources: Source[], state: string, after?: string): Promise<Page<Case>> {
+  const pages = await Promise.all(
+    sources.map((source) =>
+      get<Page<Case>>(pathAfter(`v1/cases?source=${source}&state=${state}`, after)),
+    ),
+  );
+  const sign = state === 'open' ? 1 : -1;
+  const end = Math.min(...pages.map(({ next }) => (next ? sign * Number(next) : Infinity)));
+  const data = pages.flatMap((page) => page.data).filter((theCase) => sign * theCase.case <= end);
+  data.sort((a, b) => sign * (a.case - b.case));
+  return { data, next: end === Infinity ? null : `${sign * end}` };
+}
+
+export function Cases(context: OfficeContext): View {
+  const sources = sourcesOf(context);
+  const [named, id] = context.rest as [Source?, string?];
+  const [view, setView] = useState({ source: 'all', state: 'open', cursors: [] as string[] });
+  // The URL selects the source only while it names no case, so that opening a case does not change the list.
+  const source = id ? view.source : (sources.find((each) => each === named) ?? 'all');
+  const cursors = source === view.source ? view.cursors : [];
+  const { state } = view;
+  const list = useLoaded(`${source} ${state} ${cursors.at(-1)}`, () =>
+    loadCases(source === 'all' ? sources : [source as Source], state, cursors.at(-1)),
+  );
+  const turnTo = (to: string[]): void => setView({ source, state, cursors: to });
+  const next = list.value?.next;
+  const paged = {
+    ...list,
+    back: cursors.length ? () => turnTo(cursors.slice(0, -1)) : null,
+    forward: next ? () => turnTo([...cursors, next]) : null,
+  };
+  const item = (theCase: Case): View => html`<a
+    class="item"
+    href="#/cases/${theCase.source}/${theCase.case}"
+    aria-current=${`${theCase.case}` === id ? 'true' : undefined}
+    onClick=${() => turnTo(cursors)}
+  >
+    <b>${titleOfCase(theCase)}</b>
+    ${stateTag(theCase, context)}
+    <small>${theCase.case} · ${originOf(theCase, context)}</small>
+    <small>${deadlineOf(theCase)}</small>
+  </a>`;
+  const empty =
+    state === 'open'
+      ? say('没有待办的工单。', 'No case is open.')
+      : say('最近 190 天没有办结的工单。', 'No case was closed in the last 190 days.');
+  const options = sources.map((each): [string, string] => [each, sourceNames()[each]]);
+  return html`
+    <div class="list ${id ? 'idle' : ''}">
+      <div class="row apart">
+        <h1>${say('工单', 'Cases')}</h1>
+        ${chips(
+          [
+            ['open', say('未办结', 'Open')],
+            ['closed', say('已办结', 'Closed')],
+          ],
+          state,
+          (chosen) => setView({ source, state: chosen, cursors: [] }),
+        )}
+      </div>
+      ${sources.length > 1 &&
+        chips([['all', say('全部', 'All')], ...options], source, (chosen) =>
+          location.assign(`#/cases/${chosen}`),
+        )}
+      ${whenLoaded(
+        list,
+        ({ data }) => (data.length ? data.map(item) : html`<p class="soft">${empty}</p>`) as View,
+      )}
+      <${Pager} list=${paged} />
+    </div>
+    <div class="case ${id ? '' : 'idle'}">
+      ${id
+        ? html`<${CaseDetail} key=${id} id=${id} context=${context} reloadList=${list.reload} />`
+        : html`<p class="soft">
+            ${say('选择左侧的工单，查看详情并处理。', 'Choose a case on the left to work on it.')}
+          </p>`}
+    </div>
+  `;
+}

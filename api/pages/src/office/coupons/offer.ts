@@ -1,0 +1,127 @@
+// Creates, changes and closes a coupon offer.
+import type { Offer } from '../../../../js/src/contract.js';
+import { say } from '../../text.js';
+import { type View, html, useState } from '../../view.js';
+import { dayMs, localTime, startOfDay } from '../../zone.js';
+import { post, randomHex, send } from '../api.js';
+import { Action, field, textOf } from '../parts.js';
+
+const command = <T>(path: string, body: object, key = randomHex(16)): Promise<T> =>
+  send('POST', path, body, { 'Idempotency-Key': key });
+
+const termFields = (offer?: Offer): View => html`
+  ${field(say('所需积分', 'Points'), 'price', {
+    type: 'number',
+    min: 1,
+    defaultValue: offer?.price,
+  })}
+  ${field(say('最后兑换日', 'Last day to redeem'), 'closes_at', {
+    type: 'date',
+    min: localTime(Date.now()).slice(0, 10),
+    max: '2999-12-31',
+    defaultValue: offer && localTime(offer.closes_at - 1).slice(0, 10),
+  })}
+  <small>
+    ${say(
+      '请早于券码的有效期，给用户留出使用的时间。',
+      'Choose a day before the codes expire, so that customers have time to use them.',
+    )}
+  </small>
+  ${field(say('券码有效期至（选填）', 'Codes are valid until (optional)'), 'valid_until', {
+    type: 'date',
+    required: false,
+    max: '2999-12-31',
+  })}
+  <small>
+    ${say(
+      '在此之前，无效的券码都可以退款。不填则按最后兑换日之后 30 天计算。',
+      'You can refund a bad code until then. Default: 30 days after the last day to redeem.',
+    )}
+  </small>
+`;
+
+const refundDaysMax = 3650;
+
+/** Refund days count from each sale, so they must cover a code that is sold today. */
+function termsIn(data: FormData, offer?: Offer): object {
+  const endOf = (name: string): number => startOfDay(textOf(data, name)) + dayMs;
+  const daysUntil = (time: number): number => Math.ceil((time - Date.now()) / dayMs);
+  const closes = endOf('closes_at');
+  const days = textOf(data, 'valid_until')
+    ? daysUntil(Math.max(endOf('valid_until'), closes))
+    : Math.max(daysUntil(closes) + 30, offer?.refund_days ?? 0);
+  return {
+    price: Number(textOf(data, 'price')),
+    closes_at: closes / 1000,
+    refund_days: Math.min(days, refundDaysMax),
+  };
+}
+
+export function NewOffer({ created }: { created: (offer: string) => void }): View {
+  // The ID changes only after a success, so that a retry after a lost response creates no second offer.
+  const [id, setId] = useState(randomHex(6));
+  const create = async (data: FormData): Promise<void> => {
+    const title = { zh: textOf(data, 'title'), en: textOf(data, 'english') || undefined };
+    const fixed = { offer: `coupon-${id}`, stock: 0, pickup: false, quantity_max: 1 };
+    const body = { ...fixed, title, ...termsIn(data) };
+    const { offer } = await command<{ offer: string }>('v1/offers', body, id);
+    await post(`v1/offers/${offer}/details`, {
+      icon: 'voucher',
+      terms: { zh: textOf(data, 'use') },
+    });
+    setId(randomHex(6));
+    created(offer);
+  };
+  return html`<${Action}
+    label=${say('新建券码权益', 'New coupon offer')}
+    button=${say('创建', 'Create')}
+    act=${create}
+  >
+    ${field(say('名称', 'Name'), 'title', { maxLength: 40 })}
+    ${field(say('英文名称（选填）', 'English name (optional)'), 'english', {
+      required: false,
+      maxLength: 100,
+    })}
+    ${field(say('怎么用（用户可见）', 'How to use the code (for customers)'), 'use', {
+      maxLength: 600,
+    })}
+    ${termFields()}
+  <//>`;
+}
+
+export const offerActions = (offer: Offer, changed: () => void): View => html`<div class="row">
+  <${Action}
+    label=${say('修改', 'Change')}
+    button=${say('保存', 'Save')}
+    act=${(data: FormData) =>
+      command(`v1/offers/${offer.offer}`, termsIn(data, offer)).then(changed)}
+  >
+    ${termFields(offer)}
+  <//>
+  <${Action}
+    label=${say('撤回券码', 'Withdraw codes')}
+    button=${say('撤回全部未售券码', 'Withdraw all unsold codes')}
+    isDangerous
+    act=${() => post(`v1/offers/${offer.offer}/codes/withdraw`, {}).then(changed)}
+  >
+    <p>
+      ${say(
+        '如只需撤回某一批，请关闭此窗口，重新选择该文件或粘贴券码。补充券码或下架之前，用户仍可下单，但订单会自动取消并退回积分。',
+        'To withdraw only some, close this window, and choose their file again or paste them. Until you add codes or close the offer, customers can still order: their orders are cancelled, and their points return.',
+      )}
+    </p>
+  <//>
+  <${Action}
+    label=${say('下架', 'Close the offer')}
+    button=${say('永久下架', 'Close it for good')}
+    isDangerous
+    act=${() => command(`v1/offers/${offer.offer}`, { close: true }).then(changed)}
+  >
+    <p>
+      ${say(
+        '下架后不能恢复。剩余的券码如需用于其他权益，请先撤回。已发出的券码不受影响。',
+        'This cannot be undone. To use the remaining codes for another offer, withdraw them first. Customers keep theirs.',
+      )}
+    </p>
+  <//>
+</div>`;

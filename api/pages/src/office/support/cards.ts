@@ -1,0 +1,325 @@
+// A provider's service desk: a clerk makes the code that links a card, and ends the link of the card that it replaces.
+import type { Refused } from '../../node.js';
+import { Code } from '../../parts/code.js';
+import { count, say, time } from '../../text.js';
+import { type View, html, useState } from '../../view.js';
+import { localTime, startOfDay } from '../../zone.js';
+import { type GatewayInfo, type PendingApproval, isPendingApproval, post } from '../api.js';
+import { type OfficeContext, Form, chips, facts, field, textOf } from '../parts.js';
+import { NotEarning } from './earning.js';
+import type { RequestKind } from '../requests.js';
+
+type Task = 'change' | 'link' | 'unlink';
+
+const ticketLifeS = 600;
+
+interface Unlinked {
+  hint: string;
+  wasLinked: boolean;
+  untilMs: number;
+  /** The case in which a manager decides. Until then the card stays linked. */
+  approval?: number;
+}
+
+interface Ticket {
+  ticket: string;
+  expires_at: number;
+  hint?: string;
+}
+
+interface Result {
+  ticket?: Ticket | PendingApproval;
+  old?: Unlinked;
+}
+
+/** A card or meter number without spaces, because people type it in the groups in which it is printed. */
+function numberIn(data: FormData, name: string): string {
+  const text = textOf(data, name).normalize('NFKC');
+  return /^[\d ]+$/.test(text) ? text.replace(/ /g, '') : text;
+}
+
+/**
+ * Rethrows a refusal with its errors about `card` or `meter` moved to the form's field `name`, so that the message
+ * has that field's label.
+ */
+const errorAtField =
+  (name: string) =>
+  (error: Refused): never => {
+    for (const each of (error.problem as { errors?: { pointer: string }[] }).errors ?? []) {
+      each.pointer = each.pointer.replace(/^\/(card|meter)$/, `/${name}`);
+    }
+    throw error;
+  };
+
+/** Converts a time in the ledger's zone, such as `2026-12-20T10:42`, to Unix milliseconds. */
+const msOf = (local: string): number =>
+  startOfDay(local.slice(0, 10)) + Date.parse(`1970-01-01T${local.slice(11)}Z`);
+
+// Ends the link of the card in the field `name`. Its rides up to `untilMs` still count. 0 withdraws the consent.
+async function unlink(data: FormData, name: string, untilMs: number): Promise<Unlinked> {
+  const number = numberIn(data, name);
+  const { ended = [], approval } = await post<{ ended?: string[]; approval?: number }>(
+    'v1/links/end',
+    {
+      [textOf(data, 'kind')]: number,
+      ...(untilMs && { until: Math.floor(untilMs / 1000) }),
+    },
+  ).catch(errorAtField(name));
+  return { hint: number.slice(-4), wasLinked: ended.length > 0, untilMs, approval };
+}
+
+// The ticket comes first, so that a refused new card leaves the old one linked.
+async function issue(data: FormData): Promise<Result> {
+  const kind = textOf(data, 'kind');
+  const [number, old] = [numberIn(data, 'number'), numberIn(data, 'old')];
+  if (number === old) {
+    throw new Error(say('新旧号码相同。', 'The old and the new number are the same.'));
+  }
+  const created = await post<Ticket | PendingApproval>('v1/link-tickets', {
+    [kind]: number,
+    first_day: textOf(data, 'first_day') || null,
+    ...(data.has('any_shape') && { any_shape: true }),
+  }).catch(errorAtField('number'));
+  const ticket = { ...created, hint: number.slice(-4) };
+  if (!old) return { ticket };
+  // The current time is derived from the ticket's expiry, because this computer's clock may be wrong.
+  const nowMs = isPendingApproval(created) ? Date.now() : (created.expires_at - ticketLifeS) * 1000;
+  const lost = textOf(data, 'until');
+  const untilMs = lost ? Math.min(msOf(lost), nowMs) : nowMs;
+  return { ticket, old: await unlink(data, 'old', untilMs) };
+}
+
+const approvalNote = (text: string, approval: number): View => html`<p class="note">
+  ${text} <a href="#/cases/request/${approval}">${say('工单', 'case')} ${approval}</a>
+</p>`;
+
+function withdrawalNote({ hint, wasLinked, approval }: Unlinked): View {
+  if (approval) {
+    const text = say(
+      '尚未撤回：未报送的记录将被删除，需主管复核：',
+      'Not withdrawn yet. Unsent records would be deleted, so a manager must approve:',
+    );
+    return approvalNote(text, approval);
+  }
+  return html`<p>
+    ${say(
+      `尾号 ${hint} 的记录不再报送。`,
+      `No more records of the number ending ${hint} are sent. `,
+    )}
+    ${!wasLinked &&
+      say(
+        '该号码当前没有绑定，请核对是否输错。',
+        'It had no live link, so check that you typed it correctly.',
+      )}
+  </p>`;
+}
+
+function oldCardNote({ hint, wasLinked, untilMs, approval }: Unlinked): View {
+  if (approval) {
+    const text = say(
+      `旧卡（尾号 ${hint}）尚未解绑：${time(untilMs)} 之后的出行将被删除，需主管复核：`,
+      `The old card, ending ${hint}, is still linked. Its rides after ${time(untilMs)} would be deleted, so a manager must approve:`,
+    );
+    return approvalNote(text, approval);
+  }
+  return wasLinked
+    ? html`<p>
+        ${say(
+          `旧卡（尾号 ${hint}）已解绑。${time(untilMs)} 之前的出行照常计分，数据晚到也不影响；已有积分不变。`,
+          `The old card, ending ${hint}, is unlinked. Its rides up to ${time(untilMs)} still count, even if their data comes later. Earlier points stay.`,
+        )}
+      </p>`
+    : html`<p class="note">
+        ${say(
+          `旧卡（尾号 ${hint}）当前没有绑定，未作改动。如果号码输错了，请重新办理，否则真正的旧卡仍会计分。`,
+          `The old card, ending ${hint}, had no link, so nothing was ended. If you mistyped it, start again; otherwise the real one stays linked.`,
+        )}
+      </p>`;
+}
+
+function ticketView(answer: Ticket | PendingApproval, context: OfficeContext): View {
+  if (isPendingApproval(answer)) {
+    const text = say(
+      '这张卡曾由本单位解绑，重新绑定需主管复核。主管批准后会看到绑定码：',
+      'Your organisation unlinked this card, so a manager must approve linking it again, and then sees the code:',
+    );
+    return approvalNote(text, answer.approval);
+  }
+  const { ticket, expires_at, hint } = answer;
+  const page = (context.about as GatewayInfo & { wallet_page?: string }).wallet_page;
+  const text = page ? `${page}#/wallet/link?ticket=${ticket}` : ticket;
+  const until = localTime(expires_at * 1000).slice(11, 16);
+  return html`<div class="panel">
+    <h2>
+      ${!hint
+        ? say('请用户扫码', 'Have the holder scan this')
+        : say(`请用户扫码，绑定尾号 ${hint}`, `Have the holder scan this to link ${hint}`)}
+    </h2>
+    <${Code} text=${text} title=${say('绑定码', 'Linking code')} />
+    <p>
+      ${say(
+        `用户在钱包的绑定页选择「扫描或输入绑定码」，确认授权后才算绑定。只能用一次，${until} 前有效；过期后请用「绑定新卡」重新生成。`,
+        `In their wallet they choose “Scan or enter a linking code”, and agree; only then is it linked. It works once, until ${until}. After that, make another with “Link a card”.`,
+      )}
+    </p>
+    <label class="field">
+      <span>
+        ${page
+          ? say('也可把这个链接发给用户本人', 'Or send this link, to the holder only')
+          : say('也可把绑定码发给用户本人', 'Or send this code, to the holder only')}
+      </span>
+      <input
+        readonly
+        value=${text}
+        onFocus=${(event: Event) => (event.target as HTMLInputElement).select()}
+      />
+    </label>
+    ${!page && html`<p class="soft">
+      ${say(
+        '如需可直接点开的链接，请运维人员在 [office] 中设置 wallet_page。',
+        'For a link that opens the wallet, ask your IT staff to set wallet_page under [office].',
+      )}
+    </p>`}
+  </div>`;
+}
+
+const relinkingView = (card: {
+  hint: string;
+  ended: number;
+  first_day: string | null;
+}): View => html`
+  ${facts([
+    [say('尾号', 'Number ending in'), card.hint],
+    [say('解绑时间', 'Unlinked'), time(card.ended * 1000)],
+    [say('从哪天起计分', 'Counts from'), card.first_day ?? say('绑定时', 'The moment of linking')],
+  ])}
+  <p class="note">
+    ${say(
+      '扫码的人能看到这张卡的出行并获得积分。请核实持卡人身份，并在其在场时批准：绑定码十分钟内有效。',
+      "The person who scans the code sees the card's rides, and gets their points. Identify the holder, and approve while they are present: the code lasts ten minutes.",
+    )}
+  </p>
+`;
+
+const unlinkingView = (card: { hint: string; until: number; rides: number }): View =>
+  facts([
+    [say('尾号', 'Number ending in'), card.hint],
+    [
+      say('计分截至', 'Rides count until'),
+      card.until ? time(card.until * 1000) : say('已撤回授权', 'Consent withdrawn'),
+    ],
+    [say('将删除的未报送出行', 'Unsent rides to delete'), count(card.rides)],
+  ]);
+
+export const cardRequests = (): Record<string, RequestKind> => ({
+  card_relinking: {
+    title: say('重新绑卡', 'Link a card again'),
+    preview: relinkingView,
+    result: ticketView,
+  },
+  card_unlinking: {
+    title: say('解绑并删除出行', 'Unlink a card and delete rides'),
+    preview: unlinkingView,
+  },
+});
+
+function cardFields(task: Task): View {
+  const plain = { autocomplete: 'off', maxlength: 64 };
+  const isChange = task === 'change';
+  const today = localTime(Date.now()).slice(0, 10);
+  return html`
+    <label class="field">
+      <span>${say('类型', 'Kind')}</span>
+      <select name="kind">
+        <option value="card">${say('卡', 'Card')}</option>
+        <option value="meter">${say('表具（如电表）', 'Meter')}</option>
+      </select>
+    </label>
+    ${isChange && field(say('旧卡号', 'Old number'), 'old', plain)}
+    ${isChange &&
+      field(say('丢失时间（未丢失则不填）', 'Lost at (leave empty if it was not lost)'), 'until', {
+        type: 'datetime-local',
+        required: false,
+      })}
+    ${field(isChange ? say('新卡号', 'New number') : say('卡号', 'Number'), 'number', plain)}
+    ${task === 'unlink' && html`<label class="check">
+      <input type="checkbox" name="withdraws" />
+      ${say(
+        '用户撤回授权：此前未报送的记录也不再报送',
+        'The holder withdraws consent: send no earlier records either',
+      )}
+    </label>`}
+    ${task !== 'unlink' &&
+      field(
+        say(
+          '从哪天起计分（不填则从绑定时起）',
+          'Counts from (leave empty for the moment of linking)',
+        ),
+        'first_day',
+        { type: 'date', required: false, defaultValue: isChange ? today : '' },
+      )}
+  `;
+}
+
+export function Cards({ context }: { context: OfficeContext }): View {
+  const [task, setTask] = useState<Task>('change');
+  const [result, setResult] = useState<Result | null>(null);
+  const [isUnusual, setUnusual] = useState(false);
+  const offerOverride = (error: Refused): never => {
+    if (error.problem?.code === 'card_shape') setUnusual(true);
+    throw error;
+  };
+  const tasks: [Task, string][] = [
+    ['change', say('换卡', 'Change a card')],
+    ['link', say('绑定新卡', 'Link a card')],
+    ['unlink', say('解绑', 'Unlink a card')],
+  ];
+  const choose = (chosen: Task): void => {
+    setTask(chosen);
+    setUnusual(false);
+    setResult(null);
+  };
+  const buttons = {
+    change: say('解绑旧卡，生成绑定码', 'Unlink the old card and make a code'),
+    link: say('生成绑定码', 'Make a code'),
+    unlink: say('确认解绑', 'End its link'),
+  };
+  return html`<div class="cards">
+    <h1>${say('绑卡与换卡', 'Link or change a card')}</h1>
+    <p class="soft">
+      ${say(
+        '请先核实持卡人身份：谁扫了绑定码，谁就能看到这张卡的出行并获得积分。',
+        "Identify the holder first: the person who scans the code sees the card's rides, and gets their points.",
+      )}
+    </p>
+    <${NotEarning} />
+    ${chips(tasks, task, choose)}
+    ${result
+      ? html`
+          <div role="status">
+            ${result.old && (result.old.untilMs ? oldCardNote : withdrawalNote)(result.old)}
+            ${result.ticket && ticketView(result.ticket, context)}
+          </div>
+          <button onClick=${() => choose(task)}>${say('办理下一位', 'Next person')}</button>
+        `
+      : html`<${Form}
+          key=${task}
+          button=${buttons[task]}
+          act=${async (data: FormData) =>
+            setResult(
+              task === 'unlink'
+                ? { old: await unlink(data, 'number', data.has('withdraws') ? 0 : Date.now()) }
+                : await issue(data).catch(offerOverride),
+            )}
+        >
+          ${cardFields(task)}
+          ${isUnusual && html`<label class="check">
+            <input type="checkbox" name="any_shape" />
+            ${say(
+              '已核对大小写和开头的 0：这是新卡种，仍要绑定',
+              'I checked capitals and leading zeros: link this new kind of card',
+            )}
+          </label>`}
+        <//>`}
+  </div>`;
+}
