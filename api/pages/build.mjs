@@ -59,6 +59,25 @@ function pageWith(links, script) {
   return put(page, '<!-- script -->', `<script type="module" src="pages/${script}"></script>`);
 }
 
+/**
+ * Names a script of the public pages after one of its modules. Names from their contents would all change with any one,
+ * because the scripts import each other. tests/embed_folder.cmake replaces VERSION by a digest of them all.
+ */
+function scriptName({ entryPoint, inputs }) {
+  const module = entryPoint ?? Object.keys(inputs).sort().at(-1) ?? 'runtime';
+  const words = module.replace(/^.*(src|node_modules)\/|\.\w+$/g, '').replace(/\W+/g, '_');
+  return words === 'main' ? 'main-VERSION.js' : `part-${entryPoint ? '' : 'with-'}${words}-VERSION.js`;
+}
+
+/** The files of a build, with these names in place of esbuild's. */
+function withStableNames(made) {
+  const scripts = Object.entries(made.metafile.outputs).filter(([path]) => path.endsWith('.js'));
+  const names = new Map(scripts.map(([path, output]) => [path.split('/').at(-1), scriptName(output)]));
+  if (new Set(names.values()).size < names.size) throw new Error(`two scripts have one name: ${[...names.values()]}`);
+  const rename = (text) => text.replace(/\w+-\w{8}\.js/g, (name) => names.get(name) ?? name);
+  return named(made).map((file) => file.map(rename));
+}
+
 const nameOf = (files, start, end) =>
   files.map(([name]) => name).find((name) => name.startsWith(start) && name.endsWith(end));
 
@@ -72,7 +91,7 @@ function scriptsOf({ outputs }, entryPoint) {
     needed.forEach((each) => follow(each.path));
   };
   follow(Object.keys(outputs).find((path) => outputs[path].entryPoint === entryPoint));
-  return [...found].map((path) => path.split('/').at(-1));
+  return [...found].map((path) => scriptName(outputs[path]));
 }
 
 const linksOfFirstPage = (metafile) => [
@@ -88,7 +107,7 @@ function preloaderOf(metafile) {
   if (location.hash.startsWith('#/wallet')) for (const name of ${names}) link({ rel: 'modulepreload', href: 'pages/' + name });
   else for (const href of ${JSON.stringify(earlyExceptInWallet)}) link({ rel: 'preload', as: 'fetch', crossOrigin: 'anonymous', href });
 }\n`;
-  return [`part-${digest(text, 'hex').slice(0, 8).toUpperCase()}.js`, text];
+  return ['part-preloader-VERSION.js', text];
 }
 
 // esbuild makes a chunk for each set of entry points that share a module, and the first page would request them all.
@@ -114,7 +133,7 @@ async function buildPages() {
     define: { SAVED: 'false', EARLY: JSON.stringify(early) },
   });
   const preloader = preloaderOf(made.metafile);
-  const files = [...named(made), preloader];
+  const files = [...withStableNames(made), preloader];
   const links = `<script async fetchpriority="high" src="pages/${preloader[0]}"></script>` + linksOfFirstPage(made.metafile);
   const onDemand = `<link rel="stylesheet" data-href="pages/${nameOf(files, 'staff', '.css')}"${switched[1]}>`;
   const page = pageWith([links, styleLink(nameOf(files, 'style', '.css'), switched[0]), onDemand], nameOf(files, 'main', '.js'));

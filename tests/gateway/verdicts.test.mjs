@@ -473,13 +473,11 @@ describe('verdicts', () => {
     });
 
     test('is checked in the console; a wrong record stops the program until people lift the stop', { skip }, async (context) => {
-      const { openBrowser, openPages, settled, show } = await import('../../api/pages/test/browser.mjs');
+      const { hasPages, openBrowser, openPages, settled, show } = await import('../../api/pages/test/browser.mjs');
       const { look } = await import('../../api/pages/test/at_desk.mjs');
       await city.startNode(`api.gateways.verifier=${verifier.url}`);
       // If the node has other pages, the test supplies dist/, and Chromium would keep those from the loopback.
-      const served = await request(`${city.url}/`, { headers: { accept: 'text/html' } });
-      const isCurrent = served.text === fs.readFileSync(`${city.root}/api/pages/dist/index.html`, 'utf8');
-      const browser = await openBrowser(isCurrent ? [] : ['--disable-features=LocalNetworkAccessChecks']);
+      const browser = await openBrowser((await hasPages(city.url)) ? [] : ['--disable-features=LocalNetworkAccessChecks']);
       context.after(() => browser.close());
       const window = await openPages(browser, city.url, { locale: 'en' });
       const { page } = window;

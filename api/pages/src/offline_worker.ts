@@ -1,7 +1,7 @@
 // The service worker behind offline.ts. It keeps the files of the pages and nothing that a node says.
 import './polyfills/functions.js';
 
-/** The names of all files, from build.mjs. They contain a digest of their content. */
+/** The names of all files, from build.mjs. As a node serves them, they change with the contents. */
 declare const FILES: string[];
 
 export interface Lasting extends Event {

@@ -72,11 +72,17 @@ export function openProfile(folder, origin, more) {
   return openWindow({ newContext }, origin, more);
 }
 
+/** Whether the node was built with the public pages in dist/. The page to save has all their code. */
+export async function hasPages(origin, dist = new URL('../dist', import.meta.url)) {
+  const served = await fetch(`${origin}/pages/tanji.html.sha256`);
+  return (await served.text()) === readFileSync(new URL(`${dist}/tanji.html.sha256`), 'utf8');
+}
+
 /** Shows the pages in dist/, also if this tanjid was built with others. `first` is the page at `/`. */
 export async function usePages(context, origin, first = 'index.html', dist = new URL('../dist', import.meta.url)) {
   const read = (name) => readFileSync(new URL(`${dist}/${name}`), 'utf8');
   const served = await fetch(`${origin}/`, { headers: { Accept: 'text/html' } });
-  if ((await served.text()) === read(first)) return;
+  if (first === 'index.html' ? await hasPages(origin, dist) : (await served.text()) === read(first)) return;
   const policy = served.headers.get('Content-Security-Policy');
   const headers = policy ? { 'Content-Security-Policy': policy } : {};
   const types = { js: 'text/javascript', css: 'text/css', html: 'text/html' };

@@ -152,7 +152,8 @@ async function openLongLog(browser, url, change = (text) => text) {
   const { page } = window;
   const scripts = new URL('../dist/', import.meta.url);
   await page.route(/pages\/part-[^/]*\.js$/, (route) => {
-    const script = readFileSync(new URL(route.request().url().split('/').at(-1), scripts), 'utf8');
+    const [, name, version] = /([^/]*)(-\w+\.js)$/.exec(route.request().url());
+    const script = readFileSync(new URL(`${name}-VERSION.js`, scripts), 'utf8').replaceAll('-VERSION.js', version);
     return route.fulfill({ body: script.replace(/\b4096\b/g, '9'), contentType: 'text/javascript' });
   });
   await page.route(/log\/savings/, async (route) => {
