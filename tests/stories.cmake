@@ -30,8 +30,8 @@ tests_named(essential audit corrections crowds forget importing kill_rounds manu
 # These have elections, kills or full disks, whose deadlines need a processor at once. But they mostly wait, so they
 # run beside other tests, one at a time.
 tests_named(with_elections alarms away backup chain chain_contradiction chain_move cluster collusion erasure horizon
-    joining kill_rounds large_state membership mixed newer_rules_in_use operate pages.killed_leader poison proxies race
-    records rewritten rules_4 snapshot stopped timestamps trust two_away wrong_time)
+    joining kill_rounds large_state membership mixed newer_rules_in_use operate pages.killed_leader pages.pinned_till
+    poison proxies race records rewritten rules_4 snapshot stopped timestamps trust two_away wrong_time)
 # Only `tools/test --long` runs these: the upgrades need an older release, and CI has PostgreSQL for the races and the
 # office.
 tests_named(long gateway_upgrade mixed gateway_postgresql.*)
@@ -75,8 +75,8 @@ foreach(path ${stories} ${scripts}/invitations.py ${scripts}/priced_plans.py)
     add_story(end_to_end.${name} ${runner} ${path} ${TANJI_PROGRAMS})
 endforeach()
 
-foreach(name certificate changes city custody_limits desk door drawn erase figures killed_leader lost_draw_key operator
-        owner phone refunds service_keys slow_phone story taken_back two_people verifier wallet)
+foreach(name certificate changes city custody_limits desk door drawn erase figures killed_leader lost_draw_key lying_till
+        operator owner phone pinned_till refunds service_keys slow_phone story taken_back two_people verifier wallet)
     add_story(pages.${name} ${runner} ${scripts}/pages.sh ${TANJI_PROGRAMS} ${name})
 endforeach()
 

@@ -79,37 +79,6 @@ async function queue(till) {
   await page.waitForSelector('#scan');
 }
 
-/** A majority has the sale in its log, and too few members have signed it: nothing is handed over yet. */
-async function uncertified(till) {
-  const { page } = till;
-  let early = 2;
-  const hide = async (route) => {
-    const reply = await route.fetch();
-    const outcome = await reply.json();
-    await route.fulfill({ response: reply, json: { ...outcome, certified: (early -= 1) < 0 && outcome.certified } });
-  };
-  await page.route('**/confirm?*', hide);
-  await scan(till, await shop.reserve(1));
-  await page.click('[data-sell]');
-  await page.getByText('等待成员单位联署').waitFor();
-  must((await page.getAttribute('[data-screen]', 'data-ticket')) === 'wait', 'a sale without a certificate is sold');
-  await answered(till, 'good');
-  await next(till);
-  await page.unroute('**/confirm?*', hide);
-}
-
-/** The line breaks before the proof of a sale is there. Then the till says on whose word it is sold. */
-async function withoutProof(till) {
-  const { page } = till;
-  await page.route('**/v1/leaves/**', (route) => route.abort());
-  await scan(till, await shop.reserve(1));
-  await page.click('[data-sell]');
-  const text = await answered(till, 'good');
-  must(text.includes('未经验证'), `nothing says that the proof is missing: ${text}`);
-  await next(till);
-  await page.unroute('**/v1/leaves/**');
-}
-
 /** Without a line the till says what to do, and goes on by itself. */
 async function withoutLine(till) {
   const { page } = till;
@@ -278,7 +247,7 @@ async function refundIsNoSale(till, text) {
   const tab = await till.context.newPage();
   await tab.route('**/v1/keys/*', (route) => route.fulfill({ status: 404, json: { status: 404, code: 'key_unknown', retryable: false } }));
   await tab.goto(`${url}/#/shop`);
-  await tab.locator('h1 ~ .note').waitFor();
+  await tab.locator('h1 ~ .note[role=status]').waitFor();
   must((await tab.locator('[data-ticket]').count()) === 0, 'the refund fills a new tab');
   await tab.close();
 }
@@ -372,9 +341,7 @@ try {
   await queue(await twoTills(tills));
   await reloadInSale(tills[0]);
   await withoutLine(tills[0]);
-  await uncertified(tills[0]);
-  must((await shop.sales()).length === before + 4, 'four customers gave another number of sales');
-  await withoutProof(tills[0]);
+  must((await shop.sales()).length === before + 3, 'three customers gave another number of sales');
   await onTrust(tills[0]);
   await sellBehindTheScreen(tills[0]);
   await refund(tills[0]);

@@ -1,6 +1,7 @@
 // Stands between a browser and a node. It remembers every answer, so that the ledger stands still, and
 // changes one byte in answers of one kind.
 import { createServer } from 'node:http';
+import { buffer } from 'node:stream/consumers';
 
 /** Requests of one kind differ only in ids, names and numbers. */
 export function kindOf(url) {
@@ -60,6 +61,34 @@ export class LyingProxy {
     }
   }
 }
+
+/** A node that passes everything on to an honest one, also commands, except what its `lie` answers. */
+export class LyingNode extends LyingProxy {
+  /** `(request, honest) => ({ status, body })`, or nothing for the truth. `honest()` asks the real node. */
+  lie = () => null;
+
+  async answer(request, response) {
+    const { method, url, headers } = request;
+    if (url.includes('after=now')) return super.answer(request, response);
+    const sent = await buffer(request);
+    const honest = async () => {
+      const reply = await fetch(this.node + url, { method, headers, body: sent.length ? sent : null });
+      const kept = [...reply.headers].filter(([name]) => !/^(content-(length|encoding)|transfer-encoding)$/.test(name));
+      return { status: reply.status, headers: Object.fromEntries(kept), body: await reply.text() };
+    };
+    const lie = method === 'OPTIONS' ? null : await this.lie({ url, body: `${sent}` }, honest);
+    const told = lie ?? (await honest().catch(() => ({ status: 502, body: '' })));
+    const body = typeof told.body === 'string' ? told.body : JSON.stringify(told.body);
+    response.writeHead(told.status ?? 200, told.headers ?? { 'access-control-allow-origin': '*' }).end(body);
+  }
+}
+
+/** A lie that changes the honest JSON answers at matching addresses. */
+export const changing = (path, change) => async (request, honest) => {
+  if (!path.test(request.url)) return null;
+  const reply = await honest();
+  return { ...reply, body: change(JSON.parse(reply.body)) };
+};
 
 /** Changes one byte by its lowest bit. */
 export function flip(bytes, at) {

@@ -64,6 +64,14 @@ export async function openTill(browser, url, key, { keep = false, ...options } =
   return window;
 }
 
+/** Pins a ledger by its id or its file. REQUIRES: the till keeps its key, because the page loads again. */
+export async function pin({ page }, { id, file }) {
+  await page.click('details[data-pin] summary');
+  await (file ? page.setInputFiles('[name=genesis]', file) : page.fill('[name=ledger]', id));
+  await Promise.all([page.waitForEvent('load'), page.click('[data-pin] button')]);
+  await page.waitForSelector('#scan');
+}
+
 /** What the till asks or says about a code: 'ask' or 'bad'. */
 async function saidAbout(page) {
   const screen = page.locator('[data-screen=ask]:not([data-ticket]), [data-screen=bad]:not([data-ticket])');

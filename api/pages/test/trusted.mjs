@@ -35,6 +35,7 @@ const ended = new Set();
 /** Spoils the answer to the next command that is executed. */
 let losesAnswer = false;
 let hasLine = true;
+let hasReceipts = true;
 
 const refusal = (code, status = 409) => ({ status, code, detail: code, retryable: false });
 
@@ -67,6 +68,11 @@ globalThis.fetch = async (url, { body }) => {
 const tillWith = (key) => ({
   ...{ key, shop: 'shop', maySell: true, ledger: 'a'.repeat(64) },
   signer: { id: key, sign: () => new Uint8Array(64) },
+  entryOf: async (id) => {
+    if (!hasReceipts) throw new Error('no receipt');
+    const [redemption, { confirmed }] = [...purchases].find(([, { steps }]) => steps[0]?.command === id);
+    return { id, type: 'redemption.confirm', effects: { redemption: { id: redemption }, points: [{ to: 'redeemed', amount: confirmed }] } };
+  },
   read: async (path) => {
     const bought = purchases.get(path.split('/').at(-1));
     if (!hasLine || !bought) throw Object.assign(new Error(), { problem: { status: hasLine ? 404 : 0 } });
@@ -103,6 +109,10 @@ hasLine = true;
 losesAnswer = true;
 await settleAll(till);
 assert.equal(fates(), 'waits 20', 'an odd answer decides');
+hasReceipts = false;
+await settleAll(till);
+assert.equal(fates(), 'waits 20', 'the word of the node decides');
+hasReceipts = true;
 await settleAll(till);
 assert.deepEqual([fates(), unpaid.length], ['', 0], 'a sale whose answer was lost');
 

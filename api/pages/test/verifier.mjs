@@ -253,6 +253,43 @@ async function lyingNode({ page }, batch) {
   }
 }
 
+/** A node shows a harmless batch, with its real receipt and records, in place of the one that would be signed. */
+async function swappedBatch({ page }, batch, harmless) {
+  const url = `**/v1/activities/${batch}{,/*}`;
+  for (const id of [harmless, batch]) {
+    await page.route(url, async (route) => {
+      const response = await route.fetch({ url: route.request().url().replace(batch, harmless) });
+      await route.fulfill({ response, body: (await response.text()).replaceAll(harmless, id) });
+    });
+    await page.evaluate((hash) => (location.hash = hash), `#/verifier/${batch}`);
+    await page.waitForSelector('[data-failed=answer]');
+    assert.equal(await page.locator('.record, form.fields').count(), 0, 'the other batch can be signed');
+    await page.evaluate(() => (location.hash = '#/verifier'));
+    await page.unroute(url);
+  }
+}
+
+/** The node's description of a batch yields to the signed header. */
+async function misdescribedBatch({ page }, batch) {
+  const url = `**/v1/activities/${batch}`;
+  await page.route(url, async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, json: { ...(await response.json()), provider: 'ev', count: 1 } });
+  });
+  await page.evaluate((hash) => (location.hash = hash), `#/verifier/${batch}`);
+  await page.waitForSelector('.batch [data-pin=none]');
+  assert.match(await page.innerHTML('.batch > h1 + p'), new RegExp(`members/metro.*${rides} records`));
+  await page.evaluate(() => (location.hash = '#/verifier'));
+  await page.unroute(url);
+}
+
+/** A node that claims to have recorded the verdict, without a receipt, is not believed. */
+async function swallowedVerdict(page) {
+  await page.route('**/attest?until=*', (route) => route.fulfill({ json: { outcome: 'applied', certified: true } }), { times: 1 });
+  await page.click('[data-sign]');
+  await page.getByText('Outcome unknown').waitFor();
+}
+
 /** A batch that nobody may accept yet can be rejected. The working papers are the report. */
 async function rejectEarly(window, batch) {
   const { page } = window;
@@ -269,6 +306,7 @@ async function rejectEarly(window, batch) {
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('[data-report=papers]')]);
   await page.getByRole('textbox', { name: 'Reason' }).fill('样本之外另有问题');
   await page.getByRole('button', { name: 'Review and sign' }).click();
+  await swallowedVerdict(page);
   await page.click('[data-sign]');
   await page.waitForSelector('[data-verdict=reject] .mark.checked');
   const digest = createHash('sha256').update(readFileSync(await download.path())).digest('hex');
@@ -322,6 +360,8 @@ try {
   await sign(window, batch, sampled[0]);
   await savePapers(window, sampled[0]);
   await lyingNode(window, young);
+  await swappedBatch(window, young, batch);
+  await misdescribedBatch(window, young);
   await rejectEarly(window, young);
   const other = await interested(browser);
   await keepKey(other);

@@ -4,7 +4,8 @@ export interface Check {
   /**
    * What was checked, in the order of a proof: 'policy' (can it be used?), 'receipt' (can it be
    * read?), 'log', 'cosignature', 'quorum', 'path', 'leaf', 'part'; for whole certificates also
-   * 'pair', 'figure', 'document', 'revocation'; for a checkpoint 'consistency'.
+   * 'pair', 'figure', 'document', 'revocation'; for a checkpoint 'consistency'; for an outcome
+   * 'command'.
    */
   kind: string;
   /** Who signed, or which part or figure it is. */

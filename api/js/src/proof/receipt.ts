@@ -53,9 +53,14 @@ export interface Leaf {
   groups?: (GroupPlace | null)[];
   public: { [name: string]: Json };
   outcome: string;
+  /** Why the command was refused. */
+  code: string | null;
   effects: {
     batch?: { id: string };
     redemption?: { id: string };
+    offer?: { id: string; revision: number };
+    points?: { unit: string; from: string; to: string; amount: string }[];
+    policy?: { version: number; digest: string };
     retirement?: { first: string; last: string };
     inventory?: { title: string };
     results_root?: string;

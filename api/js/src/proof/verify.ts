@@ -1,6 +1,7 @@
 // Verifies what a Tanji ledger says, offline. The reader needs a policy file, which
 // names the keys that count. He gets it from somebody he trusts, and not from the node that he checks.
 import { fromBase64, hasLength, toHex } from '../bytes.js';
+import { commandType, sha256Hex, signedBytes } from '../hash.js';
 import { checkDocuments, checkPair, checkRetirement, checkRevocation } from './certificate.js';
 import { type Check, Report, must } from './check.js';
 import { type Checkpoint, type VerifySignature, checkNote } from './checkpoint.js';
@@ -142,6 +143,26 @@ export function verifyFile(
   const standing = standingOf(checks);
   const ok = standing === 'certified';
   return { ok, standing, checks, leaf, index, size, root, time, cosigners, receipts, unproven };
+}
+
+/**
+ * Verifies the receipt of a command that you have sent as `envelope`. The verdict is `ok` only if a certified leaf has
+ * exactly the signed bytes. That leaf may be a refusal, so read the outcome and its effects from `leaf`.
+ */
+export function verifyOutcome(
+  envelope: string,
+  receipt: string,
+  policy: string,
+  verifySignature: VerifySignature,
+): Verdict {
+  const verdict = verifyFile(receipt, policy, verifySignature);
+  new Report(verdict.checks).step('command', '', () => {
+    const payload = fromBase64((JSON.parse(envelope) as { payload: string }).payload);
+    const isIts = payload && sha256Hex(signedBytes(commandType, payload)) === verdict.leaf?.digest;
+    must(isIts, 'the command does not match the leaf');
+  });
+  const standing = standingOf(verdict.checks);
+  return { ...verdict, ok: standing === 'certified', standing };
 }
 
 const nothing: Checkpoint = { origin: '', size: 0, root: '', time: '', cosigners: [] };

@@ -3,6 +3,7 @@ import { useLive } from '../live.js';
 import { type MenuItem, menuLink } from '../parts/workplace.js';
 import { demoKey } from '../parts/demo_key.js';
 import { Problems, Waiting } from '../parts/marks.js';
+import { Pinning } from '../parts/pinning.js';
 import { StaffFrame } from '../parts/staff_frame.js';
 import { type Place, to } from '../route.js';
 import { Counter } from '../shop/counter.js';
@@ -14,6 +15,7 @@ import { AskForKey } from '../shop/open.js';
 import { type Sent, answersSoFar, useKept } from '../shop/outbox.js';
 import { Sums, Today } from '../shop/sales.js';
 import { Screen } from '../shop/screen.js';
+import { SecondNode } from '../shop/second_node.js';
 import { type Till, checkOpen, closeTill, openWith, tillNow } from '../shop/till.js';
 import { Tills } from '../shop/tills.js';
 import { Weeks } from '../shop/weeks.js';
@@ -89,10 +91,12 @@ function Desk({ till, kept, room, close }: Open): View {
     ${room === 'month' && html`<${Months} ...${shown} />`}
     ${room === '' && html`<${Counter} till=${till} kept=${kept}>
       ${(sent: (id: string) => void) => html`<div>
+        <${Pinning} />
         ${till.mayManage && html`<${EndingOffers} till=${till} version=${acts} />`}
         <${Sums} till=${till} version=${version} />
         <${Today} till=${till} version=${version} sent=${sent} />
         <${OnTrust} till=${till} />
+        <${SecondNode} />
         ${!till.mayManage && html`<${Offers} till=${till} version=${version} done=${null} />`}
         <button class="actions" onClick=${close}>
           ${say('退出并移除本机密钥', 'Sign out and remove the key')}
@@ -154,6 +158,6 @@ export default function Page(place: Place): View {
       <${Problems} problem=${problem} />
       <button class="primary" onClick=${again}>${say('重试', 'Try again')}</button>
     `}
-    ${!value && !problem && Waiting()}
+    ${(value ?? problem) ? html`<${Pinning} />` : Waiting()}
   </div>`);
 }

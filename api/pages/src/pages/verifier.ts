@@ -2,6 +2,7 @@
 import { useLive } from '../live.js';
 import { menuLink } from '../parts/workplace.js';
 import { Problems, Waiting } from '../parts/marks.js';
+import { Pinning } from '../parts/pinning.js';
 import { StaffFrame } from '../parts/staff_frame.js';
 import { type Place, to } from '../route.js';
 import { say, titleOf } from '../text.js';
@@ -25,6 +26,7 @@ function Home({ verifier, close }: { verifier: Verifier; close: () => void }): V
   const { version } = useLive();
   return html`<div>
     <h1>${say('核查台', 'Verifier console')}</h1>
+    <${Pinning} />
     <${WaitingList} verifier=${verifier} version=${version} />
     <${MonthLink} verifier=${verifier} />
     <${OpenHanded} verifier=${verifier} />
@@ -79,6 +81,6 @@ export default function Page({ rest, office }: Place & { office?: Office }): Vie
         <button onClick=${close}>${closeText(office)}</button>
       </p>
     `}
-    ${!value && !problem && Waiting()}
+    ${!verifier && ((value ?? problem) ? html`<${Pinning} />` : Waiting())}
   <//>`;
 }

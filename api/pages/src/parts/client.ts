@@ -21,9 +21,9 @@ export const detailOf = ({ detail, detail_zh }: Partial<Problem>): string =>
   (languageNow() === 'zh' && detail_zh) || detail || '';
 
 /** Reads an answer. A refusal is thrown in the form that the views know. */
-export async function read<T>(path: string, headers = {}): Promise<T> {
+export async function read<T>(path: string, headers = {}, node = client): Promise<T> {
   try {
-    return await client.call<T>(path, headers);
+    return await node.call<T>(path, headers);
   } catch (fault) {
     const { problem } = fault as Refusal;
     const { status = 0, code = 'no_answer' } = problem;

@@ -1,6 +1,7 @@
 // Shows a command in words before it is signed, and sends it.
 import type { Refusal } from '../../../js/src/client.js';
 import type { Outcome } from '../../../js/src/contract.js';
+import { requireApplied } from '../proof/outcome.js';
 import { say } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
 import { client } from './client.js';
@@ -26,6 +27,10 @@ export async function sendSigned(envelope: string): Promise<Outcome> {
       );
     });
 }
+
+/** Also requires the receipt that proves that the ledger applied the command. */
+export const sendProven = async (envelope: string): Promise<void> =>
+  requireApplied(envelope, await sendSigned(envelope));
 
 interface Signing {
   says: string[];

@@ -13,6 +13,8 @@ const names: { [kind: string]: [string, string] } = {
   path: ['从条目到已签名根哈希的路径', 'The path from the entry to the signed root'],
   leaf: ['条目本身', 'The entry itself'],
   part: ['附带的部分', 'An attached part'],
+  command: ['回执属于本次操作', 'The receipt is for this command'],
+  pin: ['与锁定的账本一致', 'The ledger is the pinned one'],
   pair: ['核查结论属于这一批次', 'The verdict belongs to this batch'],
   figure: ['文件里的数字', 'A figure in the file'],
   document: ['文件里的文档', 'A document in the file'],

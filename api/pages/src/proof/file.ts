@@ -18,15 +18,22 @@ interface Node {
   voter: boolean;
 }
 
-/** The policy that follows from a genesis file (docs/formats.md, "Checkpoint"). */
+interface Founding {
+  nodes?: Node[];
+  consensus?: { min_cosigners: number | null };
+  /** Only in the file of a successor, all of whose nodes vote. */
+  plan?: { nodes: Node[] };
+  before?: Founding;
+}
+
+const minCosigners = ({ consensus, before }: Founding): number =>
+  before ? minCosigners(before) : (consensus?.min_cosigners ?? 0);
+
+/** The policy that follows from a genesis file or a successor's file (docs/formats.md, "Checkpoint"). */
 export function policyOfGenesis(text: string): string {
-  const genesis = JSON.parse(text) as {
-    nodes: Node[];
-    consensus: { min_cosigners: number | null };
-  };
-  const voters = genesis.nodes
-    .filter(({ voter }) => voter)
-    .sort((a, b) => (a.member < b.member ? -1 : 1));
+  const genesis = JSON.parse(text) as Founding;
+  const voters = genesis.plan?.nodes ?? (genesis.nodes as Node[]).filter(({ voter }) => voter);
+  voters.sort((a, b) => (a.member < b.member ? -1 : 1));
   const faulty = Math.floor((voters.length - 1) / 3);
   const quorum = Math.ceil((voters.length + faulty + 1) / 2);
   return [
@@ -34,7 +41,7 @@ export function policyOfGenesis(text: string): string {
     `# ledger ${sha256Hex(text)}`,
     ...voters.map(({ log }) => `log ${log}`),
     ...voters.map(({ member, cosign }) => `witness ${member} ${cosign}`),
-    `group alliance ${Math.max(quorum, genesis.consensus.min_cosigners ?? 0)} ${voters.map(({ member }) => member).join(' ')}`,
+    `group alliance ${Math.max(quorum, minCosigners(genesis))} ${voters.map(({ member }) => member).join(' ')}`,
     'quorum alliance',
     '',
   ].join('\n');

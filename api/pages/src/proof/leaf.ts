@@ -51,10 +51,9 @@ export function proveLeaf(index: number): Promise<ProvenLeaf> {
   return proven;
 }
 
+/** The points that an entry moves to this bucket. */
+export const pointsTo = (bucket: 'redeemed' | 'expired', { effects }: Leaf): bigint =>
+  sum((effects.points ?? []).filter(({ to }) => to === bucket).map(({ amount }) => amount));
+
 /** How many points of a refund had expired. The shop pays them back, but the customer does not get them. */
-export function expiredIn({ leaf }: ProvenLeaf): bigint {
-  const { points = [] } = (
-    leaf as unknown as { effects: { points?: { to: string; amount: string }[] } }
-  ).effects;
-  return sum(points.filter(({ to }) => to === 'expired').map(({ amount }) => amount));
-}
+export const expiredIn = ({ leaf }: { leaf: Leaf }): bigint => pointsTo('expired', leaf);

@@ -7,8 +7,9 @@ import { sha256Hex, signedBytes } from '../../../js/src/hash.js';
 import { isMet, readPolicies } from '../../../js/src/proof/policy.js';
 import { Refused, askJson, listPath } from '../node.js';
 import type { Bilingual } from '../text.js';
+import { membersOf } from './pin.js';
 import { withSignatures } from './signature.js';
-import { type Trust, fail, membersOf } from './trust.js';
+import { type Trust, fail } from './trust.js';
 
 interface Parts {
   month: string;

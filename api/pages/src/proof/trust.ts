@@ -13,6 +13,7 @@ import { recallJson, remember } from '../memory.js';
 import { Refused, askJson, askText, nodeAddress } from '../node.js';
 import { count, say } from '../text.js';
 import { setZone } from '../zone.js';
+import { followPin, membersOf, originOf, recallPin, versionOf } from './pin.js';
 import { withSignatures } from './signature.js';
 
 /** The file with which a ledger begins. Its SHA-256 is the ledger's id. */
@@ -87,11 +88,6 @@ export function mustHold(verdict: { ok: boolean; checks: Check[] }): void {
 const memoryName = (): string => `ledger ${nodeAddress()}`;
 export const recallLedger = (): Memory | null => recallJson<Memory>(memoryName());
 
-/** Who has signed. While a member changes its node, it signs with two keys (docs/formats.md §5), and is still one. */
-export const membersOf = (cosigners: string[]): string[] => [
-  ...new Set(cosigners.map((name) => name.replace(/\.leaving$/, ''))),
-];
-
 type Earlier = Pick<Memory, 'size' | 'root'>;
 
 /** The newest checkpoint. The earlier one has to be a part of it. */
@@ -105,9 +101,7 @@ async function readGrowth(
   return { ...verdict, cosigners: membersOf(verdict.cosigners) };
 }
 
-const originOf = (policy: string): string => /^log ([^+]+)\+/m.exec(policy)?.[1] ?? '';
-
-const leafOfMembership = async (number: string): Promise<number> =>
+const leafOfMembership = async (number: number): Promise<number> =>
   (await askJson<{ leaf_index: number }>(`v1/memberships/${number}`)).leaf_index;
 
 /**
@@ -116,7 +110,7 @@ const leafOfMembership = async (number: string): Promise<number> =>
  */
 async function explain(fault: unknown, policy: string, known: Memory): Promise<never> {
   const isOther = originOf(known.policy) !== originOf(policy);
-  const kept = isOther ? await leafOfMembership('1').catch(() => 0) : 0;
+  const kept = isOther ? await leafOfMembership(1).catch(() => 0) : 0;
   if (!kept || known.size <= kept) throw fault;
   const [all, left] = [count(known.size), count(kept)];
   return fail(
@@ -149,9 +143,6 @@ export function forgetLedger(): void {
 interface Begun {
   public: { ledger: string; genesis: string };
 }
-interface Stated {
-  effects: { policy: { digest: string } };
-}
 
 async function proveEntry(index: number, receipt: string, policy: string): Promise<Verdict> {
   const verdict = await withSignatures((isSigned) => verifyFile(receipt, policy, isSigned));
@@ -166,7 +157,7 @@ async function readLeaf(index: number, size: number, policy: string): Promise<Le
 }
 
 const states = (leaf: Leaf, policy: string): boolean =>
-  sha256Hex(policy) === (leaf as unknown as Stated).effects.policy.digest;
+  sha256Hex(policy) === leaf.effects.policy?.digest;
 
 /**
  * The first leaf of the ledger that the members keep now, and the one that states the digest of this policy.
@@ -174,12 +165,12 @@ const states = (leaf: Leaf, policy: string): boolean =>
  */
 async function readStating(policy: string, size: number, founding: Leaf): Promise<[Leaf, Leaf]> {
   if (states(founding, policy)) return [founding, founding];
-  const [, number = '1'] = /^# tanji policy (\d+) /.exec(policy) ?? [];
-  const index = await leafOfMembership('1');
+  const number = versionOf(policy);
+  const index = await leafOfMembership(1);
   const begin = index ? await readLeaf(index, size, policy) : founding;
   return [
     begin,
-    number === '1' ? begin : await readLeaf(await leafOfMembership(number), size, policy),
+    number === 1 ? begin : await readLeaf(await leafOfMembership(number), size, policy),
   ];
 }
 
@@ -230,7 +221,25 @@ async function establish(before = recallLedger()): Promise<Trust> {
   return accept({ ...found, checkpoint, before });
 }
 
-function accept(made: Trust): Trust {
+async function checkPin({ ledger, policy }: Trust): Promise<void> {
+  const pin = recallPin();
+  if (!pin || (pin.ledger === ledger && (await followPin(pin, policy)))) return;
+  fail(
+    'pin',
+    pin.ledger === ledger
+      ? say(
+          '节点提供的签名密钥无法由锁定的账本证实。如成员单位确已更换节点，请改为锁定 tanji trust update 保存的策略文件。',
+          'The keys that this node names do not follow from the pinned ledger. If the members have replaced their nodes, pin the policy file that tanji trust update saves.',
+        )
+      : say(
+          '本节点的账本不是锁定的账本。如成员单位已启用后继账本，请在收银台或核查台重新锁定。',
+          'This node has another ledger than the pinned one. If the members have founded a successor, pin it at the till or the verifier console.',
+        ),
+  );
+}
+
+async function accept(made: Trust): Promise<Trust> {
+  await checkPin(made);
   setZone(made.genesis.utc_offset_minutes);
   keep(made);
   return made;

@@ -1,7 +1,7 @@
 // What the owner of a shop signs. It stands there in words first, and is sent only after that.
 import type { BodyOf, CommandType } from '../../../js/src/contract.js';
 import { type Command, compose, envelopeOf } from '../command.js';
-import { Signing, sendSigned } from '../parts/signing.js';
+import { Signing, sendProven } from '../parts/signing.js';
 import { type View, html, useState } from '../view.js';
 import type { Till } from './till.js';
 
@@ -25,7 +25,7 @@ interface Acting {
 export function Sign({ till, act, done, back }: Acting): View {
   // Composed once: a second attempt after a lost answer sends the same command.
   const [command] = useState<Command>(() => compose(till.ledger, act.type, act.body, hourMs));
-  const sign = (): Promise<unknown> => sendSigned(envelopeOf(command, till.signer));
+  const sign = (): Promise<unknown> => sendProven(envelopeOf(command, till.signer));
   return html`<${Signing}
     says=${act.says}
     text=${command.text}

@@ -4,7 +4,7 @@ import { compose, envelopeOf, textIn, withSignature } from '../command.js';
 import { recallJson, remember } from '../memory.js';
 import { client } from '../parts/client.js';
 import { money, moneyText, payable, payableText } from '../parts/money.js';
-import { Signing, sendSigned } from '../parts/signing.js';
+import { Signing, sendProven } from '../parts/signing.js';
 import { save } from '../parts/tables.js';
 import { fieldsOf, useWork } from '../parts/work.js';
 import { say, time } from '../text.js';
@@ -52,7 +52,7 @@ export function Close(closing: Closing): View {
   const other = otherIn(closing);
   const sign = async (): Promise<unknown> => {
     const envelope = envelopeOf(command, till.signer);
-    if (isAlone) return sendSigned(envelope);
+    if (isAlone) return sendProven(envelope);
     const signed = { envelope, notAfter: command.not_after };
     signedNow.set(placeOf(till, month), signed);
     return remember(placeOf(till, month), JSON.stringify(signed));
@@ -161,7 +161,7 @@ export function Cosign(cosigning: Cosigning): View {
     input.value = '';
   };
   if (proposed) {
-    const sign = (): Promise<unknown> => sendSigned(withSignature(proposed.envelope, till.signer));
+    const sign = (): Promise<unknown> => sendProven(withSignature(proposed.envelope, till.signer));
     const signed = (): void => {
       setProposed(null);
       done();

@@ -7,7 +7,7 @@ import { compose, envelopeOf } from '../command.js';
 import { nodeAddress } from '../node.js';
 import { client, clientOf, read } from '../parts/client.js';
 import { Problems, Waiting } from '../parts/marks.js';
-import { sendSigned } from '../parts/signing.js';
+import { sendProven } from '../parts/signing.js';
 import { fieldsOf, told, useWork } from '../parts/work.js';
 import { type Bilingual, say } from '../text.js';
 import { type View, html, useAnswer, useJson, useState } from '../view.js';
@@ -57,7 +57,7 @@ async function reviseTerms(till: Till, offer: string, { terms: text }: Details):
   const current = await read<Offer>(`/v1/offers/${offer}`);
   const terms = sha256Hex([text?.zh, text?.en].filter(Boolean).join('\n\n'));
   if (terms === current.terms) return;
-  await sendSigned(
+  await sendProven(
     envelopeOf(
       compose(till.ledger, 'offer.revise', { offer, ...termsOf(current), terms }, validMs),
       till.signer,

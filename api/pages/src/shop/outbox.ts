@@ -1,13 +1,21 @@
 // Signed commands. Each is stored before it is sent, and sent again with the same bytes until there is an
 // answer. The ledger executes it once, so neither a reload nor a bad line sells twice. The answer is
 // stored too, until somebody has seen it.
-import type { Refusal } from '../../../js/src/client.js';
-import type { CommandStatus, Outcome, Problem } from '../../../js/src/contract.js';
+//
+// A command counts as executed only with a certified receipt for its bytes. A refusal that the ledger has not recorded
+// has no receipt, and counts if every node of the till gives one.
+import type { Client, Refusal } from '../../../js/src/client.js';
+import type { CommandStatus, Outcome, Problem, Receipt } from '../../../js/src/contract.js';
+import type { Check } from '../../../js/src/proof/verify.js';
 import { recallJson, remember } from '../memory.js';
 import { nodeAddress } from '../node.js';
 import { client } from '../parts/client.js';
+import { expiredIn } from '../proof/leaf.js';
+import { proveOutcome } from '../proof/outcome.js';
+import { Distrust } from '../proof/trust.js';
 import { type Bilingual, say } from '../text.js';
 import { useEffect, useState } from '../view.js';
+import { secondNode } from './second_node.js';
 
 /** What a command does, for people. */
 export interface About {
@@ -20,12 +28,12 @@ export interface About {
 
 export interface Answer {
   time: number;
-  /** The entry of the log, which enough members have signed. Null for a refusal. */
-  leaf: number | null;
+  /** Whether it comes from a verified receipt. Only a refusal can lack one. */
+  isProven: boolean;
   /** Null if the command was executed. */
   problem: Partial<Problem> | null;
   /** Points of a refund that had expired, so that the customer did not get them. */
-  expired?: string | undefined;
+  expired?: string;
 }
 
 export interface Sent {
@@ -36,8 +44,8 @@ export interface Sent {
   not_after: number;
   about: About;
   answer: Answer | null;
-  /** The ledger has executed it, and too few members have signed that so far. */
-  isTaken?: boolean;
+  /** A node has claimed an outcome, and its receipt failed this check. */
+  doubt?: Check;
 }
 
 const againMs = 3_000;
@@ -55,13 +63,19 @@ export const answersSoFar = (): number => answers;
 // Earlier pages also kept changes of offers here. Their time is over.
 const acts = ['sale', 'refund'];
 
+/** Earlier pages stored successes on the node's word. Sending them again brings their receipts. */
+const withoutUnproven = (sent: Sent): Sent =>
+  sent.answer?.problem || sent.answer?.isProven ? sent : { ...sent, answer: null };
+
 function stored(): Sent[] {
   try {
     const names = Object.keys(localStorage).filter((name) => name.startsWith(prefix));
     const all = names.map(
       (name) => JSON.parse(localStorage.getItem(name) ?? 'null') as Sent | null,
     );
-    return all.filter((sent): sent is Sent => sent !== null && acts.includes(sent.about.act));
+    return all
+      .filter((sent): sent is Sent => sent !== null && acts.includes(sent.about.act))
+      .map(withoutUnproven);
   } catch {
     return [];
   }
@@ -103,61 +117,73 @@ export function forget({ id, about, answer }: Sent): void {
 const json = { 'Content-Type': 'application/json' };
 const certificateWaitS = 3;
 
-type Reply = Answer | 'taken' | null;
+/** Neither if the node gave no answer. */
+type Reply = Partial<Pick<Sent, 'answer' | 'doubt'>>;
 
-/** Only what enough members have signed is an answer. */
-const replyOf = (
-  time: number,
-  leaf: number | undefined,
-  isCertified: boolean,
-  expired?: string,
-): Reply => (isCertified && leaf !== undefined ? { time, leaf, problem: null, expired } : 'taken');
-
-/** What became of a command whose time is over. An earlier attempt may have been executed. */
-async function lateAnswer(sent: Sent, problem: Partial<Problem>): Promise<Reply> {
-  const path = `/v1/commands/${sent.id}?not_after=${sent.not_after}`;
-  const {
-    status,
-    time = client.now(),
-    leaf_index,
-    certified,
-  } = await client.call<CommandStatus>(path);
-  return status === 'applied'
-    ? replyOf(time, leaf_index, certified)
-    : { time, leaf: null, problem };
+/** The node's problem only adds the wording to a proven refusal. */
+async function provenAnswer(
+  { body }: Sent,
+  receipt?: Receipt,
+  told?: Partial<Problem>,
+): Promise<Answer> {
+  const leaf = await proveOutcome(body, receipt);
+  const [time, code] = [leaf.time, leaf.code as Problem['code']];
+  if (leaf.outcome === 'applied')
+    return { time, isProven: true, problem: null, expired: `${expiredIn({ leaf })}` };
+  const wording = told?.code === code ? told : { detail: code };
+  return {
+    time,
+    isProven: true,
+    problem: { code, detail: wording.detail, detail_zh: wording.detail_zh },
+  };
 }
 
-async function answerTo(sent: Sent): Promise<Reply> {
-  try {
-    const path = `${sent.path}?until=certified&wait=${certificateWaitS}`;
-    const { time, leaf_index, certified, result } = await client.call<Outcome>(
-      path,
-      json,
-      sent.body,
-    );
-    return replyOf(time, leaf_index, certified, result?.expired);
-  } catch (fault) {
-    const { problem } = fault as Refusal;
-    if (problem.retryable) throw fault;
-    if (problem.code === 'command_expired') return lateAnswer(sent, problem);
-    return { time: client.now(), leaf: null, problem };
-  }
+/** An earlier attempt at a command whose time is over may have been executed. */
+async function lateReceipt(node: Client, { id, not_after }: Sent): Promise<Receipt | undefined> {
+  const { status } = await node.call<CommandStatus>(`/v1/commands/${id}?not_after=${not_after}`);
+  return status === 'applied' ? node.call<Receipt>(`/v1/commands/${id}/receipt`) : undefined;
+}
+
+async function answerAt(node: Client, sent: Sent): Promise<Answer> {
+  const path = `${sent.path}?until=certified&wait=${certificateWaitS}`;
+  const onRefusal = async ({ problem }: Refusal): Promise<Answer> => {
+    if (problem.retryable) throw new Error(problem.detail);
+    const receipt =
+      problem.code === 'command_expired' ? await lateReceipt(node, sent) : problem.outcome?.receipt;
+    return receipt
+      ? provenAnswer(sent, receipt, problem)
+      : { time: client.now(), isProven: false, problem };
+  };
+  return node
+    .call<Outcome>(path, json, sent.body)
+    .then(({ receipt }) => provenAnswer(sent, receipt), onRefusal);
+}
+
+const replyAt = (node: Client, sent: Sent): Promise<Reply> =>
+  answerAt(node, sent).then(
+    (answer) => ({ answer }),
+    (fault: unknown) => (fault instanceof Distrust ? { doubt: fault.check } : {}),
+  );
+
+async function replyTo(sent: Sent): Promise<Reply> {
+  const first = await replyAt(client, sent);
+  const second = secondNode();
+  if (!second || first.answer?.isProven) return first;
+  const other = await replyAt(second, sent);
+  if (other.answer && (other.answer.isProven || first.answer)) return other;
+  return { doubt: first.doubt ?? other.doubt };
 }
 
 async function send(sent: Sent): Promise<void> {
   if (onTheWay.has(sent.id)) return;
   onTheWay.add(sent.id);
-  const answer = await answerTo(sent).catch(() => null);
+  const { answer = null, doubt } = await replyTo(sent);
   onTheWay.delete(sent.id);
-  // Another window may have got the answer, and somebody has seen it there.
-  if (!answer || localStorage.getItem(prefix + sent.id) === null) return;
-  if (answer === 'taken') {
-    if (!sent.isTaken) store({ ...sent, isTaken: true });
-  } else {
-    answers += 1;
-    store({ ...sent, answer });
-  }
-  tell();
+  // Another window may have got the answer, or somebody has seen it there.
+  const isOpen = stored().some((each) => each.id === sent.id && !each.answer);
+  if (isOpen && (answer ?? doubt)) store({ ...sent, answer, doubt });
+  if (answer) answers += 1;
+  if (answer ?? doubt) tell();
 }
 
 const sendAll = (): void =>
@@ -175,7 +201,7 @@ export function deliver(sent: Sent): void {
       '此浏览器不允许保存数据，因此没有发送。请允许本页保存数据。',
       'This browser stores nothing, so nothing was sent. Allow this page to store data.',
     );
-    unstored.push({ ...sent, answer: { time: sent.signed, leaf: null, problem: { detail } } });
+    unstored.push({ ...sent, answer: { time: sent.signed, isProven: false, problem: { detail } } });
   }
   tell();
 }

@@ -1,10 +1,12 @@
 // What the customer has reserved, and whether it can be handed over.
 import type { Redemption } from '../../../js/src/contract.js';
 import { client } from '../parts/client.js';
+import { checkReason } from '../proof/checks.js';
 import { say } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { useLate } from './late.js';
 import { AskForTrust, TakenOnTrust } from './on_trust.js';
+import { type Order, readOrder } from './order.js';
 import { type Proof, type Shown, proofIn } from './pickup.js';
 import { Refund, mayRefund } from './refund.js';
 import { Screen, stopWord } from './screen.js';
@@ -52,7 +54,7 @@ const Back = ({ next }: { next: () => void }): View => html`<button
   ${say('返回', 'Back')}
 </button>`;
 
-function Found({ bought, ...scanned }: Scanned & { bought: Redemption }): View {
+function Found({ bought, isChecked, ...scanned }: Scanned & Order): View {
   const { till, shown, sold, next } = scanned;
   const [isRefund, setRefund] = useState(false);
   const title = goods(bought.title, bought.quantity);
@@ -81,6 +83,12 @@ function Found({ bought, ...scanned }: Scanned & { bought: Redemption }): View {
   return html`<${Screen} look="ask" title=${title}>
     <p class="price">${pointsText(bought.points)}</p>
     <p>${proofText(proof)}</p>
+    ${!isChecked && html`<p data-unchecked>
+      ${say(
+        '商品和数量未经验证，请核对积分与标价是否一致',
+        'Offer and quantity are not verified. Check the points against your price',
+      )}
+    </p>`}
     ${till.maySell && html`<button
       class="key primary"
       data-sell
@@ -115,6 +123,14 @@ function Asking({
   <//>`;
 }
 
+const Stop = ({ why, next }: { why: string; next: () => void }): View => html`<${Screen}
+  look="bad"
+  word=${stopWord()}
+>
+  <p>${why}</p>
+  <button class="key primary" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
+<//>`;
+
 export function Purchase(scanned: Scanned): View {
   const { till, shown, next } = scanned;
   const [attempt, setAttempt] = useState(0);
@@ -128,38 +144,32 @@ export function Purchase(scanned: Scanned): View {
   );
   const trust = (points: string): void => setTaken({ points, why: accept(till, shown, points) });
   const mayTrust = till.maySell && shown.secret !== null && limitOf(till) > 0;
-  const { value, problem } = useAnswer(
+  const { value, problem, check } = useAnswer(
     `bought ${shown.redemption}`,
-    () => till.read<Redemption>(`/v1/redemptions/${shown.redemption}`),
+    () => readOrder(till, shown.redemption),
     attempt,
   );
-  const isSilent = problem?.status === 0;
+  const isSilent = problem?.status === 0 || check?.kind === 'quorum';
   useEffect(() => {
     if (!isSilent || taken) return undefined;
     const timer = setTimeout(() => setAttempt(attempt + 1), againMs);
     return () => clearTimeout(timer);
   }, [isSilent, attempt, taken]);
   if (taken) return html`<${TakenOnTrust} ...${taken} next=${next} />`;
-  if (value) return html`<${Found} ...${scanned} bought=${value} />`;
+  if (value) return html`<${Found} ...${scanned} ...${value} />`;
+  if (check && !isSilent) return html`<${Stop} why=${checkReason(check)} next=${next} />`;
   if (!problem || isSilent)
     return html`<${Asking} trust=${mayTrust ? trust : null} next=${next} />`;
   const isUnknown = problem.status === 404 || problem.status === 403;
-  return html`<${Screen} look="bad" word=${stopWord()}>
-    <p>${isUnknown ? say('本店查无此订单', 'Order not found at this shop') : problem.detail}</p>
-    <button class="key primary" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
-  <//>`;
+  const why = isUnknown ? say('本店查无此订单', 'Order not found at this shop') : problem.detail;
+  return html`<${Stop} why=${why} next=${next} />`;
 }
 
 /** A code of something else, such as a payment. */
-export const NoCode = ({ next }: { next: () => void }): View => html`<${Screen}
-  look="bad"
-  word=${stopWord()}
->
-  <p>
-    ${say(
-      '这不是取货码。取货码以 TJ 开头，共 44 位。',
-      'This is not a pickup code, which begins with TJ and has 44 letters and digits.',
-    )}
-  </p>
-  <button class="key primary" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
-<//>`;
+export const NoCode = ({ next }: { next: () => void }): View => html`<${Stop}
+  why=${say(
+    '这不是取货码。取货码以 TJ 开头，共 44 位。',
+    'This is not a pickup code, which begins with TJ and has 44 letters and digits.',
+  )}
+  next=${next}
+/>`;

@@ -1,10 +1,8 @@
 // What became of a sale or refund. It fills the screen until the next customer comes, also after a reload.
 import type { Redemption } from '../../../js/src/contract.js';
 import { detailOf } from '../parts/client.js';
-import { checkName } from '../proof/checks.js';
-import { expiredIn } from '../proof/leaf.js';
-import { useProof } from '../parts/facts.js';
 import { Mark } from '../parts/marks.js';
+import { checkReason } from '../proof/checks.js';
 import { clock, count, say, time as dateTime, titleOf } from '../text.js';
 import { type View, html, useAnswer } from '../view.js';
 import { useLate } from './late.js';
@@ -20,8 +18,17 @@ interface Ticket {
   next: () => void;
 }
 
-export function wordOf({ about: { act }, answer }: Sent, look: Look): string {
-  if (answer?.problem?.code === 'command_too_old') return say('结果未知', 'CHECK');
+/** A receipt that only lacks cosignatures is normal for a moment. */
+const isDisputed = ({ answer, doubt }: Sent): boolean =>
+  !answer && doubt !== undefined && doubt.kind !== 'quorum';
+
+export function wordOf(sent: Sent, look: Look): string {
+  const {
+    about: { act },
+    answer,
+  } = sent;
+  if (isDisputed(sent) || answer?.problem?.code === 'command_too_old')
+    return say('结果未知', 'CHECK');
   if (look === 'wait') return say('请稍候', 'WAIT');
   if (act === 'refund')
     return look === 'good' ? say('已退款', 'REFUNDED') : say('退款失败', 'FAIL');
@@ -79,18 +86,6 @@ function Refused({ sent, till, next, answer }: Ticket & { answer: Answer }): Vie
   <//>`;
 }
 
-/** Why there is no tick yet. */
-const toldText = (isDone: boolean): string =>
-  isDone
-    ? say(
-        '节点已入账，未经验证：暂时无法验证签名。',
-        'Reported by the node. Its signatures cannot be verified now.',
-      )
-    : say(
-        '节点已入账，未经验证：正在验证签名。',
-        'Reported by the node. Its signatures are still being verified.',
-      );
-
 function Expired({ points, expired }: { points: string; expired: bigint }): View {
   if (!expired) return null;
   const [lost, returned] = [count(expired), count(BigInt(points) - expired)];
@@ -104,68 +99,43 @@ function Expired({ points, expired }: { points: string; expired: bigint }): View
   </p>`;
 }
 
-/** The browser checks the signatures by itself. What is false is not sold. */
-function Done({ sent, next, answer, leaf }: Ticket & { answer: Answer; leaf: number }): View {
-  const proof = useProof([leaf]);
-  const isLate = useLate(`proof ${sent.id}`); // the proof is lost on a bad line: then the node's word has to do
-  const [entry] = proof.leaves;
-  // A busy node may not have shown the newest signatures yet. That is no lie.
-  const isFalse = proof.failed && proof.failed.kind !== 'quorum';
-  const isOther = entry && (entry.leaf.id !== sent.id || entry.leaf.outcome !== 'applied');
-  if (isFalse || isOther) {
-    return html`<${Screen}
-      look="bad"
-      word=${wordOf(sent, 'bad')}
-      title=${describe(sent)}
-      ticket="bad"
-    >
-      <p>
-        ${say(
-          '节点返回的凭证未通过验证，请改用其他成员单位的节点。',
-          'The node’s receipt failed verification. Use another member’s node.',
-        )}
-        ${proof.failed && ` ${checkName(proof.failed)}`}
-      </p>
-      <${Next} next=${next} />
-    <//>`;
-  }
-  if (!proof.isDone && !isLate) {
-    return html`<${Screen}
-      look="wait"
-      word=${wordOf(sent, 'wait')}
-      title=${describe(sent)}
-      ticket="wait"
-    >
-      <p>${say('正在验证签名', 'Checking the signatures')}</p>
-    <//>`;
-  }
+function Done({ sent, next, answer }: Ticket & { answer: Answer }): View {
   return html`<${Screen}
     look=${sent.about.act === 'refund' ? 'back' : 'good'}
     word=${wordOf(sent, 'good')}
     title=${describe(sent)}
     ticket="good"
   >
-    <p>${detailsOf(sent, answer.time)} ${entry && html`<${Mark} is="checked" />`}</p>
+    <p>${detailsOf(sent, answer.time)} <${Mark} is="checked" /></p>
     ${sent.about.act === 'refund' && html`<${Expired}
       points=${sent.about.points}
-      expired=${entry ? expiredIn(entry) : BigInt(answer.expired ?? 0)}
+      expired=${BigInt(answer.expired ?? 0)}
     />`}
-    ${!entry && html`<p data-told>${toldText(proof.isDone)}</p>`}
     <${Next} next=${next} />
   <//>`;
 }
 
-function waitingText({ about, isTaken }: Sent, isLate: boolean): string {
-  if (about.act === 'refund') {
+function waitingText(sent: Sent, isLate: boolean): string {
+  const isRefund = sent.about.act === 'refund';
+  if (isDisputed(sent)) {
+    const [zh, en] = isRefund
+      ? ['请勿重复退款', 'Do not refund again']
+      : ['请勿交付', 'Do not hand over the goods'];
+    return say(
+      `${zh}：节点的回执未通过验证。系统将自动重试，如持续出现请联系店主。`,
+      `${en}: the node’s receipt failed verification, so the outcome is unknown. The till keeps trying. Tell the owner if this lasts.`,
+    );
+  }
+  if (isRefund) {
     return say(
       '正在退款，请勿重复操作。有结果后这里会自动显示，断网也不会重复退款。',
       'The refund is being sent. Do not enter it again: the result appears here, also after a lost connection.',
     );
   }
-  if (isTaken) {
+  if (sent.doubt) {
     return say(
-      '积分已扣除，正在等待成员单位联署。请在显示“核销成功”后交付。',
-      'The points are deducted, and the sale awaits certification. Keep the goods until this says SOLD.',
+      '结果尚未确定，正在等待成员单位联署。请在显示“核销成功”后交付。',
+      'The outcome is not known until the members have certified it. Keep the goods until this says SOLD.',
     );
   }
   if (!isLate) return say('正在核销，请暂勿交付', 'Processing. Keep the goods for now');
@@ -177,6 +147,7 @@ function waitingText({ about, isTaken }: Sent, isLate: boolean): string {
 
 function Pending({ sent, next }: Ticket): View {
   const isLate = useLate(sent.id);
+  const { doubt } = sent;
   return html`<${Screen}
     look="wait"
     word=${wordOf(sent, 'wait')}
@@ -184,7 +155,8 @@ function Pending({ sent, next }: Ticket): View {
     ticket="wait"
   >
     <p>${waitingText(sent, isLate)}</p>
-    ${(isLate || sent.isTaken) && html`<${Next} next=${next} />`}
+    ${doubt && isDisputed(sent) && html`<p data-doubt=${doubt.kind}>(${checkReason(doubt)})</p>`}
+    ${(isLate || doubt) && html`<${Next} next=${next} />`}
   <//>`;
 }
 
@@ -192,5 +164,5 @@ export function Result(ticket: Ticket): View {
   const { answer } = ticket.sent;
   if (!answer) return html`<${Pending} ...${ticket} />`;
   if (answer.problem) return html`<${Refused} ...${ticket} answer=${answer} />`;
-  return html`<${Done} ...${ticket} answer=${answer} leaf=${answer.leaf} />`;
+  return html`<${Done} ...${ticket} answer=${answer} />`;
 }

@@ -17,7 +17,7 @@ const pictures: { [look in Look]: string } = {
 
 interface Shown {
   look: Look;
-  /** Up to four letters or Chinese characters; eight letters for `back`. Of the characters, the last two are large. */
+  /** Up to five letters, or eight for `back`. Or up to four Chinese characters, of which the last two are large. */
   word?: string;
   /** What it is about: `拿铁 × 2` */
   title?: string;
@@ -37,7 +37,7 @@ export const stopWord = (): string => say('核销失败', 'STOP');
 const Headline = ({ word }: { word: string }): View =>
   languageNow() === 'zh'
     ? html`<h1 lang="zh"><span>${word.slice(0, -2)}</span>${word.slice(-2)}</h1>`
-    : html`<h1 lang="en">${word}</h1>`;
+    : html`<h1 lang="en" class=${word.length > 4 ? 'long' : ''}>${word}</h1>`;
 
 export function Screen({ look, word = '', title, ticket, children }: Shown): View {
   const [place, setPlace] = useState<HTMLDialogElement | null>(null);

@@ -1,10 +1,20 @@
 // Who stands at the counter: a key of a shop, what it may do, and what it reads and signs.
 import { toBase64Url, utf8 } from '../../../js/src/bytes.js';
-import type { BodyOf, CommandType, Ledger, Member, OwnedKey } from '../../../js/src/contract.js';
+import type { Client } from '../../../js/src/client.js';
+import type {
+  BodyOf,
+  CommandType,
+  Ledger,
+  Member,
+  OwnedKey,
+  Receipt,
+} from '../../../js/src/contract.js';
+import type { Leaf } from '../../../js/src/proof/verify.js';
 import { compose, envelopeOf } from '../command.js';
 import { Refused, readUpTo } from '../node.js';
 import { client, read } from '../parts/client.js';
 import { type Key, keyOf } from '../parts/key.js';
+import { proveReceipt } from '../proof/outcome.js';
 import { type Bilingual, clock, say } from '../text.js';
 import { forgetSecret, keepSecret, keptSecret } from './key.js';
 import { type About, deliver } from './outbox.js';
@@ -30,7 +40,9 @@ export interface Till {
   /** Signs what the owner has read. */
   signer: Key;
   /** Asks as this member. */
-  read<T>(path: string): Promise<T>;
+  read<T>(path: string, node?: Client): Promise<T>;
+  /** The certified entry that the node shows for a command's id. */
+  entryOf(command: string): Promise<Leaf>;
   /** Returns the id of the command. */
   send<T extends CommandType>(path: string, type: T, body: BodyOf<T>, about: About): string;
 }
@@ -69,17 +81,19 @@ export async function checkOpen(id: string): Promise<OwnedKey> {
 function reader(key: Key, ledger: string, shop: string): Till['read'] {
   let grant = '';
   let ends = 0;
-  return (path) => {
+  return (path, node) => {
     if (client.now() > ends - grantMs / 2) {
       ends = client.now() + grantMs;
       const text = JSON.stringify({ ledger, account: shop, scope: ['account'], not_after: ends });
       const signature = key.sign('application/vnd.tanji.read-grant+json', text);
       grant = `tg1.${toBase64Url(utf8(text))}.${key.id}.${toBase64Url(signature)}`;
     }
-    return read<never>(path, { Authorization: `Bearer ${grant}` }).catch(async (fault: Refused) => {
-      if (fault.problem.code === 'grant_invalid') await checkOpen(key.id);
-      throw fault;
-    });
+    return read<never>(path, { Authorization: `Bearer ${grant}` }, node).catch(
+      async (fault: Refused) => {
+        if (fault.problem.code === 'grant_invalid') await checkOpen(key.id);
+        throw fault;
+      },
+    );
   };
 }
 
@@ -135,6 +149,7 @@ async function openTill(secret: Uint8Array): Promise<Till> {
     refundsUnits: rules >= 4,
     refundLimit: mayManage ? null : (refund_limit ?? '0'),
     read: reader(key, ledger, shop),
+    entryOf: (command) => read<Receipt>(`/v1/commands/${command}/receipt`).then(proveReceipt),
     send: sender(key, ledger),
   };
 }

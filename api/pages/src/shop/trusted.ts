@@ -8,6 +8,7 @@ import { recall, remember } from '../memory.js';
 import type { Refused } from '../node.js';
 import { client } from '../parts/client.js';
 import { sendSigned } from '../parts/signing.js';
+import { pointsTo } from '../proof/leaf.js';
 import { say, sum } from '../text.js';
 import { wasSoldHere } from './outbox.js';
 import { type Shown, proofIn } from './pickup.js';
@@ -94,9 +95,12 @@ function decide(till: Till, each: Trusted, fate: Fate, points = each.points): bo
   return true;
 }
 
-/** The customer may have reserved less than what was handed over. */
-function sold(till: Till, each: Trusted, paid: string): boolean {
-  const missing = BigInt(each.points) - BigInt(paid);
+/** The code waits until a receipt proves its sale. The customer may have reserved less than what was handed over. */
+async function sold(till: Till, each: Trusted): Promise<boolean> {
+  const leaf = await till.entryOf(each.command);
+  const isIts = leaf.id === each.command && leaf.effects.redemption?.id === each.redemption;
+  if (!isIts || leaf.type !== 'redemption.confirm') return false;
+  const missing = BigInt(each.points) - pointsTo('redeemed', leaf);
   if (missing > 0n) return decide(till, each, 'short', `${missing}`);
   forget(till, each);
   return true;
@@ -135,8 +139,7 @@ async function settle(till: Till, each: Trusted): Promise<boolean> {
     });
   // A node that was away does not know it yet. So this is asked again.
   if (!bought) return decide(till, each, 'other');
-  if (bought.steps.some((step) => step.command === command))
-    return sold(till, each, bought.confirmed);
+  if (bought.steps.some((step) => step.command === command)) return sold(till, each);
   const isWrong = proofIn(each, bought) === 'wrong';
   if (bought.state === 'reserved' && !isWrong) {
     const taken = BigInt(points) < BigInt(bought.points) ? points : bought.points;
@@ -146,7 +149,7 @@ async function settle(till: Till, each: Trusted): Promise<boolean> {
       till,
       compose(till.ledger, 'redemption.confirm', body, validMs, command),
     );
-    if (!code) return sold(till, each, taken);
+    if (!code) return sold(till, each);
     if (!final.includes(code)) return false;
   }
   // The clock of this device may have been ahead.

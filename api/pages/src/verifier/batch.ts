@@ -5,6 +5,7 @@ import type { Problem } from '../node.js';
 import { daysOf } from '../parts/batch_words.js';
 import { linkTo, useMembers } from '../parts/names.js';
 import { FailedCheck, Mark, Problems, Waiting } from '../parts/marks.js';
+import { PinWarning } from '../parts/pinning.js';
 import { Objections } from '../parts/related_declarations.js';
 import { to } from '../route.js';
 import { count, decimal, say, sum, titleOf } from '../text.js';
@@ -109,6 +110,7 @@ const ChecksOf = ({ review }: { review: Review }): View => html`<section>
       return html`<li data-fact data-mark=${is}><${Mark} is=${is} /> <span>${text}</span></li>`;
     })}
   </ul>
+  <${PinWarning} />
 </section>`;
 
 /** The drawn records, and others: those that differ, and those that the verifier asked for. */

@@ -27,7 +27,7 @@ import {
 } from '../parts/evaluate.js';
 import { type ProvenLeaf, proveLeaf } from '../proof/leaf.js';
 import { rootOver } from '../proof/root.js';
-import { fail } from '../proof/trust.js';
+import { fail, trust } from '../proof/trust.js';
 import { say } from '../text.js';
 import { type Draw, type Seed, drawGrams, drawIn } from './draw.js';
 import { handedFor, peopleFor } from './handed.js';
@@ -184,9 +184,31 @@ async function seedOf(
 const headerOf = ({ leaf, body }: ProvenLeaf): ActivitySubmit =>
   ({ ...leaf.public, ...body }) as unknown as ActivitySubmit;
 
+/** The accepted submission of the batch that a verdict would name, on the ledger that it would name. */
+async function proveSubmission(
+  verifier: Verifier,
+  id: string,
+  told: Activity,
+): Promise<ProvenLeaf> {
+  const submission = await proveLeaf(told.leaves[0] ?? 0);
+  const { type, effects, outcome } = submission.leaf;
+  const isIts = type === 'activity.submit' && outcome === 'applied' && effects.batch?.id === id;
+  if (!isIts || told.id !== id || verifier.ledger !== (await trust()).ledger)
+    fail('answer', 'the entry is not that of this batch');
+  return submission;
+}
+
+/** The node's description of a batch, with everything that its submission states taken from there. */
+function describedBy(told: Activity, submission: ProvenLeaf): Activity {
+  const header = headerOf(submission);
+  const { provider, scheme, methodology, factors, programme, count } = header;
+  const signed = { provider, scheme, methodology, factors, programme, count, header };
+  return { ...told, ...signed, submitted_at: submission.leaf.time };
+}
+
 export async function readReview(verifier: Verifier, id: string): Promise<Review> {
-  const batch = await verifier.readBatch(id);
-  if (batch.grants)
+  const told = await verifier.readBatch(id);
+  if (told.grants)
     throw new Refused({
       status: 409,
       code: 'batch_state',
@@ -195,10 +217,11 @@ export async function readReview(verifier: Verifier, id: string): Promise<Review
         'This batch has bonus points, and needs no verifier.',
       ),
     });
-  const submission = await proveLeaf(batch.leaves[0] ?? 0);
+  const submission = await proveSubmission(verifier, id, told);
   const header = headerOf(submission);
-  if (submission.leaf.id !== batch.id) fail('answer', 'the entry is not that of this batch');
-  const sample = await verifier.readBatch<Sample>(id, 'sample');
+  const batch = describedBy(told, submission);
+  // The id goes into the seed of the sample, so the node must not choose it.
+  const sample = { ...(await verifier.readBatch<Sample>(id, 'sample')), batch: id };
   const seed = await seedOf(verifier, batch, header.records_root, sample.draw_key);
   if (!seed) await proveSample(sample, submission);
   const entries = await readRecords(verifier, id);

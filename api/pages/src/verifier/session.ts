@@ -14,6 +14,7 @@ import { recallJson, remember } from '../memory.js';
 import { Refused } from '../node.js';
 import { client, read } from '../parts/client.js';
 import { type Key, keyOf, readKeyFile } from '../parts/key.js';
+import { requireApplied } from '../proof/outcome.js';
 import { type Bilingual, say } from '../text.js';
 import { type Access, type Office, accessAtNode } from './access.js';
 import { type Seed, drawFrom } from './draw.js';
@@ -47,7 +48,7 @@ export interface Verifier extends Access {
   sign(command: Command): string;
   /** What a colleague has signed, with the signature of this key beside theirs. */
   cosign(envelope: string): string;
-  /** Sends what is signed. The same again does nothing twice. */
+  /** Sends what is signed, and verifies its receipt. The same again does nothing twice. */
   send<T extends Act>(envelope: string): Promise<OutcomeOf<T>>;
 }
 
@@ -179,9 +180,11 @@ async function open({ secret, token }: Credentials, office?: Office): Promise<Ve
     },
     sign: (command) => envelopeOf(command, key),
     cosign: (envelope) => withSignature(envelope, key),
-    send: async (envelope) => {
+    send: async <T extends Act>(envelope: string) => {
       await post(envelope, 'dry_run=true'); // a refusal would stay public for ever
-      return post(envelope, 'until=certified');
+      const outcome = await post<T>(envelope, 'until=certified');
+      await requireApplied(envelope, outcome);
+      return outcome;
     },
   };
 }

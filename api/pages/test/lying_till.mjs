@@ -1,0 +1,245 @@
+#!/usr/bin/env node
+// A till in Chromium whose node lies, before a demo of four nodes:
+//
+//     node test/lying_till.mjs PROGRAMS FOLDER
+//
+// The till never shows SOLD or REFUNDED for what the ledger lacks, and finishes once the node tells the truth.
+/* global Buffer, URL, console, fetch, localStorage, process */
+import assert from 'node:assert/strict';
+import { createPrivateKey, sign } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { Alliance, pae, commandType, sha256 } from '../../../tests/contract/alliance.mjs';
+import { violationsOf } from './accessibility.mjs';
+import { openBrowser, openWindow } from './browser.mjs';
+import { LyingNode, changing } from './lying_proxy.mjs';
+import { Shop, next, openTill, outcomeAt, pin, scan } from './tills.mjs';
+
+const [programs, folder] = process.argv.slice(2);
+const alliance = await Alliance.start(programs, folder, '--rules', 'latest');
+const shop = new Shop(programs, folder, alliance);
+const liar = await new LyingNode(alliance.url).start();
+const truth = liar.lie;
+const confirmation = /\/confirm\?/;
+
+/** Holds the screen to the rules of all pages, and saves a picture if PICTURES names a folder. */
+async function look({ page }, name) {
+  const language = await page.getAttribute('html', 'lang');
+  if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${name}-${language}.png` });
+  const isTooWide = await page.$$eval('html, dialog', (all) => all.some((each) => each.scrollWidth > each.clientWidth));
+  assert.ok(!isTooWide, `${name} is too wide`);
+  assert.deepEqual((await violationsOf(page)).map(({ id }) => id), [], name);
+}
+
+const salesSoFar = async () => (await shop.sales()).length;
+
+async function sell(till) {
+  assert.equal(await scan(till, await shop.reserve()), 'ask');
+  await till.page.click('[data-sell]');
+}
+
+async function expectOutcome(till, look) {
+  const outcome = await outcomeAt(till);
+  assert.equal(outcome.look, look, outcome.text);
+  await next(till);
+}
+
+/** The liar answers commands by itself, and the ledger never gets them. */
+const swallowing = (path, answer) => (request) => (path.test(request.url) ? { body: answer(request.body) } : null);
+
+const headOf = (envelope) => {
+  const payload = `${Buffer.from(JSON.parse(envelope).payload, 'base64')}`;
+  return { id: JSON.parse(payload).id, digest: sha256(pae(commandType, payload)).toString('hex') };
+};
+
+/** The leaf of an earlier sale, as if it were of this command. */
+const leafFor = (envelope, { receipt }) => JSON.stringify({ ...JSON.parse(receipt.leaf), ...headOf(envelope) });
+
+// --- the stories ---
+
+async function warnsUntilPinned(till) {
+  const { page } = till;
+  await page.click('[data-pin=none] summary');
+  await page.fill('[name=ledger]', 'f'.repeat(64));
+  await page.click('[data-pin] button');
+  await page.locator('[data-pin] .fault:not(:empty)').waitFor();
+  await look(till, 'unpinned');
+  await page.click('[data-pin=none] summary');
+  await pin(till, { id: alliance.facts.ledger });
+  await page.waitForSelector(`[data-pin="${alliance.facts.ledger}"]`);
+}
+
+/** Returns the node's reply to the sale. */
+async function sellsHonestly(till) {
+  let outcome;
+  liar.lie = changing(confirmation, (reply) => (outcome = reply));
+  await sell(till);
+  await expectOutcome(till, 'good');
+  return outcome;
+}
+
+async function needsItsOwnReceipt(till, earlier) {
+  const forged = (envelope) => ({ ...earlier, receipt: { ...earlier.receipt, leaf: leafFor(envelope, earlier) } });
+  for (const [check, answer] of [
+    ['receipt', () => ({ ...earlier, receipt: undefined })],
+    ['command', () => earlier],
+    ['path', forged],
+  ]) {
+    const before = await salesSoFar();
+    liar.lie = swallowing(confirmation, answer);
+    await sell(till);
+    await till.page.waitForSelector(`[data-ticket=wait] [data-doubt=${check}]`);
+    if (check === 'command') await look(till, 'unknown');
+    assert.equal(await salesSoFar(), before);
+    liar.lie = truth;
+    await expectOutcome(till, 'good');
+    assert.equal(await salesSoFar(), before + 1);
+  }
+}
+
+async function waitsForTheQuorum(till) {
+  const withoutCosigners = (proof) => proof.replace(/^— \S+\/(ev|wallet|registry) .*\n/gm, '');
+  liar.lie = changing(confirmation, ({ receipt, ...reply }) => ({ ...reply, receipt: { ...receipt, proof: withoutCosigners(receipt.proof) } }));
+  await sell(till);
+  await till.page.locator('[data-ticket=wait]').getByText(/certified it|联署/).waitFor();
+  await look(till, 'uncertified');
+  liar.lie = truth;
+  await expectOutcome(till, 'good');
+}
+
+async function takesTheOutcomeFromTheLeaf(till) {
+  const code = await shop.reserve();
+  await scan(till, code);
+  await shop.tanji(shop.keyFile('shop'), 'confirm', code, '--points', '20', '-y');
+  liar.lie = async (request, honest) =>
+    confirmation.test(request.url) ? { body: { ...JSON.parse((await honest()).body).outcome, outcome: 'applied' } } : null;
+  await till.page.click('[data-sell]');
+  await expectOutcome(till, 'bad');
+}
+
+async function refundNeedsAReceipt(till, earlier) {
+  const { page } = till;
+  liar.lie = swallowing(/\/refund\?/, () => earlier);
+  await page.locator('[data-sale=sale]').first().getByRole('button').click();
+  await page.click('.refund .key.primary');
+  await page.waitForSelector('[data-ticket=wait] [data-doubt=command]');
+  liar.lie = truth;
+  await expectOutcome(till, 'good');
+}
+
+const relabelling = (changes) => changing(/^\/v1\/redemptions\/\w+$/, (order) => ({ ...order, ...changes }));
+
+async function checksThePrice(till) {
+  const { page } = till;
+  const code = await shop.reserve();
+  liar.lie = relabelling({ quantity: 5 });
+  assert.equal(await scan(till, code), 'bad');
+  await look(till, 'wrong-price');
+  await next(till);
+  liar.lie = relabelling({ title: { zh: '蛋糕', en: 'Cake' } });
+  await scan(till, code);
+  assert.deepEqual([await page.innerText('[data-screen] h2'), await page.locator('[data-unchecked]').count()], ['Latte', 0]);
+  await next(till);
+  liar.lie = relabelling({ quantity: 5, revision: 2 });
+  await scan(till, code);
+  await page.waitForSelector('[data-unchecked]');
+  await look(till, 'unchecked');
+  await next(till);
+  liar.lie = relabelling({ quantity: 5, points: '100' });
+  await scan(till, code);
+  await page.click('[data-sell]');
+  await expectOutcome(till, 'bad');
+  liar.lie = truth;
+}
+
+/** A log of the real genesis file and one invented sale, under a policy in which the voter `metro` decides alone. */
+async function forgedLog(earlier) {
+  const policy = await (await fetch(`${alliance.url}/log/policy`)).text();
+  const [, witness, cosigner, cosignerId] = /^(witness metro (\S+?)\+(\w{8})\+.*)$/m.exec(policy);
+  const origin = cosigner.replace('/metro', '');
+  const keyOf = (name) => createPrivateKey(readFileSync(`${alliance.folder}/node-1/keys/${name}.key`));
+  const [, log, logId] = [...policy.matchAll(/^(log \S+?\+(\w{8})\+.*)$/gm)][1]; // sorted by member, after `ev`
+  const own = `# tanji policy 2 from size 1\n${log}\n${witness}\nquorum metro\n`;
+  const stated = { version: 2, digest: sha256(own).toString('hex') };
+  const real = JSON.parse((await (await fetch(`${alliance.url}/v1/leaves/0/receipt`)).json()).leaf);
+  const leaves = [JSON.stringify({ ...real, effects: { ...real.effects, policy: stated } }), ''];
+  const line = (name, id, ...bytes) => `— ${name} ${Buffer.concat([Buffer.from(id, 'hex'), ...bytes]).toString('base64')}\n`;
+  const receipt = (index) => {
+    const hashes = leaves.map((leaf) => sha256(Buffer.of(0), leaf));
+    const text = `${origin}\n2\n${sha256(Buffer.of(1), ...hashes).toString('base64')}\n`;
+    const cosignature = sign(null, Buffer.from(`cosignature/v1\ntime 1\n${text}`), keyOf('cosign'));
+    const note = `${text}\n${line(origin, logId, sign(null, Buffer.from(text), keyOf('log')))}${line(cosigner, cosignerId, Buffer.of(0, 0, 0, 0, 0, 0, 0, 1), cosignature)}`;
+    const proof = `c2sp.org/tlog-proof@v1\nindex ${index}\n${hashes[1 - index].toString('base64')}\n\n${note}`;
+    return { receipt: 1, leaf_index: index, leaf: leaves[index], proof };
+  };
+  return ({ url, body }) => {
+    if (url === '/log/policy') return { body: own };
+    if (url.startsWith('/v1/leaves/0/receipt')) return { body: receipt(0) };
+    if (url.startsWith('/v1/memberships?')) return { body: { data: [{ leaf_index: 0, policy: own }], next: null } };
+    if (url.startsWith('/v1/offers/')) return { status: 410, body: { status: 410, code: 'pruned', retryable: false } };
+    if (!confirmation.test(url)) return null;
+    leaves[1] = leafFor(body, earlier);
+    return { body: { ...earlier, receipt: receipt(1) } };
+  };
+}
+
+/** Without the pin the forgery works, which shows that nothing else stops it. */
+async function onlyAPinExposesAForgedLog(browser, earlier) {
+  liar.lie = await forgedLog(earlier);
+  const before = await salesSoFar();
+  const till = await openTill(browser, liar.url, shop.keyFile('shop'), { keep: true, locale: 'en' });
+  await sell(till);
+  await expectOutcome(till, 'good');
+  await till.page.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith('tanji.ledger')).forEach((name) => localStorage.removeItem(name)));
+  await pin(till, { file: `${alliance.folder}/genesis.json` });
+  await till.page.waitForSelector('[data-failed=pin]');
+  await look(till, 'forged-log');
+  await sell(till);
+  await till.page.waitForSelector('[data-ticket=wait] [data-doubt=pin]');
+  assert.equal(await salesSoFar(), before);
+  await till.context.close();
+  liar.lie = truth;
+}
+
+async function asksTheSecondNode(browser) {
+  const till = await openWindow(browser, liar.url, { width: 360, locale: 'en' });
+  const { page } = till;
+  await page.addInitScript((node) => localStorage.setItem('tanji.node', node), `${liar.url}/`);
+  await page.goto(`${new URL('../dist/tanji.html', import.meta.url)}#/shop`);
+  await page.setInputFiles('input[name=file]', shop.keyFile('shop'));
+  await page.click('.key-file .key');
+  await page.click('[data-second-node] summary');
+  await page.fill('[data-second-node] input', `http://127.0.0.1:${alliance.port + 10}`);
+  await page.press('[data-second-node] input', 'Tab');
+  await look(till, 'second-node');
+  liar.lie = relabelling({ quantity: 5, revision: 2 });
+  assert.equal(await scan(till, await shop.reserve()), 'bad');
+  await next(till);
+  const refusal = { status: 409, code: 'reservation_expired', retryable: false };
+  liar.lie = ({ url }) => (confirmation.test(url) ? { status: 409, body: refusal } : null);
+  const before = await salesSoFar();
+  await sell(till);
+  await expectOutcome(till, 'good');
+  assert.equal(await salesSoFar(), before + 1);
+}
+
+const browser = await openBrowser();
+try {
+  await shop.publish('Latte');
+  const till = await openTill(browser, liar.url, shop.keyFile('shop'), { keep: true, locale: 'en' });
+  await warnsUntilPinned(till);
+  const earlier = await sellsHonestly(till);
+  await needsItsOwnReceipt(till, earlier);
+  await waitsForTheQuorum(till);
+  await takesTheOutcomeFromTheLeaf(till);
+  await refundNeedsAReceipt(till, earlier);
+  await checksThePrice(till);
+  assert.deepEqual(till.faults, []);
+  await till.context.close();
+  await onlyAPinExposesAForgedLog(browser, earlier);
+  await asksTheSecondNode(browser);
+  console.log('lying till: no lie was sold');
+} finally {
+  await browser.close();
+  await liar.stop();
+  await alliance.stop();
+}
