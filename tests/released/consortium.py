@@ -4,7 +4,8 @@
 
 make.py records them with the programs of a release. This script continues each with today's programs, on the day
 of the recording, because approvals and stored responses expire. The signed founding document names its ports, so
-they are fixed, and lie below those of other tests. Since 0.4.0 the gateways have offices: see office.py.
+they are fixed, and lie below those of other tests. Since 0.4.0 the gateways have offices: see office.py. Since 0.5.0
+there are meters, restores and backups: see restores.py.
 """
 
 import contextlib
@@ -26,9 +27,10 @@ import urllib.request
 from answers import missing
 from office import Office
 from programs import STORIES, Release, ask, free_ports, pack, unpack, until
+from restores import Restores
 
 # Give each release other ports, so that their checks can run at the same time.
-PORTS = {"city": 10900, "metro": 10920, "certco": 10940}  # a member's gateway listens ten ports higher
+PORTS = {"city": 10700, "metro": 10720, "certco": 10740, "grid": 10760}  # a gateway listens ten ports higher
 DATABASE_PORT = free_ports(1)
 CHINA = datetime.timezone(datetime.timedelta(hours=8))
 GRAMS_OF_A_RIDE = 560
@@ -38,14 +40,29 @@ origin = "log.example/released"
 city = "深圳市"
 scheme = "sz-ph"
 factors = ["factors"]
-methodologies = ["metro-shenzhen"]
+methodologies = ["metro-shenzhen", "household-electricity"]
 yuan_per_tonne = 100
 issuance = "immediate"
 accept_risks = ["few-voters", "no-anchor", "no-caps"]
 
 [members]
-metro = {{ name_en = "Metro", name_zh = "地铁", roles = ["provider"], carrier = "SZMC", port = {metro} }}
 certco = {{ name_en = "Certco", name_zh = "核查中心", roles = ["verifier"], port = {certco} }}
+
+[members.metro]
+name_en = "Metro"
+name_zh = "地铁"
+roles = ["provider"]
+methodology = "metro-shenzhen"
+carrier = "SZMC"
+port = {metro}
+
+[members.grid]
+name_en = "Grid"
+name_zh = "供电局"
+roles = ["provider"]
+methodology = "household-electricity"
+map = "state-grid-daily"
+port = {grid}
 
 [members.city]
 name_en = "City"
@@ -95,16 +112,16 @@ class Consortium(Release):
         """All have joined, and one member has approved."""
         (self.folder / "node.log").touch()
         self.run("tanji", "found", "invite")
-        for member in PORTS:
+        for member in self.ports:
             self.run("tanji", "found", "join", f"{member}.invitation.json", "--member", member, "--dir", member)
-        self.run("tanji", "found", "assemble", *(f"{member}.reply.json" for member in PORTS))
+        self.run("tanji", "found", "assemble", *(f"{member}.reply.json" for member in self.ports))
         self.run("tanji", "found", "approve", "founding.json", "--dir", "city", "--yes")
 
     def finish_founding(self):
-        for member in ("metro", "certco"):
+        for member in self.ports.keys() - {"city"}:
             self.run("tanji", "found", "approve", "founding.json", "--dir", member, "--yes")
         self.start("start", "-c", "city/node.toml", "--set", "drain.delay_s=0")
-        self.run("tanji", "found", "launch", *(f"{member}.approval.json" for member in PORTS), "--timeout", 600)
+        self.run("tanji", "found", "launch", *(f"{member}.approval.json" for member in self.ports), "--timeout", 600)
         self.stop()
 
     # --- running ---
@@ -113,12 +130,19 @@ class Consortium(Release):
         file = self.folder / member / "gateway/gateway.toml"
         file.write_text(change(file.read_text()))
 
+    def has_postgresql(self):
+        return "postgresql://" in (self.folder / "city/gateway/gateway.toml").read_text().partition("\n")[0]
+
+    def replace_database(self, member, script):
+        psql("postgres", "-c", f"DROP DATABASE {member}", "-c", f"CREATE DATABASE {member}")
+        psql(member, "-f", script)
+
     @contextlib.contextmanager
     def running(self):
         self.start("start", "-c", "city/node.toml", "--set", "drain.delay_s=0")
         with open(self.folder / "node.log", "ab") as log:
             gateways = [subprocess.Popen([self.programs / "tanji-gateway", "run", "-c", f"{each}/gateway/gateway.toml"],
-                                         cwd=self.folder, env=self.environment, stderr=log) for each in PORTS]
+                                         cwd=self.folder, env=self.environment, stderr=log) for each in self.ports]
 
         def are_ready():
             assert all(each.poll() is None for each in gateways), (self.folder / "node.log").read_text()[-2000:]
@@ -134,9 +158,11 @@ class Consortium(Release):
                 each.wait()
             self.stop()
 
+    def api_key(self, member):
+        return (self.folder / member / "member/api-key").read_text().strip()
+
     def call(self, member, path, body=None, key="-"):
-        api_key = (self.folder / member / "member/api-key").read_text().strip()
-        return self.request(self.ports[member] + 10, api_key, path, body, key)
+        return self.request(self.ports[member] + 10, self.api_key(member), path, body, key)
 
     def request(self, port, token, path, body, key):
         """A GET, a POST of JSON, or a PUT of bytes."""
@@ -156,41 +182,54 @@ class Consortium(Release):
             raise AssertionError(f"{path}: {error.read().decode()}") from None
 
     def run_jobs(self):
-        for member in ("metro", "certco", "city"):
-            self.call(member, "/v1/jobs", {})
+        for member in ("metro", "grid", "certco", "city"):
+            if member in self.ports:
+                self.call(member, "/v1/jobs", {})
 
     def digest(self, file):
         return hashlib.sha256((self.folder / file).read_bytes()).hexdigest()
 
-    def ride_day(self):
+    def day(self, days_before):
         recorded = json.loads((self.folder / "recorded.json").read_text())["time"]
-        return f"{datetime.datetime.fromtimestamp(recorded - 2 * 86_400, CHINA):%Y-%m-%d}"
+        return f"{datetime.datetime.fromtimestamp(recorded - days_before * 86_400, CHINA):%Y-%m-%d}"
 
-    def sign_up(self, user, card):
+    def ride_day(self):
+        return self.day(2)
+
+    def sign_up(self, user, number, provider="metro", kind="card", days_before=2, key=""):
+        key, first_day = key or user, self.day(days_before)
         person = {"user": user, "over_14": True, "policy": self.digest("city/gateway/privacy-policy.txt")}
-        self.call("city", "/v1/users", person, user)
-        ticket = self.call("metro", "/v1/link-tickets", {"card": card, "first_day": self.ride_day()}, user)["ticket"]
-        consent = {"ticket": ticket, "first_day": self.ride_day(), "terms": self.digest("metro/gateway/consent.txt"),
+        self.call("city", "/v1/users", person, key)
+        ticket = self.call(provider, "/v1/link-tickets", {kind: number, "first_day": first_day}, key)["ticket"]
+        consent = {"ticket": ticket, "first_day": first_day, "terms": self.digest(f"{provider}/gateway/consent.txt"),
                    "paper": self.digest("plan.toml")}
-        self.call("city", f"/v1/users/{user}/links", consent, f"link-{user}")
+        self.call("city", f"/v1/users/{user}/links", consent, f"link-{key}")
 
     def file_of(self, rides):
         day = self.ride_day()
         rows = "".join(f"{card},A{hour},{day} {hour}:00,{day} {hour}:30,12000\n" for card, hour in rides)
         return "card,number,start,end,distance_m\n" + rows
 
-    def ride(self, hours):
-        """Delivers a ride of `li` at each hour, and waits until exactly these are paid."""
-        (self.folder / "rides.csv").write_text(self.file_of(("880011", hour) for hour in hours))
-        os.utime(self.folder / "rides.csv", (self.clock.now(),) * 2)
-        (self.folder / "rides.csv").rename(self.folder / f"metro/inbox/rides-{len(hours)}.csv")
+    def deliver(self, provider, name, text):
+        """Returns when the gateway has read the file."""
+        file, delivered = self.folder / name, self.folder / provider / "inbox" / name
+        file.write_text(text)
+        os.utime(file, (self.clock.now(),) * 2)
+        file.rename(delivered)
+        until(lambda: self.call(provider, "/v1/jobs", {}) and not delivered.exists(), f"{name} is read")
 
+    def expect_grams(self, user, expected):
         def grams():
             self.run_jobs()
-            return int(self.call("city", "/v1/users/li")["lifetime_grams"])
+            return int(self.call("city", f"/v1/users/{user}")["lifetime_grams"])
 
-        until(lambda: grams() >= GRAMS_OF_A_RIDE * len(hours), "the rides are issued")
-        assert grams() == GRAMS_OF_A_RIDE * len(hours), "a ride was paid twice"
+        until(lambda: grams() >= expected, f"{user} has {expected} g")
+        assert (found := grams()) == expected, f"{user} has {found} g, not {expected}"
+
+    def ride(self, hours):
+        """Delivers a ride of `li` at each hour, and waits until exactly these are paid."""
+        self.deliver("metro", f"rides-{len(hours)}.csv", self.file_of(("880011", hour) for hour in hours))
+        self.expect_grams("li", GRAMS_OF_A_RIDE * len(hours))
 
     def reserve(self):
         account = self.call("city", "/v1/users/li")["account"]
@@ -208,6 +247,7 @@ class Consortium(Release):
         self.call("city", "/v1/offers", coffee, "offer")
         code = self.reserve()
         sale = self.sell("order-1", code)
+        Restores(self).record_before_the_loss()
         Office(self).record()
         return {"code": code, "sale": sale,
                 "users": [self.call("city", f"/v1/users/{user}") for user in ("li", "wang")]}
@@ -223,6 +263,12 @@ class Consortium(Release):
         self.ride([10])
         self.ride([10, 11])
         assert self.sell("order-2", self.reserve())["state"] == "confirmed"
+        if "grid" in self.ports:
+            Restores(self).check()
+
+    def continue_from_backups(self):
+        if "grid" in self.ports:
+            Restores(self).check_backups()
 
     def load_replica(self):
         """The number of leaves and the grams that the replica then has."""
@@ -261,6 +307,9 @@ def record_a_day(programs, target, database):
         (folder / "city.token").write_text(token)
         with consortium.running():
             day = consortium.live_a_day()
+        Restores(consortium).lose_a_day()
+        with consortium.running():
+            Restores(consortium).record_after_the_loss()
             if database == "postgresql":
                 day["leaves"], _ = consortium.load_replica()
         for name in (*PORTS, "replica") if database == "postgresql" else ():
@@ -293,20 +342,22 @@ def check(programs, release):
         print(consortium.run("tanjid", "fsck", "--data-dir", "city/data"))
         with consortium.running():
             consortium.continue_after(json.loads((consortium.folder / "day.json").read_text()))
+        consortium.continue_from_backups()
     print("the gateways continue on SQLite")
     if not shutil.which("pg_restore"):
         print("skipped: no PostgreSQL server (apt install postgresql)")
         return
     with postgresql(), unpacked(programs, release / "postgresql.tar.xz") as consortium:
-        for name in (*PORTS, "replica"):
+        for name in (*consortium.ports, "replica"):
             subprocess.run(["pg_restore", "--exit-on-error", "--dbname", database_url(name),
                             consortium.folder / f"{name}.dump"], check=True)
-        for member in PORTS:
+        for member in consortium.ports:
             consortium.change_settings(member, lambda text: re.sub('postgresql://[^"]+', database_url(member), text))
         day = json.loads((consortium.folder / "day.json").read_text())
         with consortium.running():
             consortium.continue_after(day)
             assert consortium.load_replica()[0] > day["leaves"], "the replica loads no new leaves"
+        consortium.continue_from_backups()
     print("the gateways and the replica continue on PostgreSQL")
 
 

@@ -6,7 +6,8 @@
 tests/released/COMMIT/ gets two packed data directories and a backup, what the node said at many addresses, all
 names that programs and scripts use, and for the unit tests the blocks of the first ledger with the
 roots and manifests that it had. archive.py and consortium.py add an archive, a founding in progress, gateways'
-databases with their offices, and a replica. The data is synthetic. What a release wrote is never made again: it has to
+databases with their offices, a meter, an open recovery and backups, and a replica.
+The data is synthetic. What a release wrote is never made again: it has to
 open as it is.
 """
 
