@@ -53,8 +53,10 @@ describe('the wallet page', () => {
       await tab.goto(`${redirect}#/wallet/devices`);
       await tab.getByText('Your key, and signing out', { exact: true }).click();
       await tab.click('[data-close]');
+      const ended = window.page.waitForResponse((reply) => reply.url().endsWith('/v1/logins/end') && reply.request().method() === 'POST');
       await tab.getByRole('button', { name: 'Sign out', exact: true }).click();
       await shows(window.page, '.w-slogan');
+      assert.ok((await ended).ok(), 'the token outlives the sign-out');
     }
 
     async function copyKeyToAnotherBrowser(window) {

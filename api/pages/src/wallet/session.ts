@@ -181,13 +181,19 @@ function replaceState(text: string): void {
 export const begin = (account: string, seed: string): void =>
   replaceState(JSON.stringify({ seed, account, ledger: '', outbox: [] } satisfies State));
 
+/** Does not wait for the gateway, because signing out must work offline. The token then expires within an hour. */
+function signOut(): void {
+  void current?.session.then(({ gateway }) => gateway?.logOut()).catch(() => undefined);
+  replaceState('');
+}
+
 /** Forgets the key, here and in the browser. */
 export function close(): void {
   if (isKept()) {
     keep(false);
     remember('recovery', null);
   }
-  replaceState('');
+  signOut();
 }
 
 let afterSignOut: (() => void) | undefined;
@@ -198,7 +204,7 @@ export const onSignOut = (listener: () => void): void => void (afterSignOut = li
 addEventListener('storage', ({ key, oldValue, newValue }) => {
   if (key !== `tanji.${name}` || newValue || !own || !oldValue?.includes(seedOf(own)) || isKept())
     return;
-  replaceState('');
+  signOut();
   afterSignOut?.();
 });
 
