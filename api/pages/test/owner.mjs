@@ -237,14 +237,19 @@ async function later(days) {
   return startProgram(words, `${folder}/later.log`, isReady);
 }
 
-const monthRow = ({ page }) => page.locator('[data-month]').filter({ hasText: 'Demo metro' }).first();
+const providers = [{ member: 'metro', en: 'Demo metro', zh: '演示地铁' }, { member: 'ev', en: 'Demo charging', zh: '演示充电' }];
+/** Whose points the demo's customers have spent this month depends on the date. */
+let debtor;
+const monthRow = ({ page }) => page.locator('[data-month]').filter({ hasText: debtor.en }).first();
 
 async function closeMonth(browser) {
   const owner = await open(browser, 'month', 'shop');
   const { page } = owner;
+  const first = await page.locator('[data-month]').filter({ hasText: /Demo (metro|charging)/ }).first().innerText();
+  debtor = providers.find(({ en }) => first.includes(en));
   await monthRow(owner).getByRole('button').first().click();
   await page.click('[data-close]');
-  await sign(owner, ['Demo metro pays Demo shop', 'never changes'], 'close-month');
+  await sign(owner, [`${debtor.en} pays Demo shop`, 'never changes'], 'close-month');
   await monthRow(owner).getByText('signed on this device, awaiting').waitFor();
   await page.reload();
   await page.setInputFiles('input[name=file]', shop.keyFile('shop'));
@@ -253,10 +258,10 @@ async function closeMonth(browser) {
   const proposal = await download(owner, '[data-file]');
   assert.equal(await page.locator('[data-close]').count(), 0);
   await look(owner, 'month-signed');
-  const metro = await open(browser, 'month', 'metro');
-  await metro.page.setInputFiles('[name=proposal]', proposal);
-  await metro.page.waitForSelector('.preview');
-  await sign(metro, ['Demo metro pays Demo shop', 'match the ledger'], 'cosign-month');
+  const payer = await open(browser, 'month', debtor.member);
+  await payer.page.setInputFiles('[name=proposal]', proposal);
+  await payer.page.waitForSelector('.preview');
+  await sign(payer, [`${debtor.en} pays Demo shop`, 'match the ledger'], 'cosign-month');
   await page.reload();
   await page.setInputFiles('input[name=file]', shop.keyFile('shop'));
   await page.click('.key-file .key');
@@ -271,28 +276,28 @@ async function closeMonth(browser) {
   await look(owner, 'month');
   const before = cents(await page.innerText('[data-owed]'));
   await page.click('[data-pay] > button');
-  await sign(owner, ['Demo metro has paid', 'That settles the month']);
+  await sign(owner, [`${debtor.en} has paid`, 'That settles the month']);
   await monthRow(owner).getByText('paid', { exact: true }).waitFor();
   assert.equal(cents(await page.innerText('[data-owed]')), before - cents(owed));
   await page.waitForSelector('.statement');
   const paper = await page.pdf({ path: `${pictures ?? folder}/statement.pdf`, preferCSSPageSize: true });
   const sizes = paper.toString('latin1').match(/\/MediaBox\s*\[[^\]]*\]/g) ?? [];
   must(sizes.length === 1 && /0 0 84\d/.test(sizes[0]), `the statement is not one page in landscape: ${sizes}`);
-  return [owner, metro];
+  return [owner, payer];
 }
 
 /** The shop has left with the month open. Its successor signs for both sides, so at once. */
 async function settleAsSuccessor(browser) {
-  const metro = await open(browser, 'month', 'metro', { locale: 'zh-CN' });
-  const row = metro.page.locator('[data-inherited=shop] [data-month]').filter({ hasText: '演示地铁' }).first();
+  const payer = await open(browser, 'month', debtor.member, { locale: 'zh-CN' });
+  const row = payer.page.locator('[data-inherited=shop] [data-month]').filter({ hasText: debtor.zh }).first();
   await row.getByRole('button').first().click();
   await row.locator('[data-close]').click();
-  await sign(metro, ['演示地铁应付演示商户', '一方签署即可'], 'successor');
+  await sign(payer, [`${debtor.zh}应付演示商户`, '一方签署即可'], 'successor');
   await row.locator('[name=reference]').fill('ICBC 0104-18');
   await row.locator('[data-pay] > button').click();
-  await sign(metro, ['已收到演示地铁']);
+  await sign(payer, [`已收到${debtor.zh}`]);
   await row.getByText('已结清', { exact: true }).first().waitFor();
-  assert.deepEqual(metro.faults, []);
+  assert.deepEqual(payer.faults, []);
 }
 
 let browser;
@@ -319,7 +324,7 @@ try {
   renameSync(`${folder}/unclosed`, place.folder);
   node = await later(0);
   const governors = ['ev', 'wallet', 'registry', 'verico'].flatMap((name) => ['--also-key', shop.keyFile(name)]);
-  await shop.tanji(shop.keyFile('metro'), ...'member remove shop --successor metro --reason left --yes'.split(' '), ...governors);
+  await shop.tanji(shop.keyFile('metro'), ...`member remove shop --successor ${debtor.member} --reason left --yes`.split(' '), ...governors);
   await stopProgram(node);
   node = await later(daysToNextMonth);
   await settleAsSuccessor(browser);
