@@ -74,7 +74,7 @@ describe('peers', () => {
   for (const [asker, liar] of [[wallet, bike], [bike, wallet]]) {
     test(`the ${asker.member} stops an endless list at 2,000 unknown links, stores none, and resumes after a pause`, async () => {
       const rows = await peerRows(asker);
-      await asker.runJobs('endings');
+      for (const instance of asker.instances.keys()) await asker.ok('/v1/jobs', { jobs: ['endings'] }, { instance }); // each compares once
       liar.front.seen = [];
       lie(liar, { endings: () => answer({ data: [], live: invented(1000, tomorrow()), next: {} }), end: () => answer({}) });
       assert.deepEqual(await asker.runJobs('endings'), []);
