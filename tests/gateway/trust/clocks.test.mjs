@@ -18,6 +18,9 @@ const rows = () => Promise.all(['audit', 'rides', 'fact_days', 'links'].map(asyn
 const before = await rows();
 assert.ok(before.every((count) => count > 0), `${before}`);
 
+const backUp = async () => /\S+gateway-\S+/.exec(await metro.tool(`backup --to ${folder}/backups`))[0];
+const firstCopy = await backUp();
+
 async function assertNothingLost() {
   const after = await rows();
   assert.ok(after.every((count, n) => count >= before[n]), `${before} became ${after}`);
@@ -58,7 +61,8 @@ for (const days of [400, -400]) {
     const [right, wrong] = [env.TANJI_TEST_CLOCK, `${folder}/wrong-clock`];
     fs.writeFileSync(wrong, new BigInt64Array([fs.readFileSync(right).readBigInt64LE() + BigInt(days * DAY) * 1_000_000n]));
     env.TANJI_TEST_CLOCK = wrong;
-    await metro.restart().finally(() => (env.TANJI_TEST_CLOCK = right));
+    await metro.restart().then(backUp).finally(() => (env.TANJI_TEST_CLOCK = right));
+    assert.ok(fs.existsSync(firstCopy));
     await alarmed('metro', `the clock of ${hostname()} is 57`);
     assert.equal(refusal(await retention()), '503 clock_wrong');
     ok(await rider.link(freshCard()).then(async (linked) => rider.ask(`/v1/me/links/${ok(linked).id}/end`, {})));

@@ -1,5 +1,6 @@
 // The trusted node itself lies. It can mislead a member, but goods leave and verdicts are signed only on proofs.
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
 import { afterEach, test } from 'node:test';
 import {
   DAY, batches, cafe, certco, coffeePrice, fresh, metro, night, now, ok, person, report, ride,
@@ -37,6 +38,16 @@ for (const [name, replyTo] of Object.entries(falseReplies)) {
   });
 }
 
+test('a sale that the host calls executed before needs a receipt too', async () => {
+  const order = await buyer.reserve();
+  trusted.intercept = (asked, forward) => {
+    if (asked.method === 'POST') return { status: 409, body: { code: 'id_reused' } };
+    const [, command] = /^\/v1\/commands\/(\w+)$/.exec(asked.path) ?? [];
+    return command ? { status: 200, body: { command, status: 'applied', type: 'redemption.confirm', leaf_index: 5 } } : forward();
+  };
+  assert.equal(refusal(await sell(order.code)), '503 outcome_unknown');
+});
+
 test("the points are the receipt's, and offer and quantity are those of two nodes", async () => {
   const order = await buyer.reserve();
   trusted.intercept = async (asked, forward) => {
@@ -47,6 +58,23 @@ test("the points are the receipt's, and offer and quantity are those of two node
   assert.equal(refusal(await sell(order.code, { offer: 'cake' })), '409 offer_mismatch');
   const { offer, quantity, points } = ok(await sell(order.code));
   assert.deepEqual([offer, quantity, points], ['cafe.coffee', 1, coffeePrice]);
+});
+
+test('a host that invents an order gets its coupon code, but no sale is recorded', async () => {
+  ok(await cafe.call('/v1/offers', { offer: 'pass', title: { en: 'Pass' }, price: 1, stock: 0, pickup: false, quantity_max: 1 }));
+  ok(await cafe.call('/v1/offers/pass/codes', { codes: [fresh()] }));
+  assert.deepEqual(await cafe.jobs('coupons'), []);
+  const order = { id: fresh(), offer: 'cafe.pass', quantity: 1, points: '1', box: randomBytes(32).toString('base64') };
+  trusted.intercept = async (asked, forward) => {
+    if (asked.method === 'POST' && commandIn(asked).body.redemption === order.id) return { status: 200, body: honest };
+    const reply = await forward();
+    if (asked.path.startsWith('/v1/redemptions?')) return changed(reply, () => ({ data: [order] }));
+    const reserved = (offer) => ({ ...offer, stock: offer.stock && { ...offer.stock, reserved: '1' } });
+    return asked.path.startsWith('/v1/offers?') ? changed(reply, ({ data }) => ({ data: data.map(reserved) })) : reply;
+  };
+  await cafe.jobs('coupons');
+  assert.ok(trusted.seen.some((each) => isSubmission(each) && commandIn(each).body.sealed));
+  assert.deepEqual(await cafe.sql('SELECT state FROM coupons'), [{ state: 'sending' }]);
 });
 
 test('a verifier signs no batch whose header, records or results the host has changed', async () => {

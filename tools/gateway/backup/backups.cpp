@@ -3,6 +3,7 @@
 #include "ledger/base/text.h"
 #include "tools/gateway/backup/storage.h"
 #include "tools/gateway/core/alarms.h"
+#include "tools/gateway/core/health.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/lib/base/durability.h"
 #include "tools/lib/base/files.h"
@@ -22,6 +23,7 @@ constexpr std::string_view safe_copy_mark = "backup.other_disk";
 constexpr TimeS backup_patience_s = TimeS{26} * 3'600;  // a daily backup may take two hours
 constexpr TimeS daily_copies_kept_s = TimeS{7} * 86'400;
 // Erased data has to leave all backups within 30 days.
+constexpr TimeS unconfirmed_clock_s = 86'400;
 constexpr TimeS any_copy_kept_s = TimeS{28} * 86'400;
 // A full disk would stop gateway and node.
 constexpr std::uintmax_t backup_reserve_mb = 2'048;
@@ -150,7 +152,13 @@ std::string back_up_to_folder(Gateway& gateway, const std::filesystem::path& fol
         need_room_for_copy(gateway, folder);
         file = folder / (copy_name(now()) + (gateway.db().is_postgresql() ? ".sql" : ".sqlite"));
         back_up_to_file(gateway, file);
-        delete_old_copies(gateway, file);
+        // A running gateway stores the nodes' time every few seconds.
+        if (std::abs(now() - last_probe(gateway).value_or(now())) <= unconfirmed_clock_s) {
+            delete_old_copies(gateway, file);
+        } else {
+            log("warning: no old copy was deleted, because this machine's clock is wrong, or the "
+                "gateway has not run for a day");
+        }
     });
     return file;
 }

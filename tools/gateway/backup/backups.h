@@ -13,7 +13,8 @@ namespace tanji::gateway {
 void back_up_to_file(Gateway& gateway, const std::string& file);
 // Names the copy by its time, and returns its path. After a success it deletes the folder's older
 // copies, except the previous one, the last of each of the past seven days, and for 28 days the
-// last before a restore.
+// last before a restore. It deletes none if the clock is over a day from the time that the gateway
+// last stored.
 std::string back_up_to_folder(Gateway& gateway, const std::filesystem::path& folder);
 
 struct BackupGap {

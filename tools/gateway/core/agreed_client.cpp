@@ -10,6 +10,7 @@ namespace {
 
 // The attempts then outlast an election, and the next probe of a trusted node that is back.
 constexpr std::chrono::milliseconds agreement_pause{700};
+constexpr std::chrono::milliseconds slow_answer{500};
 
 JsonValue with_only(const JsonValue& object, AgreedClient::FieldNames fields) {
     JsonValue::Object kept;
@@ -49,8 +50,14 @@ Answer common_answer(std::vector<Answer> answers) {
     return answer_from(answers.front().status, std::move(refusal));
 }
 
-std::string without_signatures(std::string_view body) {
+// Under its own id, a node could submit the command with another signature. The ledger would refuse
+// that, and so use up the id.
+std::string unsigned_twin(std::string_view body) {
     ledger::Envelope envelope = ledger::read_envelope(body).value();
+    JsonValue payload = json_of(envelope.payload);
+    auto& members = std::get<JsonValue::Object>(payload.value);
+    std::ranges::find(members, "id", &JsonMember::name)->value = {random_id()};
+    envelope.payload = to_canonical_text(payload);
     envelope.signatures.clear();
     return ledger::to_text(envelope);
 }
@@ -60,7 +67,16 @@ std::string without_signatures(std::string_view body) {
 // Successes agree if their texts are equal.
 Answer AgreedClient::decide(const Ask& ask, bool trusts_one) {
     const bool has_fallback = pool_.has_fallback();
-    const auto ask_briefly = [&](const std::string& url) { return ask(url, false); };
+    const auto ask_briefly = [&](const std::string& url) {
+        const auto deadline = std::chrono::steady_clock::now() + slow_answer;
+        Answer answer = ask(url, false);
+        // A recorded refusal follows a dry run that has passed, so the node may have caused it.
+        if (answer.is_undecided() || (answer.is_proven && !answer.ok()) ||
+            std::chrono::steady_clock::now() > deadline) {
+            pool_.demote(url);
+        }
+        return answer;
+    };
     Answer undecided;
     for (int attempt = 0; attempt < agreement_attempts_max; ++attempt) {
         NodePool::Urls voters = pool_.trusted_urls();
@@ -129,8 +145,7 @@ Answer AgreedClient::get_member(std::string_view member) {
 Answer AgreedClient::dry_run(std::string_view target, std::string_view body) {
     const std::string trial = fmt::format("{}?dry_run=true", target);
     return decided_dry_run(decide([&](const std::string& url, bool may_wait) {
-        const std::string sent =
-            pool_.is_trusted(url) ? std::string(body) : without_signatures(body);
+        const std::string sent = pool_.is_trusted(url) ? std::string(body) : unsigned_twin(body);
         Answer answer = pool_.ask(url, node_.posting(trial, sent), may_wait);
         return answer.ok() ? Answer{.status = 200} : answer;
     }));

@@ -31,7 +31,7 @@ public:
     Answer get_member(std::string_view member);
 
     // Like NodeClient's, but a success has no fields. An untrusted node gets the command without
-    // its signatures, so that it cannot submit it.
+    // its signatures and with another id, so that it cannot submit it.
     Answer dry_run(std::string_view target, std::string_view body);
     // Like NodeClient's, but after a false proof it asks the next node.
     Answer submit(std::string_view target, std::string_view body);

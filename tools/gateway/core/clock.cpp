@@ -27,6 +27,7 @@ struct ClockVote {
     bool is_confirmed = true;
     std::optional<TimeMs> of_nodes = {};
     bool rests_on_one_node = false;
+    TimeMs lead = 0;
     std::optional<TimeMs> last_confirmed = {};
 
     TimeMs offset() const {
@@ -89,6 +90,8 @@ void count_clock_votes(TimeMs own) {
     const NodeClocks group = last_vote.is_confirmed ? near : agreeing_clocks(voters);
     last_vote.of_nodes = offset_of_group(group);
     last_vote.rests_on_one_node = group.size() < 2;
+    const TimeMs compared = last_vote.is_confirmed ? own : voters.front().offset;
+    last_vote.lead = own - last_vote.of_nodes.value_or(compared);
     if (last_vote.is_confirmed && !voters.empty()) {
         last_vote.last_confirmed = last_vote.offset();
     }
@@ -171,7 +174,7 @@ ClockState clock_state() {
     const ClockVote vote = current_vote();
     return {
         .is_confirmed = vote.is_confirmed,
-        .lead_ms = vote.own - vote.of_nodes.value_or(vote.own),
+        .lead_ms = vote.lead,
         .rests_on_one_node = vote.rests_on_one_node,
     };
 }
@@ -181,7 +184,8 @@ TimeMs outvoted_clock_lead_ms(const std::string& node) {
     const std::scoped_lock guard(clocks_mutex);
     const ClockVote& vote = last_vote;  // it must have counted the node's latest time
     const auto clock = node_clocks.find(node);
-    if (clock == node_clocks.end() || !clock->second.is_answering) {
+    if (clock == node_clocks.end() || !clock->second.is_answering ||
+        (!vote.is_confirmed && !vote.of_nodes)) {
         return 0;
     }
     const TimeMs lead = clock->second.offset - vote.of_nodes.value_or(vote.own);

@@ -34,7 +34,7 @@ inline Day today() {
 // As of the last replies. It shows a jump of this machine's clock at once.
 struct ClockState {
     bool is_confirmed = true;
-    TimeMs lead_ms = 0;  // of this machine, before the nodes' time; 0 if they have none
+    TimeMs lead_ms = 0;  // of this machine, before the nodes' time
     bool rests_on_one_node = false;
 };
 ClockState clock_state();
@@ -53,7 +53,7 @@ TimeMs own_clock_offset();
 bool has_clock_jumped_since(TimeMs offset);
 
 // While this lives, the thread's time continues from the last confirmed one whenever the clock is
-// not confirmed. It protects a job during which a clock goes wrong.
+// not confirmed. It protects a job or request during which a clock goes wrong.
 class ConfirmedTime {
 public:
     ConfirmedTime();

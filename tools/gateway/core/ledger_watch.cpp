@@ -228,6 +228,8 @@ void choose_nodes(Gateway& gateway, LedgerWatch& watch, const Hash& ledger) {
     if (is_careful(gateway)) {
         pool.suspend(text);
     } else {
+        // The node has named the ledger at the start, and a host must not replace the stored one.
+        gateway.node().use(pool.names_trusted() ? ledger : gateway.node().ledger().ledger);
         pool.use(gateway.node().ledger().ledger, pool.urls());
     }
     gateway.alarm("ledger_diverged", gateway.marked(position_mark).value(), text);

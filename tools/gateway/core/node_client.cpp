@@ -177,6 +177,9 @@ NodePool::Request NodeClient::posting(std::string_view target, std::string_view 
 
 tools::GetText NodeClient::getter_at(const std::string& url, bool may_wait) {
     return [this, url, may_wait](const std::string& target) {
+        if (!may_wait) {
+            pool_.demote(url);  // it could draw out a proof, so other requests should not wait too
+        }
         const auto get = [&](tools::Remote& remote) { return remote.get(target); };
         Answer answer = pool_.ask(url, get, may_wait);
         if (answer.status == 0) {
@@ -240,24 +243,35 @@ tools::Remote NodeClient::anonymous() const {
     return tools::Remote({.nodes = fmt::format("{}", fmt::join(urls, ","))});
 }
 
-tools::ProvenBatch NodeClient::prove_batch(const std::string& id) {
+template <typename Prove>
+auto NodeClient::prove_at_trusted(const Prove& prove) {
     std::optional<tools::Failure> failure;
     for (const std::string& url : pool_.trusted_urls()) {
-        auto batch = tools::try_call([&] {
-            return tools::prove_batch(*verifier(), id, getter_at(url, true));
-        });
-        if (batch) {
-            return std::move(*batch);
+        auto proven = tools::try_call([&] { return prove(*verifier(), getter_at(url, true)); });
+        if (proven) {
+            return std::move(*proven);
         }
-        if (batch.error().cause == tools::Cause::unproven) {
-            report_false_proof_(url, batch.error().translatable());
+        if (proven.error().cause == tools::Cause::unproven) {
+            report_false_proof_(url, proven.error().translatable());
         }
-        failure = batch.error();
+        failure = proven.error();
     }
     if (failure) {
         throw tools::Failure(*failure);
     }
     throw Answer().problem();
+}
+
+tools::ProvenBatch NodeClient::prove_batch(const std::string& id) {
+    return prove_at_trusted([&](tools::ReceiptVerifier& verifier, const tools::GetText& get) {
+        return tools::prove_batch(verifier, id, get);
+    });
+}
+
+ledger::Leaf NodeClient::prove_leaf(const CommandId& id) {
+    return prove_at_trusted([&](tools::ReceiptVerifier& verifier, const tools::GetText& get) {
+        return verifier.prove_leaf(id, get).leaf;
+    });
 }
 
 Answer NodeClient::dry_run(std::string_view target, std::string_view body) {

@@ -8,6 +8,7 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/log/envelope.h"
+#include "ledger/log/leaf.h"
 #include "tools/gateway/core/node_pool.h"
 #include "tools/lib/client/replies.h"
 
@@ -93,6 +94,8 @@ public:
     // The batch as its receipt has it. Throws a Failure, whose cause is `unproven` if the proof is
     // false.
     tools::ProvenBatch prove_batch(const std::string& id);
+    // The certified leaf of anybody's command. Throws likewise.
+    ledger::Leaf prove_leaf(const CommandId& id);
 
     // --- Commands. A body is an envelope; for a batch, its records follow, one per line ---
 
@@ -134,6 +137,8 @@ private:
     tools::Fields credential();
     std::shared_ptr<tools::ReceiptVerifier> verifier() const;
     std::function<std::string(const std::string&)> getter_at(const std::string& url, bool may_wait);
+    template <typename Prove>
+    auto prove_at_trusted(const Prove& prove);
     // Like submit(), at one node of any kind. A refusal without a receipt is that node's word.
     Answer submit_at(
         const std::string& url, std::string_view target, std::string_view body, bool may_wait

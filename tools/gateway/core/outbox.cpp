@@ -104,15 +104,15 @@ Answer expired_unexecuted() {
     );
 }
 
-Problem unknown_outcome() {
-    return {503, "outcome_unknown", tr("the outcome is not known yet: repeat the same request")};
-}
-
 }  // namespace
 
 JsonValue payload_in(std::string_view submission) {
     const JsonValue envelope = json_of(submission.substr(0, submission.find('\n')));
     return json_of(from_any_base64(envelope.text_in("payload")).value_or(""));
+}
+
+Problem unknown_outcome() {
+    return {503, "outcome_unknown", tr("the outcome is not known yet: repeat the same request")};
 }
 
 Problem key_reused() {
@@ -233,6 +233,7 @@ bool Outbox::queue(const std::string& id, const Submission& submission, std::str
 JsonValue Outbox::execute(
     const std::string& id,
     std::string_view request,
+    Reach reach,
     const std::function<Submission()>& prepare,
     bool* is_replay
 ) {
@@ -252,7 +253,10 @@ JsonValue Outbox::execute(
     const auto store = [&] {
         const Submission submission = prepare();
         if (submission.needs_dry_run) {
-            const Answer dry_run = gateway_.agreed().dry_run(submission.target, submission.body);
+            const Answer dry_run =
+                reach == Reach::all_nodes
+                    ? gateway_.agreed().dry_run(submission.target, submission.body)
+                    : gateway_.node().dry_run(submission.target, submission.body);
             if (dry_run.code() == "id_reused") {
                 throw already_executed();
             }
@@ -272,7 +276,7 @@ JsonValue Outbox::execute(
             throw;
         }
     }
-    Answer answer = deliver(id, Reach::all_nodes);
+    Answer answer = deliver(id, reach);
     if (!answer.ok()) {
         throw answer.problem();
     }

@@ -42,6 +42,10 @@ struct Submission {
     bool needs_dry_run = true;
 };
 
+// Which nodes may get a command. A job's can hold rides or a coupon's code, so only a request's
+// goes to all (agreed_client.h).
+enum class Reach : std::uint8_t { trusted_nodes, all_nodes };
+
 // A command whose stored answer names its leaf.
 struct ExecutedCommand {
     std::string row;  // its id in the outbox
@@ -52,6 +56,8 @@ struct ExecutedCommand {
 
 // The payload of the command in a submission's body.
 JsonValue payload_in(std::string_view submission);
+// 503 `outcome_unknown`.
+Problem unknown_outcome();
 // 422 `idempotency_key_reused`.
 Problem key_reused();
 
@@ -67,14 +73,14 @@ public:
     void on(std::string name, Handler handler);
 
     // Executes a command once per `id`, which is any text, and returns the outcome that its receipt
-    // proves. It needs no trusted node (agreed_client.h). A repeated call gets the first answer
-    // without `prepare`, or 422 if `request` differs; it sets `*is_replay`. Throws the refusal of
-    // the dry run or the ledger, 409 `already_executed` if the ledger has other bytes under the
-    // command's id, or 503 `outcome_unknown`, after which the outbox keeps sending. REQUIRES:
-    // outside a transaction.
+    // proves. A repeated call gets the first answer without `prepare`, or 422 if `request` differs;
+    // it sets `*is_replay`. Throws the refusal of the dry run or the ledger, 409 `already_executed`
+    // if the ledger has other bytes under the command's id, or 503 `outcome_unknown`, after which
+    // the outbox keeps sending. REQUIRES: outside a transaction.
     JsonValue execute(
         const std::string& id,
         std::string_view request,
+        Reach reach,
         const std::function<Submission()>& prepare,
         bool* is_replay = nullptr
     );
@@ -98,9 +104,8 @@ public:
         const Completion& completion = {}
     );
     // Sends a queued row now, or returns its stored answer. Throws 503 `outcome_unknown` if there
-    // is no final one yet. A command goes only to trusted nodes, because it can hold a coupon's
-    // code. REQUIRES: outside a transaction.
-    Answer deliver(const std::string& id) { return deliver(id, Reach::trusted_nodes); }
+    // is no final one yet. REQUIRES: outside a transaction.
+    Answer deliver(const std::string& id, Reach reach = Reach::trusted_nodes);
     // Deletes a row that has its answer.
     void forget(const std::string& id);
     // Deletes a row even if it was not sent yet. Its handler never runs.
@@ -129,7 +134,6 @@ public:
     void send_due(const std::string& kind, bool is_forced);
 
 private:
-    enum class Reach : std::uint8_t { trusted_nodes, all_nodes };
     struct Entry;
     struct Peer {
         std::string url;
@@ -139,7 +143,6 @@ private:
 
     std::string signed_message(const std::string& member, std::string_view verb, const Json& body);
     bool insert(const Entry& entry, TimeS due);
-    Answer deliver(const std::string& id, Reach reach);
     // One attempt. Nothing unless the answer is final.
     std::optional<Answer> send_command(const Row& row, Reach reach);
     std::optional<Answer> send_message(const Row& row);

@@ -348,6 +348,10 @@ api::Response Gateway::answer(
             if (is_time_unknown(*this) && needs_right_clock(endpoint.line, endpoint.scope)) {
                 throw clock_wrong();
             }
+            std::optional<ConfirmedTime> confirmed_time;
+            if (clock_state().is_confirmed) {
+                confirmed_time.emplace();
+            }
             if (is_office) {
                 authorise_staff(call, request, endpoint);
             } else {

@@ -161,7 +161,7 @@ bool try_coupon_command(Gateway& gateway, const std::string& id, const tools::Dr
                draft.type);
         throw Problem(403, "key_insufficient", remedy);
     }
-    gateway.outbox().execute(id, "", [&] {
+    gateway.outbox().execute(id, "", Reach::trusted_nodes, [&] {
         return Submission{
             .body = gateway.node().command(random_id(), draft), .keeps_refusal = false
         };

@@ -1,6 +1,6 @@
 // One command per Idempotency-Key. The command's id follows from the key, so the ledger refuses a
 // second one also when the outbox has lost the first. The gateway then compares the request with
-// what the ledger shows of the first command, and reports that outcome only to the same request.
+// the first command's receipt and terms, and reports that outcome only to the same request.
 
 #include "tools/gateway/shop/shop.h"
 
@@ -12,23 +12,24 @@ namespace {
 
 // What the ledger shows of an applied command, under the names that the command's body has. It
 // seals the bodies of redemptions. Null if the command did not concern this purchase.
-JsonValue applied_terms(Gateway& gateway, const JsonValue& status, const std::string& redemption) {
+JsonValue applied_terms(Gateway& gateway, const ledger::Leaf& leaf, const std::string& redemption) {
     NodeClient& node = gateway.node();
-    const std::string id = status.text_in("command");
-    const std::string type = status.text_in("type");
+    const std::string id = leaf.id.hex();
+    const std::string& type = leaf.type;
     if (type.starts_with("offer.")) {
-        const JsonValue leaf =
-            json_of(node.read("/v1/commands/" + id + "/receipt").text_in("leaf"));
-        const JsonValue payload = json_of(leaf.text_in("payload"));
+        const JsonValue payload = json_of(leaf.payload);
         return member_of(payload, "body");
     }
     if (type == "redemption.reserve") {
         return node.read("/v1/redemptions/" + id);
     }
+    if (!leaf.effects.redemption || leaf.effects.redemption->id.hex() != redemption) {
+        return {};
+    }
+    const std::uint64_t index = number_of(node.read("/v1/commands/" + id), "leaf_index");
     const JsonValue found = node.read(
-        type == "redemption.release"
-            ? "/v1/redemptions/" + redemption
-            : sales_after(gateway, std::to_string(number_of(status, "leaf_index") - 1), 1)
+        type == "redemption.release" ? "/v1/redemptions/" + redemption
+                                     : sales_after(gateway, std::to_string(index - 1), 1)
     );
     for (const JsonValue& each : list_of(found, type == "redemption.release" ? "steps" : "data")) {
         if (each.text_in("command") == id) {
@@ -41,16 +42,16 @@ JsonValue applied_terms(Gateway& gateway, const JsonValue& status, const std::st
 // `payload` is the command that the request would send now. Its defaults may have changed since, so
 // only what identifies the deal and what the request states are compared.
 bool is_same_request(
-    Gateway& gateway, const Call& call, const JsonValue& payload, const JsonValue& status
+    Gateway& gateway, const Call& call, const JsonValue& payload, const ledger::Leaf& leaf
 ) {
-    if (status.text_in("type") != payload.text_in("type")) {
+    if (leaf.type != payload.text_in("type")) {
         return false;
     }
     constexpr std::array<std::string_view, 6> identifying{
         "account", "offer", "points", "quantity", "redemption", "units"
     };
     const JsonValue& body = member_of(payload, "body");
-    const JsonValue terms = applied_terms(gateway, status, body.text_in("redemption"));
+    const JsonValue terms = applied_terms(gateway, leaf, body.text_in("redemption"));
     const auto differs = [&](const JsonMember& member) {
         const JsonValue* applied = terms.find(member.name);
         return applied != nullptr &&
@@ -78,18 +79,23 @@ JsonValue execute_once(
     std::ranges::sort(fields, {}, &JsonMember::name);
     const std::string request = call.line + " " + to_canonical_text({std::move(fields)});
     try {
-        return gateway.outbox().execute(id, request, [&] { return prepare(id); }, &call.is_replay);
+        return gateway.outbox().execute(
+            id, request, Reach::all_nodes, [&] { return prepare(id); }, &call.is_replay
+        );
     } catch (Problem& problem) {
         if (problem.code != "already_executed") {
             throw;
         }
-        const JsonValue status = gateway.node().read("/v1/commands/" + id);
-        const std::string outcome = status.text_in("status");
-        if (outcome == "applied" &&
-            !is_same_request(gateway, call, payload_in(prepare(id).body), status)) {
+        const auto leaf =
+            tools::try_call([&] { return gateway.node().prove_leaf(*CommandId::from_hex(id)); });
+        if (!leaf) {
+            throw unknown_outcome();
+        }
+        if (leaf->applied && !is_same_request(gateway, call, payload_in(prepare(id).body), *leaf)) {
             throw key_reused();
         }
-        problem.more = json_object({{"command", id}, {"outcome", outcome}});
+        problem.more =
+            json_object({{"command", id}, {"outcome", leaf->applied ? "applied" : "refused"}});
         throw;
     }
 }

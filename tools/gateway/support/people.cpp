@@ -188,7 +188,7 @@ Json freeze_person(Gateway& gateway, Call& call) {
         json_object({{"account", account}, {"staff", staff}, {"charges", charges_note({counter})}});
     const std::int64_t max = gateway.state<PeopleSettings>().freezes_a_day;
     const std::string id = random_id();
-    gateway.outbox().execute("freeze " + id, account, [&] {
+    gateway.outbox().execute("freeze " + id, account, Reach::all_nodes, [&] {
         return Submission{
             .body = gateway.node().command(id, freeze.draft()),
             .completion = {.handler = "staff_froze", .note = note},

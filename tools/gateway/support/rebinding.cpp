@@ -84,7 +84,7 @@ Json approve_rebinding(Gateway& gateway, Call& call) {
         begin_rebinding_wait(gateway, *rebinding);
         gateway.outbox().queue(freeze, rebinding_freeze(gateway, *rebinding, freeze));
     });
-    gateway.outbox().deliver(freeze);
+    gateway.outbox().deliver(freeze, Reach::all_nodes);
     return rebinding->json();
 }
 

@@ -259,7 +259,7 @@ void freeze_lost(Gateway& gateway, const CosignRequest& request) {
     const std::string id = gateway.mac({"freeze", request.command.id.hex()}).substr(0, 32);
     const client::AccountFreeze freeze{request.account, Hash::from_hex(evidence)};
     try {
-        gateway.outbox().execute("freeze " + id, request.account, [&] {
+        gateway.outbox().execute("freeze " + id, request.account, Reach::all_nodes, [&] {
             return Submission{
                 .body = gateway.node().command(id, freeze.draft()),
                 .alongside = [&] { limit_recoveries(gateway, "freezes", request.account); },
@@ -337,14 +337,15 @@ Json cosign_for_phone(Gateway& gateway, const Call& call) {
     const std::string envelope = gateway.node().sign(request.envelope);
     // Another login that presents the same envelope gets 422, and so cannot take the account.
     const std::string fingerprint = request.session.login + '\n' + request.envelope.payload;
-    gateway.outbox().execute("cosign " + request.command.id.hex(), fingerprint, [&] {
-        Submission submission = request.command.type == "account.open"
-                                    ? opening_submission(gateway, request, call.address)
-                                : request.claim.empty() ? recovery_submission(gateway, request)
-                                                        : claim_submission(gateway, request);
-        submission.body = envelope;
-        return submission;
-    });
+    gateway.outbox()
+        .execute("cosign " + request.command.id.hex(), fingerprint, Reach::all_nodes, [&] {
+            Submission submission = request.command.type == "account.open"
+                                        ? opening_submission(gateway, request, call.address)
+                                    : request.claim.empty() ? recovery_submission(gateway, request)
+                                                            : claim_submission(gateway, request);
+            submission.body = envelope;
+            return submission;
+        });
     return Json::raw(envelope);
 }
 
@@ -385,7 +386,7 @@ void open_keyless(Gateway& gateway, const Call& call, const std::string& name, J
         return;
     }
     note.add("charges", charges_note({"users:" + call.key->name, "signups"}));
-    gateway.outbox().execute("open " + account, account, [&] {
+    gateway.outbox().execute("open " + account, account, Reach::all_nodes, [&] {
         return Submission{
             .body = gateway.node().command(random_id(), client::AccountOpen{account}.draft()),
             .completion = {.handler = "opened", .note = note},
