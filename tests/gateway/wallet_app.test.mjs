@@ -7,6 +7,7 @@ import fs from 'node:fs';
 import { afterEach, describe, test } from 'node:test';
 import { Books, dayOf, gramsOf, heldOf, microgramsOf, sum, validityDays } from './books.mjs';
 import { city, gateways, sdk, sha256, shop, until, verifier, wallet } from './city.mjs';
+import { ending } from './machine.mjs';
 import { attest, overHttp, phone, report, ride, submit } from './people.mjs';
 import { gramsIn, openService } from './service.mjs';
 
@@ -416,6 +417,7 @@ describe('wallet app', () => {
     const day = 86_400;
     await city.tanji('scheme publish sz-ph --set correction_days=30', { by: 'all' });
     await city.tanji('send history.set days=90', { by: 'all' });
+    ending.audit = null; // it needs the entries that the horizon deletes
     await city.addTokens();
     const [me, absent, unseen] = [await citizen(), await citizen(), await citizen()];
     for (const each of [me, absent]) await earn(each, 12_000);
