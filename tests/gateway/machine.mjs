@@ -105,7 +105,7 @@ export async function stopAll() {
   await Promise.all([...children].map((child) => (child.kill(child.lastSignal), child.ended)));
 }
 
-/** How run.mjs ends the city. A city may add an audit, and stop more gently. */
+/** How run.mjs ends the city. While a file is imported, it may add or remove the audit, or stop more gently. */
 export const ending = { audit: null, stop: stopAll };
 
 process.on('exit', () => {
