@@ -7,7 +7,6 @@ import pathlib
 import random
 import re
 import shutil
-import subprocess
 import sys
 import tempfile
 import time
@@ -15,7 +14,7 @@ import time
 from alliance import Api
 from cluster import RECOVERY_S, UNREACHABLE, Client, Cluster
 from cluster_check import Checker
-from cluster_load import Book, Clients, Gap, Teller
+from cluster_load import Book, Clients, Gap
 from kill_desk import ANY
 from story import Failed, check
 from upgrades import LaterTeller
@@ -24,11 +23,6 @@ NODES = 4
 SEED = 5
 # What a node logs when it takes something that another one says for a fault.
 FAULTS = re.compile(r"frame_unknown|frame_malformed|frame_too_large|absurd_message|quarantined")
-
-
-def has_rules_5(programs):
-    said = subprocess.run([programs / "tanjid", "--version"], capture_output=True, text=True).stdout
-    return [int(each) for each in re.findall(r"\d+", said)[:2]] >= [0, 4]
 
 
 class Story:
@@ -41,10 +35,9 @@ class Story:
     def prepare(self):
         """The released programs found the alliance, seed its ledger and start all nodes."""
         cluster = self.cluster
-        is_recent = has_rules_5(self.released)
-        cluster.alliance.options = ("--rules", "5") if is_recent else ()
+        cluster.alliance.options = ("--rules", "5")
         cluster.alliance.start_demo()
-        desk = (LaterTeller if is_recent else Teller)(cluster.alliance, random.Random(f"{SEED}/desk"))
+        desk = LaterTeller(cluster.alliance, random.Random(f"{SEED}/desk"))
         api = Api(cluster.alliance.port)
         desk.prologue(api)
         desk.open_counters(api)
@@ -90,12 +83,9 @@ class Story:
 
     def upgrade(self, node, programs=None):
         node.stop()
-        if programs and not has_rules_5(programs):  # the storage format is still that of 0.4.0
-            subprocess.run([node.build / "tanjid", "downgrade", "--data-dir", node.folder], check=True)
         node.build = programs or self.build
         node.launch()
         self.cluster.await_ready()
-        self.await_announcements()
 
     def lead(self, node):
         """That node leads."""
@@ -133,44 +123,22 @@ class Story:
             self.book.keep(command, reply)
         return reply.json()
 
-    def rules_known(self, node, other):
-        """The newest rules that the other node has announced to that node, or 1."""
-        rows = Client(node.admin, 10).ask("GET", "/admin/status").json()["nodes"]
-        return next(row["rules_known"] for row in rows if row["node"] == other.number) or 1
-
-    def await_announcements(self):
-        """All upgraded nodes know of each other which rules they support."""
-        upgraded = [node for node in self.cluster.nodes if node.build == self.build]
-        deadline = time.monotonic() + RECOVERY_S
-        while len({self.rules_known(node, other) for node in upgraded for other in upgraded}) > 1:
-            check(time.monotonic() < deadline, "an upgraded node does not announce its rules")
-            time.sleep(0.1)
-
-    def stay_with_old_rules(self, node, newer, lacking):
-        """While a released node takes part, the ledger cannot go on under newer rules."""
-        refused = self.decide(node, "rules.activate", {"rules": newer, "block": None})
-        check(refused["code"] == "rules_not_known" and lacking in refused["detail"],
-              f"rules {newer} with released nodes: {refused}")
-
-    def use_rules(self, node, rules):
-        is_new = node.ledger()["rules"] < rules
-        decisions = [("rules.activate", {"rules": rules, "block": None})] if is_new else []
-        for kind, body in (*decisions,
-                           ("member.suspend", {"member": "verify-b", "reason": "story"}),
+    def suspend_and_restore(self, node):
+        for kind, body in (("member.suspend", {"member": "verify-b", "reason": "story"}),
                            ("member.restore", {"member": "verify-b"})):
             done = self.decide(node, kind, body)
             check(done.get("outcome") == "applied", f"{kind}: {done}")
 
-    def roll_back(self, *nodes, rules):
+    def roll_back(self, *nodes):
         """Released programs open what the new ones stored, and execute blocks beside them."""
         for node in nodes:
             self.upgrade(node, self.released)
         self.lead(nodes[0])
-        self.use_rules(nodes[0], rules)
+        self.suspend_and_restore(nodes[0])
         self.checker.quiet()
         self.check_logs()
         self.check_with(self.released)
-        print(f"mixed: {len(nodes)} nodes are rolled back under rules {rules}", flush=True)
+        print(f"mixed: {len(nodes)} nodes are rolled back", flush=True)
 
     # --- what must hold ---
 
@@ -205,13 +173,9 @@ class Story:
         begun = time.monotonic()
         self.prepare()
         first, second, third, fourth = self.cluster.nodes
-        old_rules = first.ledger().get("rules", 1)  # what the released programs found
         with self.load("two are upgraded"):
             self.upgrade(fourth)
             self.upgrade(third)
-        released_rules = self.rules_known(fourth, first)
-        if released_rules < 5:
-            self.stay_with_old_rules(fourth, released_rules + 1, ": 1, 2.")
         with self.load("a released leader dies"):
             self.lose(first)
         with self.load("a new leader dies"):
@@ -222,28 +186,14 @@ class Story:
             self.upgrade(first)
         self.await_log_lines(NODES)
         self.check_with(self.released)
-        with self.load("the governors choose rules 2" if old_rules == 1 else "a member rests"):
-            self.use_rules(second, 2)
-        self.use_rules(second, 3)  # without the load, whose batches are no crowds
-        if released_rules == 3:
-            self.roll_back(first, second, rules=3)
-            self.stay_with_old_rules(fourth, 4, ": 1, 2.")
+        with self.load("a member rests"):
+            self.suspend_and_restore(second)
+        self.roll_back(first, second)
+        with self.load("they are upgraded again"):
             self.upgrade(second)
-            self.lead(second)
-            self.stay_with_old_rules(second, 4, ": 1.")
             self.upgrade(first)
-        if released_rules >= 5:
-            check(old_rules == 5, f"the releases ran side by side under rules {old_rules}")
-            self.roll_back(first, second, rules=5)
-            with self.load("they are upgraded again"):
-                self.upgrade(second)
-                self.upgrade(first)
-        self.use_rules(second, 4)
-        self.use_rules(second, 5)
-        self.checker.quiet()
-        self.check_logs()
+            self.suspend_and_restore(second)
         check(all(node.ledger()["rules"] == 5 for node in self.cluster.nodes), "a node lacks rules 5")
-        print("mixed: all nodes are upgraded and have rules 5", flush=True)
         self.check_with(self.build)
         for node in self.cluster.nodes:
             node.stop()

@@ -1,11 +1,12 @@
 // The last release founds a city whose four members each run a node and a gateway. They follow docs/upgrading.md while
-// gate files arrive and riders buy coffee, and then adopt the votes and settings of docs/reference/older-ledgers.md.
+// gate files arrive and riders buy coffee, and then adopt the settings of docs/reference/older-ledgers.md.
+// Only the café's gateway goes before all nodes, like that of a member whose host upgrades later.
 //
 //     TANJI_RELEASED=FOLDER tests/end_to_end/gateway_recovery.sh build/release rolling_upgrade.mjs
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { addToken, approvePlan, launchCity, launchNode, read, tanji, write } from '../founding.mjs';
-import { client, request, requestOnce, until } from '../http.mjs';
+import { Proxy, client, request, requestOnce, until } from '../http.mjs';
 import { env, isAlive, port, programs, run } from '../machine.mjs';
 import { DAY, HOUR, city, members, node, now, ok, ports } from './node.mjs';
 
@@ -24,6 +25,7 @@ client.attempt = (send, url) => until(() => send().then((reply) => ![0, 503].inc
 // --- the machines ---
 
 const nodes = {};
+const urlOf = (member) => `http://127.0.0.1:${ports[member]}`;
 const adminOf = (member) => `http://127.0.0.1:${ports[member] + 2}`;
 
 /** @param {string} member */
@@ -35,6 +37,15 @@ async function startNode(member) {
   });
 }
 
+/** @param {string} member */
+async function stopNode(member) {
+  nodes[member].kill();
+  assert.equal(await nodes[member].ended, 0, nodes[member].output);
+}
+
+/** @param {typeof wallet} gateway */
+const nodesOf = (gateway) => JSON.parse(/^nodes = (.*)/m.exec(read(`${gateway.folder}/gateway.toml`))[1]);
+
 async function findLeader() {
   const metrics = await Promise.all(members.map((member) => request(`${adminOf(member)}/metrics`)));
   return gateways.find((_, n) => /^tanji_raft_is_leader 1/m.test(metrics[n].text));
@@ -44,13 +55,10 @@ async function foundCity() {
   const plan = world.plan
     .replace('carrier = "SZMC"', 'map = "metro-gates"')
     .replace(/port = (\d+)\b(?!, node)/g, (text, api) => `${text}, node = "127.0.0.1:${Number(api) + 1}"`);
-  write('plan.toml', `correction_days = 90\nhistory_days = 400\n${plan}`);
+  write('plan.toml', plan);
   write('metro-distances.csv', world.distances);
   await approvePlan(members, { metro: 'metro-distances.csv' });
-  for (const gateway of gateways) {
-    await gateway.configure();
-    gateway.set({ careful_recovery: undefined, 'backup.external': undefined });
-  }
+  for (const gateway of gateways) await gateway.configure();
   await Promise.all(members.map(startNode));
   city.ledger = ok(await request(`${node}/v1/ledger`)).ledger;
   await Promise.all([launchCity(members), ...gateways.map((each) => each.start())]);
@@ -78,8 +86,7 @@ function dropFile() {
 
 async function payRides() {
   for (const gateway of [wallet, metro, certco, metro]) {
-    // 0.4.0 gives a verifier with a node a `money_token`, with which this job fails.
-    await until(async () => (await gateway.jobs()).every((failed) => failed === 'budget_totals'), `the jobs of ${gateway.member}`);
+    await until(async () => !(await gateway.jobs()).length, `the jobs of ${gateway.member}`);
   }
 }
 
@@ -105,19 +112,65 @@ async function compareWithBooks() {
   console.log(`${files.length} files are deliveries, ${riders.length} riders have the points of the books, and the audit passes`);
 }
 
+// --- what has to work across releases ---
+
+/** The café's gateway sells on a receipt of the release's nodes, but not if its signatures are changed. */
+async function verifyOldReceipts() {
+  const listed = nodesOf(cafe);
+  const proxy = await Proxy.start(port(), () => urlOf('cafe'));
+  await cafe.restart({ nodes: [proxy.url] });
+  proxy.intercept = async (_, forward) => {
+    const reply = await forward();
+    if (reply.body.receipt) reply.body.receipt.proof = reply.body.receipt.proof.replace(/(?<=— \S+ .{20}).{8}/g, 'AAAAAAAA');
+    return reply;
+  };
+  const order = await reserveCoffee(riders[2]);
+  const headers = { authorization: `Bearer ${read('cafe/member/api-key').trim()}`, 'idempotency-key': order.id };
+  const refused = await requestOnce(`${cafe.url}/v1/redemptions/confirm`, { headers, body: { code: order.code } });
+  assert.equal(refused.body.code, 'outcome_unknown', refused.text);
+  await until(() => world.alarms('cafe').some((line) => line.includes(`${proxy.url} has no valid proof`)));
+
+  proxy.reset();
+  assert.equal((await pickUp(order)).state, 'confirmed');
+  await cafe.restart({ nodes: listed });
+}
+
+/** Operator and provider each end a new link, tell the other, and compare their lists. */
+async function endLinks() {
+  const [leaver, removed] = await world.people(2);
+  ok(await leaver.ask(`/v1/me/links/${leaver.linkId}/end`, {}));
+  ok(await metro.call('/v1/links/end', { card: removed.card }));
+  for (const [gateway, table] of [[wallet, 'user_links'], [metro, 'links']]) {
+    const ended = () => gateway.sql(`SELECT id, reason FROM ${table} WHERE ended IS NOT NULL ORDER BY reason`);
+    await until(async () => (await ended()).length >= 2);
+    assert.deepEqual(await gateway.jobs('endings'), []);
+    assert.deepEqual(await ended(), [{ id: removed.linkId, reason: 'provider' }, { id: leaver.linkId, reason: 'user' }]);
+  }
+}
+
+/** A token of the release reads, ends a link and signs out. @type {(me: world.Citizen, token: string) => Promise<void>} */
+async function useOldToken(me, token) {
+  assert.equal(ok(await me.ask('/v1/me', undefined, token)).account, me.account);
+  ok(await me.ask(`/v1/me/links/${me.linkId}/end`, {}, token));
+  ok(await me.ask('/v1/logins/end', {}, token));
+  assert.equal((await me.ask('/v1/me', undefined, token)).body.code, 'token_invalid');
+}
+
 // --- docs/upgrading.md ---
 
-/** Steps 1 to 3. @param {typeof wallet} gateway */
-async function upgradeNode(gateway) {
-  const { member } = gateway;
+/** Step 1. @param {typeof wallet} gateway */
+async function backUp(gateway) {
   use(released);
   await gateway.backup('before-upgrade.sqlite');
   write(`${gateway.folder}/before-upgrade.toml`, read(`${gateway.folder}/gateway.toml`));
   use(programs);
+}
+
+/** Steps 2 and 3. @param {string} member */
+async function upgradeNode(member) {
   await run('tanjid', `config check -c ${member}/node.toml`);
   const business = doBusiness();
-  nodes[member].kill();
-  assert.equal(await nodes[member].ended, 0, nodes[member].output);
+  await stopNode(member);
   dropFile();
   await Promise.all([startNode(member), business]);
 }
@@ -133,41 +186,44 @@ async function restartGateway(gateway) {
 }
 
 async function upgradeAll() {
+  await backUp(cafe);
+  await restartGateway(cafe);
+  await verifyOldReceipts();
+
   const leader = await until(findLeader);
   const upgraded = new Set();
-  const waiting = new Set([metro, wallet, certco, cafe]);
+  const waiting = new Set([metro, wallet, certco]);
   const mustWait = (gateway) => (gateway === wallet && waiting.has(metro)) || (gateway === certco && upgraded.size < members.length);
   for (const next of [...gateways.filter((each) => each !== leader), leader]) {
-    await upgradeNode(next);
+    if (next !== cafe) await backUp(next);
+    await upgradeNode(next.member);
     upgraded.add(next);
     for (const gateway of waiting) {
       if (!upgraded.has(gateway) || mustWait(gateway)) continue;
       await restartGateway(gateway);
       waiting.delete(gateway);
+      if (gateway === metro) await endLinks(); // the operator still runs the release
     }
   }
 }
 
 // --- docs/reference/older-ledgers.md ---
 
-async function keepHistory() {
-  for (const action of ['rules history --keep-days 36500', 'scheme publish sz-ph --set correction_days=550']) {
-    const [vote] = /proposal vote \w+ --yes/.exec(await tanji(`${action} --key city/member/city.key --propose`));
-    for (const member of ['metro', 'certco']) await tanji(`${vote} --key ${member}/member/${member}.key`);
-  }
+/** @param {typeof wallet} gateway */
+async function chooseTrustedNode(gateway) {
+  const own = urlOf(gateway.member);
+  assert.ok(nodesOf(gateway).length >= 3, 'founding has listed two other nodes');
+  assert.ok((await gateway.tool('check')).includes(`trusted_nodes = ["${own}"]`));
+  gateway.set({ trusted_nodes: [own] });
+  assert.doesNotMatch(await gateway.tool('check'), /trusted_nodes/);
+  await restartGateway(gateway);
 }
 
-/** @param {typeof wallet} gateway */
-async function updateSettings(gateway) {
-  const { member } = gateway;
-  const advice = /points_a_day = (\d+)/.exec(await gateway.tool('check'));
-  gateway.set({ careful_recovery: true, money_token: undefined, ...(advice && { points_a_day: Number(advice[1]) }) });
-  gateway.set({ follow_versions: undefined, careful_staff: undefined }); // releases after 0.4.0 have written these
-  gateway.edit((text) => text.replace('[rides]', '$&\nfollow_versions = true').replace('[office]', '$&\ncareful_staff = true'));
-  await restartGateway(gateway);
-  const [, token] = /^(\w+) +\w+ +money/m.exec(await run('tanjid', `token list --data-dir ${member}/data`)) ?? [];
-  if (token) await run('tanjid', `token revoke ${token} --data-dir ${member}/data`);
-  assert.deepEqual(await gateway.jobs(), []);
+/** @type {(member: string, work: () => Promise<unknown>) => Promise<void>} */
+async function withoutNode(member, work) {
+  await stopNode(member);
+  await work();
+  await startNode(member);
 }
 
 // --- the story ---
@@ -180,20 +236,25 @@ dropFile();
 await payRides();
 const staff = await Promise.all([wallet, metro, certco].map((gateway) => world.hire(gateway, 'manager')));
 write('audit.token', await addToken('certco', 'read'));
-const { token } = await riders[1].logIn();
+const [byWeChat, byKey] = await world.people(2);
+const [weChatToken, keyToken] = [(await byWeChat.logIn()).token, ok(await byKey.keyLogin()).token];
 const reservation = await reserveCoffee(riders[1]);
 
 await upgradeAll();
 await pickUp(reservation);
-assert.equal(ok(await riders[1].ask('/v1/me', undefined, token)).account, riders[1].account);
+await useOldToken(byWeChat, weChatToken);
+await useOldToken(byKey, keyToken);
 for (const manager of staff) {
   ok(await request(`${manager.gateway.office}/v1/cases`, { headers: { authorization: `Bearer ${manager.token}` } }));
   ok(await manager.logIn());
 }
 await compareWithBooks();
 
-assert.match(await tanji('doctor'), /delete history.*records of sz-ph close/s);
-await keepHistory();
-for (const gateway of gateways) await updateSettings(gateway);
-assert.doesNotMatch(await tanji('doctor'), /delete history|records of sz-ph close/);
+await tanji('doctor');
+for (const gateway of gateways) await chooseTrustedNode(gateway);
+await withoutNode('city', async () => ok(await riders[1].keyLogin()));
+const order = await reserveCoffee(riders[1]);
+await withoutNode('cafe', () => pickUp(order));
 await compareWithBooks();
+const doubts = gateways.flatMap((each) => each.log().match(/(?<=alarm )(proof_failed|verdict_unproven|links_lost|endings_unknown).*/g) ?? []);
+assert.equal(doubts.length, 1, `only the café's proxy has caused such an alarm:\n${doubts.join('\n')}`);
