@@ -104,8 +104,9 @@ jq -e '([.lines[] | select(.rounds["1"] > 0 and (.setup | contains("strict: ride
 echo "benchmark: gate rows"
 
 # The run itself tests the rides' totals, and the refusals and the chain of the application server.
-# Their packages are optional.
-"$benchmark" --programs "$programs" --folder data --only postgresql --nodes 1 --rounds 1 --seconds 0.5 \
+# Their packages are optional. Go and PostgreSQL keep the real clock, so this run does too.
+env -u LD_PRELOAD -u TANJI_TEST_DATE_SHIFT_S \
+    "$benchmark" --programs "$programs" --folder data --only postgresql --nodes 1 --rounds 1 --seconds 0.5 \
     --accounts 100 --rows rides,gates,commands,wallet "${small[@]}" "${gates[@]}" --json peer.json > said 2> peer.log ||
     fail "PostgreSQL or the application server failed"
 jq -e '[.lines[] | select((.system | startswith("application")) and .rounds["1"] > 0) | .work] as $works
