@@ -154,7 +154,7 @@ test('the books are those of an honest run, and the other nodes got no job and n
   await alarmed('cafe', 'has no valid proof');
 
   const asked = others.flatMap((each) => each.seen).filter((each) => each.headers.authorization);
-  assert.deepEqual([...new Set(asked.map(routeOf))].filter((route) => !/^GET \/v1\/(accounts|members|keys|redemptions)\/\*$/.test(route)).sort(), [
+  assert.deepEqual([...new Set(asked.map(routeOf))].filter((route) => !/^GET \/v1\/(accounts|commands|members|keys|redemptions)\/\*$/.test(route)).sort(), [
     'POST /v1/commands?dry_run=true',
     'POST /v1/commands?until=certified',
   ]);
@@ -163,6 +163,16 @@ test('the books are those of an honest run, and the other nodes got no job and n
   const tried = commands.filter((each) => !isSubmission(each)).map(commandIn);
   assert.deepEqual(tried.filter(({ id, signatures }) => signatures.length > 0 || submitted.has(id)), []);
   assert.deepEqual(commands.filter((each) => commandIn(each).body.sealed), []);
+});
+
+test('the retry of a sale whose answer the gateway has lost is not refused', async () => {
+  const [order, key] = [await buyer.reserve(), fresh()];
+  const { command } = ok(await sell(order.code, key));
+  await cafe.sql(`DELETE FROM outbox WHERE id = '${command}'`);
+  assert.equal((await lying((_, forward) => forward(), () => sell(order.code, key))).status, 503);
+  await recover();
+  const { code, outcome } = (await sell(order.code, key)).body;
+  assert.deepEqual([code, outcome], ['already_executed', 'applied']);
 });
 
 test('a node that tells the truth slowly is asked last', async () => {

@@ -144,11 +144,22 @@ Answer AgreedClient::get_member(std::string_view member) {
 
 Answer AgreedClient::dry_run(std::string_view target, std::string_view body) {
     const std::string trial = fmt::format("{}?dry_run=true", target);
-    return decided_dry_run(decide([&](const std::string& url, bool may_wait) {
-        const std::string sent = pool_.is_trusted(url) ? std::string(body) : unsigned_twin(body);
+    bool has_used_twin = false;
+    Answer outcome = decided_dry_run(decide([&](const std::string& url, bool may_wait) {
+        has_used_twin = !pool_.is_trusted(url);
+        const std::string sent = has_used_twin ? unsigned_twin(body) : std::string(body);
         Answer answer = pool_.ask(url, node_.posting(trial, sent), may_wait);
         return answer.ok() ? Answer{.status = 200} : answer;
     }));
+    if (!outcome.ok() && has_used_twin) {
+        // The twin may be refused just because the command itself was executed before.
+        const std::string id = json_of(ledger::read_envelope(body).value().payload).text_in("id");
+        constexpr std::array<std::string_view, 1> fields{"status"};
+        if (get("/v1/commands/" + id, fields).json.text_in("status") != "unknown") {
+            throw Answer().problem();
+        }
+    }
+    return outcome;
 }
 
 Answer AgreedClient::submit(std::string_view target, std::string_view body) {

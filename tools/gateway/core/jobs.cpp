@@ -60,6 +60,17 @@ void check_own_key(Gateway& gateway) {
     }
 }
 
+bool lacks_only_trusted_node(NodePool& nodes) {
+    if (!nodes.has_fallback()) {
+        return false;
+    }
+    for (const std::string& url : nodes.trusted_urls()) {
+        nodes.probe(url);  // the job may have been the first to miss it
+    }
+    const NodePool::Readiness readiness = nodes.readiness();
+    return !readiness.has_trusted && readiness.has_quorum;
+}
+
 // A job that a loss or an absence has interrupted has not failed. Its second run reconciles first.
 void run_again_if_outdated(Gateway& gateway, const std::function<void()>& job) {
     const auto view = [&] {
@@ -204,8 +215,7 @@ bool Gateway::run_job(Job& job, bool is_forced) {
             log(why.english);
         }
         job.failing_since = job.failing_since.value_or(time);
-        if (const auto nodes = nodes_->readiness();
-            problem.status == 503 && !nodes.has_trusted && nodes.has_quorum) {
+        if (problem.status == 503 && lacks_only_trusted_node(*nodes_)) {
             job.failing_since = time;  // Health raises the alarm if that lasts
             return false;
         }

@@ -237,7 +237,8 @@ tools::Remote NodeClient::anonymous() const {
     if (urls.empty()) {
         tools::fail(
             tools::Cause::unavailable,
-            tr("no trusted node is ready: {}", delivery_failure(pool_.readiness().failure))
+            tr("no trusted node is ready: {}. Repair it, or add another to `trusted_nodes`",
+               delivery_failure(pool_.readiness().failure))
         );
     }
     return tools::Remote({.nodes = fmt::format("{}", fmt::join(urls, ","))});
