@@ -68,7 +68,7 @@ bool is_http_url(const std::string& url) {
 }
 
 std::optional<NodePool::Urls> read_trusted_nodes(FieldReader& in, const NodePool::Urls& nodes) {
-    const NodePool::Urls trusted = in.texts("trusted_nodes");
+    NodePool::Urls trusted = in.texts("trusted_nodes");
     if (!in.has("trusted_nodes")) {
         return std::nullopt;
     }

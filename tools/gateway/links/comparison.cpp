@@ -181,6 +181,7 @@ bool has_links_with(Gateway& gateway, const std::string& peer) {
 // the provider does, and lists it only after the provider's answer.
 std::set<std::string> unknown_links(Database& db, LinkSide side, std::set<std::string> ids) {
     std::vector<SqlValues> rows;
+    rows.reserve(ids.size());
     for (const std::string& id : ids) {
         rows.push_back({id});
     }

@@ -35,6 +35,7 @@ auto unproven_or_unavailable(const Run& run) {
 // A refusal has its outcome as a member. For other replies that member is a word.
 const JsonValue& outcome_in(const JsonValue& reply) {
     const JsonValue* outcome = reply.find("outcome");
+    // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): callers hold the reply
     return outcome != nullptr && outcome->object() != nullptr ? *outcome : reply;
 }
 

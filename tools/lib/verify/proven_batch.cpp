@@ -36,7 +36,7 @@ void check_records(const ProvenBatch& batch, std::span<const ServedRecord> recor
     std::vector<Hash> result_hashes;
     std::string buffer;
     for (const ServedRecord& served : records) {
-        const auto outcome = outcome_of(served.outcome);
+        const auto outcome = tanji::outcome_of(served.outcome);
         if (!outcome) {
             fail(Cause::unproven, wrong_results);
         }

@@ -30,7 +30,7 @@ bool belongs_to_any(const KeyId& key, const std::vector<Trust>& pinned) {
 std::optional<Trust> proven_successor(const CliContext& tool, Remote& remote, const Hash& ledger) {
     auto successor = try_call([&] { return find_successor_at(remote); });
     if (!successor && successor.error().cause == Exit::unavailable) {
-        throw successor.error();
+        throw CliError(successor.error());
     }
     if (!successor || successor->pinned.ledger != ledger) {
         return std::nullopt;
@@ -132,7 +132,7 @@ void resume(CliContext& tool) {
         });
         if (!delivered) {
             print_outcomes(tool, all);
-            throw delivered.error();
+            throw CliError(delivered.error());
         }
         all.push_back(std::move(*delivered));
     }
