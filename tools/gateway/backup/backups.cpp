@@ -23,8 +23,8 @@ constexpr std::string_view safe_copy_mark = "backup.other_disk";
 constexpr TimeS backup_patience_s = TimeS{26} * 3'600;  // a daily backup may take two hours
 constexpr TimeS daily_copies_kept_s = TimeS{7} * 86'400;
 // Erased data has to leave all backups within 30 days.
-constexpr TimeS unconfirmed_clock_s = 86'400;
 constexpr TimeS any_copy_kept_s = TimeS{28} * 86'400;
+constexpr TimeS unconfirmed_clock_s = 86'400;
 // A full disk would stop gateway and node.
 constexpr std::uintmax_t backup_reserve_mb = 2'048;
 

@@ -147,6 +147,7 @@ void NodeClient::use(const Hash& id) {
         ledgers_.emplace_back(ledger()).ledger = id;
         ledger_ = &ledgers_.back();
         verifier_ = std::make_shared<tools::ReceiptVerifier>(id);
+        has_host_ = true;  // connect() has read another genesis file, which a host may have made up
         granted_at_ = 0;
     }
 }

@@ -153,7 +153,7 @@ private:
     std::atomic<std::uint64_t> rules_ = 0;
     std::string member_;
     bool is_till_ = false;
-    bool has_host_ = false;
+    std::atomic<bool> has_host_ = false;
     std::vector<std::string> types_;
 
     mutable std::mutex mutex_;  // guards what follows
