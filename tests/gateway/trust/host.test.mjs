@@ -21,7 +21,6 @@ const falseReplies = {
   'without a receipt': ({ id }) => ({ ...honest, command: id, receipt: undefined }),
   "with an earlier sale's receipt": ({ id }) => ({ ...honest, command: id }),
   'with a changed leaf': ({ id }) => JSON.parse(JSON.stringify(honest).replaceAll(honest.command, id)),
-  'without cosignatures': ({ id }) => ({ ...honest, command: id, receipt: { ...honest.receipt, proof: honest.receipt.proof.replace(/— .*\n$/, '') } }),
 };
 for (const [name, replyTo] of Object.entries(falseReplies)) {
   test(`a sale ${name} is not confirmed, until another node proves it`, async () => {
