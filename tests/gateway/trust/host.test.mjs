@@ -37,6 +37,17 @@ for (const [name, replyTo] of Object.entries(falseReplies)) {
   });
 }
 
+test("a sale's own receipt does not count without its cosignature", async () => {
+  const [order, key] = [await buyer.reserve(), fresh()];
+  const uncertified = ({ receipt }) => ({ receipt: { ...receipt, proof: receipt.proof.replace(/— .*\n$/, '') } });
+  for (const each of nodes) each.intercept = async (asked, forward) => (isSubmission(asked) ? changed(await forward(), uncertified) : forward());
+  assert.equal(refusal(await sell(order.code, {}, key)), '503 outcome_unknown');
+  assert.equal(await stateOf(order), 'confirmed');
+
+  for (const each of nodes) each.reset();
+  assert.equal(ok(await sell(order.code, {}, key)).state, 'confirmed');
+});
+
 test('a sale that the host calls executed before needs a receipt too', async () => {
   const order = await buyer.reserve();
   trusted.intercept = (asked, forward) => {
