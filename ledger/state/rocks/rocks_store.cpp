@@ -522,15 +522,16 @@ std::vector<rocksdb::ColumnFamilyDescriptor> only_rows() {
 Result<std::unique_ptr<Store>> open_rocks_store(
     const std::string& directory, const RocksOptions& options
 ) {
+    // A purge keeps the tables that it has cut into slices in the last level but one. Newer
+    // versions of RocksDB empty that level at once, unless the store is larger than the base level.
+    auto families = family_descriptors(options.cache_bytes);
+    for (rocksdb::ColumnFamilyDescriptor& family : families) {
+        family.options.max_bytes_for_level_base = options.slice_bytes;
+    }
     std::vector<rocksdb::ColumnFamilyHandle*> handles;
     rocksdb::DB* opened = nullptr;
-    const auto status = rocksdb::DB::Open(
-        options_for(directory),
-        directory,
-        family_descriptors(options.cache_bytes),
-        &handles,
-        &opened
-    );
+    const auto status =
+        rocksdb::DB::Open(options_for(directory), directory, families, &handles, &opened);
     if (!status.ok()) {
         return cannot_open(directory, status);
     }
