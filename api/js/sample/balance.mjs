@@ -2,7 +2,7 @@
 // Shows a balance. The first time, it opens an account.
 //     balance.mjs NODE POLICY WALLET_FILE BACKEND
 import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { open, overFetch } from 'tanji-kit';
 
 const [node, policy, file, backend] = process.argv.slice(2);
@@ -13,7 +13,11 @@ const wallet = await open({
   random: randomBytes,
   store: {
     get: () => (existsSync(file) ? readFileSync(file, 'utf8') : null),
-    set: (text) => writeFileSync(file, text, { mode: 0o600 }),
+    // The text contains the private key, so a crash must not leave half a file.
+    set: (text) => {
+      writeFileSync(`${file}.new`, text, { mode: 0o600, flush: true });
+      renameSync(`${file}.new`, file);
+    },
   },
 });
 if (!wallet.account()) {

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // The operator's back end tells its users what happens to their accounts. A line here is a push message.
 //     notices.mjs KEY.pem MEMBER PLACE_FILE NODE…
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { keyOf, readGrant } from 'tanji-kit';
 
@@ -27,7 +27,9 @@ for (let n = 0; ; ) {
     const { notices, next } = await ask(nodes[n % nodes.length]);
     for (const { id, account, text } of notices) console.log(id, account, text.zh, text.en);
     after = next;
-    writeFileSync(placeFile, next); // only now: what was not sent comes again, with the same id
+    // Only now: what was not sent comes again, with the same id. The rename keeps a crash from emptying the file.
+    writeFileSync(`${placeFile}.new`, next, { flush: true });
+    renameSync(`${placeFile}.new`, placeFile);
   } catch (fault) {
     console.error(`${fault}`);
     n += 1; // all nodes tell the same

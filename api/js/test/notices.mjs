@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, linkSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { until as poll } from '../../../tests/end_to_end/story.mjs';
@@ -40,21 +40,29 @@ async function frozenAccount() {
   return wallet.account();
 }
 
+/** Whether the saved cursor is past the account's notice. It asks with a grant of the command line. */
+async function hasSaved(account) {
+  const grant = execFileSync(join(build, 'tanji'), ['grant', 'wallet', '--key', keyFile, '--node', api], { encoding: 'utf8' });
+  const headers = { Authorization: `Bearer ${grant.trim()}` };
+  const answer = await fetch(`${api}/v1/notices?after=${readFileSync(place, 'utf8')}`, { headers });
+  const text = await answer.text();
+  assert.equal(answer.status, 200, text);
+  return !text.includes(account);
+}
+
 const first = start();
 await until(() => existsSync(place));
-const began = readFileSync(place, 'utf8');
+linkSync(place, `${place}.first`);
+const began = readFileSync(`${place}.first`, 'utf8');
 const accounts = [await frozenAccount()];
-await until(() => said.includes(accounts[0]) && readFileSync(place, 'utf8') !== began);
+await until(() => said.includes(accounts[0]) && hasSaved(accounts[0]));
 first.kill('SIGKILL');
 accounts.push(await frozenAccount());
 const second = start();
 accounts.push(await frozenAccount());
 await until(() => accounts.every((account) => said.includes(account)));
 second.kill('SIGKILL');
-// By hand: the same with a grant of the command line.
-const grant = execFileSync(join(build, 'tanji'), ['grant', 'wallet', '--key', keyFile, '--node', api], { encoding: 'utf8' });
-const answer = await fetch(`${api}/v1/notices`, { headers: { Authorization: `Bearer ${grant.trim()}` } });
-assert.equal(answer.status, 200, await answer.text());
+assert.equal(readFileSync(`${place}.first`, 'utf8'), began, 'a crash could empty a file that is written in place');
 
 const lines = said.split('\n').filter((line) => accounts.some((account) => line.includes(account)));
 assert.equal(lines.length, accounts.length, `told more than once:\n${said}`);
