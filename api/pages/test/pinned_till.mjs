@@ -91,6 +91,7 @@ async function needsANewPinForASuccessor(till) {
   for (const member of governors) await tanjid('successor', 'sign', 'two.json', '--key', shop.keyFile(member), '--disk-lost');
   await init('second', 'metro', port, '--genesis', 'two.json', '--from', 'backup');
   await start('second', port);
+  await until(async () => (await fetch(`${url}/log/checkpoint`)).ok, 'the successor has a certified checkpoint');
   await till.page.reload();
   await till.page.waitForSelector('[data-failed=pin]');
   assert.equal(await scan(till, await shop.reserve()), 'bad');
