@@ -37,7 +37,8 @@ protected:
     SmallLog log;
 
 private:
-    tests::StampAuthority authority_;
+    // The commands compare its certificate with this machine's clock.
+    tests::StampAuthority authority_{{.until = 4'000'000'000}};
     SigningKey witness_ = SigningKey::from_seed(std::string(32, 'w'));
 };
 

@@ -192,11 +192,11 @@ TEST_F(TokenCommands, RefuseInvalidArguments) {
 TEST_F(TokenCommands, ListSaysUntilWhen) {
     const std::string file = options().file();
     ASSERT_TRUE(write_tokens(file, {}));
-    const std::string token = add_token(file, "ev", {"read", "stream"}, 1'830'000'000'000).value();
+    const std::string token = add_token(file, "ev", {"read", "stream"}, 4'000'000'000'000).value();
     const std::string old = add_token(file, "metro", {"read"}, 1'700'000'000'000).value();
     EXPECT_EQ(
         printed(run_token_list, options(), 0),
-        id_of(token) + "  ev  read,stream  until 2027-12-28 13:20 UTC\n" + id_of(old) +
+        id_of(token) + "  ev  read,stream  until 2096-10-02 07:06 UTC\n" + id_of(old) +
             "  metro  read  until 2023-11-14 22:13 UTC  expired\n"
     );
 }

@@ -138,11 +138,15 @@ TEST_F(RecordArchiveTest, TheWarningEndsWhenSomebodyHasTakenTheFiles) {
     RecordArchive records(directory_.path, 500);
     EXPECT_TRUE(persist(records, 3));
     EXPECT_THAT(records.warning(), IsEmpty()) << "it reads no files by itself";
+    // The files go within one tick of the file system's clock, so the folder's time stays the same.
+    const auto recent = fs::file_time_type::clock::now() + std::chrono::minutes(1);
+    fs::last_write_time(folder_of_records(), recent);
     records.look();
     EXPECT_THAT(records.warning(), HasSubstr("records of 1 batches"));
     for (const std::string& name : files()) {
         fs::remove(folder_of_records() + "/" + name);
     }
+    fs::last_write_time(folder_of_records(), recent);
     records.look();
     EXPECT_THAT(records.warning(), IsEmpty());
 }
