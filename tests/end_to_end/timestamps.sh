@@ -20,7 +20,7 @@ await test -s tsa/port
 port=$(cat tsa/port)
 desk=http://127.0.0.1:$port
 
-tanjid init --member metro --data-dir data --out out --listen 127.0.0.1:0 >/dev/null
+tanjid init --member metro --data-dir data --out out --listen 127.0.0.1:0 --admin "127.0.0.1:$(free_ports 1)" >/dev/null
 tanjid start -c out/node.toml --set timestamps.every_s=1 \
     --set timestamps.ca_file="$work/tsa/roots.pem" \
     --set timestamps.urls="[\"$desk/short\", \"$desk/long\", \"$desk/stranger\"]" >node.log 2>&1 &
