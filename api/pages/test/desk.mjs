@@ -306,7 +306,7 @@ async function refundOnce(till) {
 async function saveMonth({ page }) {
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('[data-csv]')]);
   const lines = readFileSync(await download.path(), 'utf8').split('\r\n');
-  const rows = await shop.sales();
+  const rows = await shop.sales(`&from=${await page.inputValue('.month select')}-01`);
   must(lines.length === rows.length + 1, `the file has ${lines.length} lines for ${rows.length} sales`);
   must(lines.some((line) => line.includes(',refund,shop.latte,') && line.includes(',-15,-0.15,')), lines[1]);
 }

@@ -82,7 +82,10 @@ async function fillIn(browser) {
   await page.click('[data-sign]');
   await page.waitForURL(/#\/inventory\//);
   await settled(window);
-  assert.ok((await page.innerText('main')).includes(`已抵消 0%，应于${year + 1}年12月31日前完成`));
+  const filed = await page.innerText('main');
+  // The deadline has passed if a new year has begun since the form opened.
+  const late = Date.now() >= Date.parse(`${year + 2}-01-01T00:00+08:00`) ? '(已逾期：)?' : '';
+  assert.match(filed, new RegExp(`已抵消 0%，${late}应于${year + 1}年12月31日前完成`));
   await look(window, 'inventory-filed');
   assert.deepEqual(window.faults, []);
   const id = page.url().split('/').at(-1);

@@ -39,7 +39,8 @@ class Stranger {
     assert.match(text, pattern, `${this.task}: ${selector}`);
     // A number or a foreign word is read at a glance, like two characters.
     const [words, signs] = [/[\w.,%+−-]+/g, /[\p{P}\p{S}\s]/gu];
-    this.characters += text.replace(words, '一二').replace(signs, '').length;
+    // Recent dates name their year only around New Year, and the estimate must not depend on the date.
+    this.characters += text.replace(/\d{4} ?年/g, '').replace(words, '一二').replace(signs, '').length;
     return text;
   }
 

@@ -46,10 +46,10 @@ export class Shop {
   }
 
   /** Sales and refunds of today. */
-  async sales() {
+  async sales(filter = '') {
     const grant = this.alliance.grant('shop', this.alliance.key('shop'), ['account']);
     const headers = { Authorization: `Bearer ${grant}` };
-    return (await (await fetch(`${this.url}/v1/sales?merchant=shop&limit=500`, { headers })).json()).data;
+    return (await (await fetch(`${this.url}/v1/sales?merchant=shop&limit=500${filter}`, { headers })).json()).data;
   }
 }
 
