@@ -18,7 +18,6 @@ import { Shop, must, outcomeAt, type } from './tills.mjs';
 const [programs, folder] = process.argv.slice(2);
 const pictures = process.env.PICTURES; // a folder for screenshots
 const dayMs = 86_400_000;
-const daysToNextMonth = 33 - new Date(Date.now() + 8 * 3_600_000).getUTCDate();
 
 globalThis.navigator ??= { language: 'en' }; // Node.js 20 has none
 const { workbookSheets } = await loadParts(`export * from './src/parts/workbook.ts';`, `${folder}/reader.mjs`);
@@ -371,6 +370,7 @@ try {
   await report(owner, 'en');
   await report(chinese, 'zh');
   await alliance.stop();
+  const daysToNextMonth = 33 - new Date(Date.now() + 8 * 3_600_000).getUTCDate();
   execFileSync('cp', ['-a', place.folder, `${folder}/unclosed`]);
   node = await later(daysToNextMonth);
   const others = await closeMonth(browser);
