@@ -33,9 +33,8 @@ std::vector<std::string> anvil_command(const std::string& program, std::uint16_t
 }  // namespace
 
 DemoChain::DemoChain(const std::string& program, DemoNodes& nodes, std::uint64_t seed)
-    : port_(free_demo_ports(1).front()),
-      anvil_(anvil_command(program, port_), nodes.file("chain.log")) {
-    settings_.url = fmt::format("http://127.0.0.1:{}", port_);
+    : anvil_(anvil_command(program, port_.number()), nodes.file("chain.log")) {
+    settings_.url = fmt::format("http://127.0.0.1:{}", port_.number());
     settings_.id = anvil_chain_id;
     settings_.every_s = anchor_every_s;
     wait_until_ready(program);

@@ -23,7 +23,7 @@ private:
     void wait_until_ready(const std::string& program);
     void fund(const ledger::ChainAddress& account) const;
 
-    std::uint16_t port_;
+    ReservedPort port_;
     ChainSettings settings_;
     DemoChild anvil_;
 };

@@ -65,16 +65,17 @@ bool is_demo_port_free(std::uint16_t port) {
     }
 }
 
-std::vector<std::uint16_t> free_demo_ports(std::size_t count) {
+ReservedPort::ReservedPort() {
     using boost::asio::ip::tcp;
     boost::asio::io_context io;
-    std::vector<tcp::acceptor> probes;
-    std::vector<std::uint16_t> ports;
-    while (ports.size() < count) {
-        probes.emplace_back(io, tcp::endpoint(boost::asio::ip::address_v4::loopback(), 0));
-        ports.push_back(probes.back().local_endpoint().port());
-    }
-    return ports;
+    tcp::socket socket(io, tcp::endpoint(boost::asio::ip::address_v4::loopback(), 0));
+    socket.set_option(tcp::socket::reuse_address(true));
+    number_ = socket.local_endpoint().port();
+    socket_ = socket.release();
+}
+
+ReservedPort::~ReservedPort() {
+    ::close(socket_);
 }
 
 }  // namespace tanji::node

@@ -31,7 +31,21 @@ private:
 
 bool is_demo_port_free(std::uint16_t port);
 
-// Loopback ports that the system chooses, because scripts count on ten ports for each node.
-std::vector<std::uint16_t> free_demo_ports(std::size_t count);
+// A loopback port for a child. The kernel chooses it, because scripts count on ten ports for each
+// node. While this object lives, the kernel chooses that port for no other socket, but a server
+// that sets SO_REUSEADDR can listen on it.
+class ReservedPort {
+public:
+    ReservedPort();
+    ~ReservedPort();
+    ReservedPort(const ReservedPort&) = delete;
+    ReservedPort& operator=(const ReservedPort&) = delete;
+
+    std::uint16_t number() const { return number_; }
+
+private:
+    int socket_ = -1;  // bound, and never listening
+    std::uint16_t number_ = 0;
+};
 
 }  // namespace tanji::node

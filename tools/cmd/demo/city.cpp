@@ -325,7 +325,7 @@ tools::Json city_programme(int version, int points_a_gram, const tools::Json& ea
 DemoCity::DemoCity(DemoNodes& nodes, std::uint64_t seed, bool is_lan)
     : nodes_(nodes),
       seed_(seed),
-      office_ports_(free_demo_ports(demo_gateways.size())) {
+      office_ports_(demo_gateways.size()) {
     constexpr std::size_t relay_threads = 8;
     const auto pool = std::make_shared<boost::asio::thread_pool>(relay_threads);
     std::vector<api::Route> routes;
@@ -371,7 +371,9 @@ std::string DemoCity::url(std::string_view member) const {
 std::string DemoCity::office_url(std::string_view member) const {
     const auto gateway =
         std::ranges::find(demo_gateways, member, &DemoGateway::member) - demo_gateways.begin();
-    return fmt::format("http://127.0.0.1:{}", office_ports_.at(static_cast<std::size_t>(gateway)));
+    return fmt::format(
+        "http://127.0.0.1:{}", office_ports_.at(static_cast<std::size_t>(gateway)).number()
+    );
 }
 
 bool DemoCity::has_grants() const {
@@ -402,7 +404,7 @@ std::string DemoCity::settings(std::size_t gateway) const {
     }
     std::string more = fmt::format(
         "\n[office]\nlisten = \"127.0.0.1:{}\"\ndemo = true\nshare_with = [{}]\n",
-        office_ports_.at(gateway),
+        office_ports_.at(gateway).number(),
         own.member == "wallet" ? "" : "\"wallet\""
     );
     if (!own.methodology.empty()) {

@@ -74,8 +74,8 @@ private:
 
     DemoNodes& nodes_;
     std::uint64_t seed_;
-    std::vector<std::uint16_t> office_ports_;  // in the order of the gateways
-    std::deque<DemoChild> children_;           // likewise
+    std::vector<ReservedPort> office_ports_;  // in the order of the gateways
+    std::deque<DemoChild> children_;          // likewise
 };
 
 }  // namespace tanji::node
