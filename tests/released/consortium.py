@@ -29,7 +29,7 @@ from office import Office
 from programs import STORIES, Release, ask, free_ports, pack, unpack, until
 from restores import Restores
 
-# Give each release other ports, so that their checks can run at the same time.
+# Give each release other ports below 11000, so that its check can run beside the others and the unit tests.
 PORTS = {"city": 10700, "metro": 10720, "certco": 10740, "grid": 10760}  # a gateway listens ten ports higher
 DATABASE_PORT = free_ports(1)
 CHINA = datetime.timezone(datetime.timedelta(hours=8))

@@ -63,18 +63,21 @@ bool is_reserved(std::uint16_t first) {
 
 }  // namespace
 
-// Below the ports of the story scripts and those that the system assigns.
+// From 11000 to 18999. The recorded ledgers of tests/released have fixed ports on both sides of
+// this range, and stories use those from 20000 on.
 std::uint16_t some_port() {
+    constexpr int lowest_port = 11'000;
+    constexpr int places = 8'000 / ports_of_a_cluster;
     static int round = 0;
-    for (int tried = 0; tried < 200; ++tried) {
-        const int place = (2 * ::getpid() + round++) % 200;
-        const auto first = static_cast<std::uint16_t>(10'000 + ports_of_a_cluster * place);
+    for (int tried = 0; tried < places; ++tried) {
+        const int place = (2 * ::getpid() + round++) % places;
+        const auto first = static_cast<std::uint16_t>(lowest_port + ports_of_a_cluster * place);
         if (is_reserved(first) && are_free(first)) {
             return first;
         }
     }
-    ADD_FAILURE() << "no " << ports_of_a_cluster << " free ports from 10000 on";
-    return 10'000;
+    ADD_FAILURE() << "no " << ports_of_a_cluster << " free ports from " << lowest_port << " on";
+    return lowest_port;
 }
 
 RunningCluster::RunningCluster(std::vector<std::string> members) {
