@@ -31,7 +31,7 @@ def facts(folder: pathlib.Path, programs: pathlib.Path) -> dict[str, str]:
         "cores": str(len(os.sched_getaffinity(0))),
         "processor": value("/proc/cpuinfo", "model name", ":"),
         "memory": f"{memory:.0f} GiB",
-        "disk": said("findmnt", "-no", "FSTYPE,SOURCE", "-T", folder),
+        "disk": said("findmnt", "--nofsroot", "-no", "FSTYPE,SOURCE", "-T", folder),
         "system": f"{value('/etc/os-release', 'PRETTY_NAME', '=')}, Linux {platform.release().split('-')[0]}",
         "Tanji": said(programs / "tanjid", "--version"),
         "etcd": said("etcd", "--version").removeprefix("etcd Version: "),
