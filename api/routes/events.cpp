@@ -1,7 +1,8 @@
 // GET /v1/events: the change feed of api/events.h as a page, a long poll or server-sent events
 // (SSE). A client resumes with `after` or Last-Event-ID; a position that is no longer retained is
 // refused, never skipped. A stream buffers no events for a slow reader (backpressure), and the
-// number of subscribers is limited. The events of one account need a credential.
+// number of subscribers is limited. The events of one account need a credential that is still valid
+// when they are sent.
 
 #include "api/events.h"
 
@@ -9,6 +10,7 @@
 #include "api/http/exchange.h"
 #include "api/routes/handlers.h"
 #include "api/routes/long_poll.h"
+#include "api/routes/read_access.h"
 #include "ledger/base/json.h"
 #include "ledger/history/horizon.h"
 #include "ledger/state/execution/parsed_command.h"
@@ -26,6 +28,7 @@ namespace {
 // Sends events after `after` as server-sent events, until the reader leaves or `life_ms` is over.
 // REQUIRES: the context outlives the feed.
 struct FeedRequest {
+    RequestPtr request;
     std::optional<EventId> after;
     EventFilter filter;
     std::int64_t life_ms = 0;  // after this time, the stream ends with the event `bye`
@@ -39,6 +42,36 @@ constexpr std::size_t piece_bytes = 128 * 1024;  // a piece may exceed this by o
 // Whether the history horizon has passed events that follow this one.
 bool lacks_events_after(const ledger::View& view, const std::optional<EventId>& after) {
     return (after ? after->leaf + 1 : 0) < horizon_of(view).cursor;
+}
+
+// How long the caller may follow these events, in milliseconds. Events of one account need a read
+// grant for its history, or a token with the scope `stream`.
+std::int64_t may_follow(
+    Context& context, const Request& request, const ledger::View& view, const std::string& account
+) {
+    const std::int64_t longest = context.settings.event_stream_ms;
+    if (account.empty()) {
+        return longest;
+    }
+    if (request.grant.empty() && !request.principal.is_member()) {
+        throw Refused(refuse(
+            ErrorCode::authentication_required,
+            "the events of an account need a read grant or a member token"
+        ));
+    }
+    if (request.grant.empty() && !request.principal.may_stream) {
+        throw Refused(refuse(ErrorCode::forbidden, "the token does not have the scope `stream`"));
+    }
+    const TimeMs until = or_refuse(may_read_account(request, view, account, "history"));
+    return std::min(longest, until - request.received);
+}
+
+bool may_still_follow(
+    Context& context, const Request& request, const ledger::View& view, const std::string& account
+) {
+    return account.empty() || is_still_authorized(context, request, [&](const Request& repeated) {
+               may_follow(context, repeated, view, account);
+           });
 }
 
 // Sends events as fast as the reader takes them. Between two pieces it keeps only its position in
@@ -102,7 +135,8 @@ private:
 
     std::string news() {
         const auto view = context_.service.local();
-        if (lacks_events_after(*view, order_.after)) {
+        if (lacks_events_after(*view, order_.after) ||
+            !may_still_follow(context_, *order_.request, *view, order_.filter.account)) {
             ended_ = true;  // the reader learns why when it reconnects
             return {};
         }
@@ -257,28 +291,6 @@ std::optional<EventId> resume_position(
     return after;
 }
 
-// How long the caller may follow these events, in milliseconds. Events of one account need a read
-// grant for its history, or a token with the scope `stream`.
-std::int64_t may_follow(
-    Context& context, const Request& request, const ledger::View& view, const std::string& account
-) {
-    const std::int64_t longest = context.settings.event_stream_ms;
-    if (account.empty()) {
-        return longest;
-    }
-    if (request.grant.empty() && !request.principal.is_member()) {
-        throw Refused(refuse(
-            ErrorCode::authentication_required,
-            "the events of an account need a read grant or a member token"
-        ));
-    }
-    if (request.grant.empty() && !request.principal.may_stream) {
-        throw Refused(refuse(ErrorCode::forbidden, "the token does not have the scope `stream`"));
-    }
-    const TimeMs until = or_refuse(may_read_account(request, view, account, "history"));
-    return std::min(longest, until - request.received);
-}
-
 struct EventQuery {
     EventFilter filter;
     std::optional<EventId> after;
@@ -337,9 +349,12 @@ Response page_reply(
 // Answers with a page, at once or as soon as there is an event for it.
 class EventPoll : public std::enable_shared_from_this<EventPoll> {
 public:
-    EventPoll(Context& context, Respond respond, EventQuery order, TreeSize certified)
+    EventPoll(
+        Context& context, RequestPtr request, Respond respond, EventQuery order, TreeSize certified
+    )
         : context_(context),
           follower_(context.standing, order.filter.account),
+          request_(std::move(request)),
           respond_(std::move(respond)),
           order_(std::move(order)),
           until_(steady_ms() + order_.wait_ms),
@@ -347,6 +362,13 @@ public:
 
     void long_poll(const ledger::View& view) {
         const EventPage page = read_events(view, order_.after, order_.filter, order_.limit);
+        if (has_waited_ && !page.events.empty() &&
+            !may_still_follow(context_, *request_, view, order_.filter.account)) {
+            // The reader learns why from its next request.
+            respond_(page_reply(view, {.events = {}, .next = order_.after, .caught_up = false}, {})
+            );
+            return;
+        }
         const bool newly = page.caught_up && certified_size(view) != certified_ &&
                            order_.filter.wants_checkpoints();
         const std::int64_t left = until_ - steady_ms();
@@ -357,7 +379,9 @@ public:
             respond_(page_reply(view, page, newly ? certified_data(view) : std::string()));
             return;
         }
-        respond_.park();
+        if (!std::exchange(has_waited_, true)) {
+            respond_.park();
+        }
         order_.after = page.next;
         const auto ready = [self = shared_from_this(), size = view.head().size] {
             const LedgerPosition::Current position = self->follower_.now(self->context_.service);
@@ -380,13 +404,17 @@ public:
 private:
     Context& context_;
     LedgerPosition::Subscription follower_;
+    RequestPtr request_;
     Respond respond_;
     EventQuery order_;
     std::int64_t until_;
     TreeSize certified_;
+    bool has_waited_ = false;
 };
 
-Response stream_reply(Context& context, const ledger::View& view, EventQuery order) {
+Response stream_reply(
+    Context& context, const RequestPtr& request, const ledger::View& view, EventQuery order
+) {
     Response response;
     response.content_type = stream_type;
     add_position(response, view);
@@ -394,7 +422,8 @@ Response stream_reply(Context& context, const ledger::View& view, EventQuery ord
     response.close = true;
     response.feed = make_event_feed(
         context,
-        {.after = order.after,
+        {.request = request,
+         .after = order.after,
          .filter = std::move(order.filter),
          .life_ms = order.life_ms,
          .from_now = order.from_now}
@@ -403,9 +432,9 @@ Response stream_reply(Context& context, const ledger::View& view, EventQuery ord
 }
 
 void poll_events(
-    Context& context, const Request& request, const Respond& respond, const ledger::View& view
+    Context& context, const RequestPtr& request, const Respond& respond, const ledger::View& view
 ) {
-    EventQuery order = read_order(context, request, view);
+    EventQuery order = read_order(context, *request, view);
     const bool stays = order.stream || order.wait_ms > 0;
     if (stays && context.standing->subscribers() >= context.settings.limits.streams) {
         throw Refused(refuse(
@@ -414,11 +443,12 @@ void poll_events(
         ));
     }
     if (order.stream) {
-        respond(stream_reply(context, view, std::move(order)));
+        respond(stream_reply(context, request, view, std::move(order)));
         return;
     }
-    const auto poll =
-        std::make_shared<EventPoll>(context, respond, std::move(order), certified_size(view));
+    const auto poll = std::make_shared<EventPoll>(
+        context, request, respond, std::move(order), certified_size(view)
+    );
     poll->long_poll(view);
 }
 
@@ -434,11 +464,11 @@ bool begins_here(const Request& request) {
 Handler list_events(Context& context) {
     return [&context](RequestPtr request, Respond respond) {
         if (begins_here(*request)) {
-            poll_events(context, *request, respond, *context.service.local());
+            poll_events(context, request, respond, *context.service.local());
             return;
         }
         open_view(context, request, respond, [&context, request, respond](const ViewPtr& view) {
-            poll_events(context, *request, respond, *view);
+            poll_events(context, request, respond, *view);
         });
     };
 }

@@ -72,8 +72,8 @@ OptionalNotices included_notices(const Request& request) {
     return {.earned = both || *text == "earned", .erased = both || *text == "erased"};
 }
 
-NoticeQuery read_notice_order(Context& context, const Request& request, const ledger::View& view) {
-    const MemberReader reader = or_refuse(authorize_member(request, view));
+MemberReader authorize_notices(const Request& request, const ledger::View& view) {
+    MemberReader reader = or_refuse(authorize_member(request, view));
     if (request.grant.empty() && !request.principal.may_stream) {
         throw Refused(refuse(ErrorCode::forbidden, "the token does not have the scope `stream`"));
     }
@@ -82,6 +82,11 @@ NoticeQuery read_notice_order(Context& context, const Request& request, const le
     if (included.earned || included.erased) {
         or_refuse(check_member_credential(request, view, "history"));
     }
+    return reader;
+}
+
+NoticeQuery read_notice_order(Context& context, const Request& request, const ledger::View& view) {
+    const MemberReader reader = authorize_notices(request, view);
     log_read(request, reader, "notices");
     NoticeCursor position = place_of(context, request, view);
     const std::size_t limit = or_refuse(page_limit(request));
@@ -92,7 +97,7 @@ NoticeQuery read_notice_order(Context& context, const Request& request, const le
         .position = std::move(position),
         .limit = limit,
         .days = days.value_or(notice_days),
-        .included = included,
+        .included = included_notices(request),
         .until = steady_ms() + static_cast<std::int64_t>(wait.value_or(0)) * 1'000,
     };
 }
@@ -111,6 +116,11 @@ public:
         NoticeReader reader(
             *context_.records, view, order_.member, order_.limit, notice_lines_max, order_.included
         );
+        const auto authorize = [&](const Request& repeated) { authorize_notices(repeated, view); };
+        if (has_waited_ && !is_still_authorized(context_, *request_, authorize)) {
+            respond_(page(view, reader, false));  // empty: the caller's next request is refused
+            return;
+        }
         const Result<bool> caught_up = reader.read(order_.position, order_.days);
         if (!caught_up) {
             respond_(problem(caught_up.error(), *request_));
@@ -123,7 +133,9 @@ public:
             respond_(page(view, reader, *caught_up));
             return;
         }
-        respond_.park();
+        if (!std::exchange(has_waited_, true)) {
+            respond_.park();
+        }
         const auto ready = [self = shared_from_this(), size = view.head().size] {
             const LedgerPosition::Current position = self->follower_.now(self->context_.service);
             return position.draining || position.size > size;
@@ -158,6 +170,7 @@ private:
     RequestPtr request_;
     Respond respond_;
     NoticeQuery order_;
+    bool has_waited_ = false;
 };
 
 void poll_notices(

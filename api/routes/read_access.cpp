@@ -149,6 +149,24 @@ Status check_member_credential(
     return {};
 }
 
+bool is_still_authorized(
+    Context& context, const Request& request, const std::function<void(const Request&)>& authorize
+) {
+    Request repeated = request;
+    repeated.received = context.service.now_ms();
+    try {
+        const auto bearer = bearer_token(request.field("authorization"));
+        if (bearer && request.grant.empty()) {
+            repeated.principal =
+                or_refuse(check_member_token(*bearer, context.service.tokens(), repeated.received));
+        }
+        authorize(repeated);
+        return true;
+    } catch (const Refused&) {
+        return false;
+    }
+}
+
 std::optional<MemberReader> token_with_scope(
     Context& context, const Request& request, std::string_view scope
 ) {

@@ -16,6 +16,7 @@
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/view.h"
 
+#include <functional>
 #include <initializer_list>
 #include <optional>
 #include <string>
@@ -36,6 +37,12 @@ Status check_member_credential(
 // If a service key or a till signed the request's read grant, lets its member pay for further
 // requests with that grant.
 void charge_grant_to_member(Context& context, const Request& request);
+
+// Whether a request that has waited would be authorised if it arrived now. `authorize` gets a copy
+// with the current time, and refuses it by throwing Refused. No read is logged.
+bool is_still_authorized(
+    Context& context, const Request& request, const std::function<void(const Request&)>& authorize
+);
 
 // The holder of the request's token, if that has the scope. The scopes `report` and `money` put no
 // member into the principal, so no route accepts such a token without this call.

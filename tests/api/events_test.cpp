@@ -182,6 +182,21 @@ TEST_F(Events, OnlyAPollThatWantsCheckpointsEndsWithOne) {
     EXPECT_EQ(get("/v1/events?checkpoints=no").status, 400);
 }
 
+TEST_F(Events, APollWhoseGrantExpiresLeavesTheEventForTheNextRequest) {
+    const std::string path = "/v1/events?checkpoints=false&account=" + alice + "&after=";
+    auto poll = desk_.begin({
+        .target = path + "now&wait=30",
+        .fields = {{"authorization", "Bearer " + grant(alice_key_, alice, "history")}},
+    });
+    node_.pass(60'000);
+    ASSERT_EQ(reserve(30).status, 201);
+    const Response ended = poll.get();
+    ASSERT_EQ(ended.status, 200);
+    EXPECT_EQ(types(ended), "");
+    const std::string renewed = grant(alice_key_, alice, "history");
+    EXPECT_EQ(types(get(path + json(ended).text_in("next"), renewed)), "redemption.reserve ");
+}
+
 TEST_F(Events, AStreamMayDeclineCheckpoints) {
     node_.certify();
     for (const std::string wanted : {"true", "false"}) {

@@ -80,6 +80,28 @@ TEST_F(MemberGrants, OnlyAValidReaderOrCommandKeyOfThatMemberCanSignOne) {
     EXPECT_EQ(code(sales, own), R"("grant_invalid")");
 }
 
+TEST_F(MemberGrants, RevokingTheKeyEndsItsStreamAndItsPollOfNotices) {
+    const Response stream =
+        get("/v1/events?account=tea",
+            grant(reader_, "tea", "history"),
+            {{"accept", "text/event-stream"}});
+    ASSERT_NE(stream.feed, nullptr);
+    auto poll = desk_.begin({
+        .target = "/v1/notices?wait=30",
+        .fields = {{"authorization", "Bearer " + grant(reader_, "tea", "account")}},
+    });
+    apply(
+        "key.revoke", R"({"key":")" + reader_.id().hex() + R"(","reason":"lost"})", {&node_.mall()}
+    );
+    std::string text;
+    const auto append = [&](const Feed::Piece& piece) { text += piece.text; };
+    stream.feed->next(append);
+    ASSERT_EQ(text, "retry: 1000\n\n");  // without the sale
+    stream.feed->next(append);
+    EXPECT_TRUE(text.ends_with("event: bye\ndata: {}\n\n"));
+    EXPECT_EQ(at(poll.get(), "caught_up"), "false");
+}
+
 TEST_F(MemberGrants, AnAcquirerSettlesForItsShops) {
     const std::string owed =
         R"([{"programme":"sz-green","month":"2026-11","debtor":"metro","creditor":"tea",)"
