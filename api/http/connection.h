@@ -12,6 +12,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -50,6 +51,11 @@ public:
     // Reads and drops bytes until the peer closes the connection, the deadline passes, or
     // `bytes_max` bytes came.
     boost::asio::awaitable<void> drop(std::size_t bytes_max);
+
+    // Like Stream::watch_disconnect(), until the deadline.
+    void watch_disconnect(std::function<void()> then) {
+        stream_->watch_disconnect([self = shared_from_this(), then = std::move(then)] { then(); });
+    }
 
     void cancel() { stream_->cancel(); }
     void close() { stream_->close(); }

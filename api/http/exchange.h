@@ -159,7 +159,7 @@ public:
     // thread.
     struct AsyncHooks {
         std::function<void(std::function<void()>)> on_worker;  // if empty, the work runs at once
-        std::function<void()> park;
+        std::function<void(std::function<void()>)> park;
     };
 
     // `sink` is called exactly once. It gets nothing if there was no answer.
@@ -175,9 +175,11 @@ public:
         }
     }
     // Gives back the request's slot among those in progress. Call this when the request only waits.
-    void park() const {
+    // If the client closes the connection, its event loop calls `on_disconnect`, possibly after the
+    // answer. That call is not guaranteed, so the wait still needs a timeout.
+    void park(std::function<void()> on_disconnect = {}) const {
         if (state_->behind.park) {
-            state_->behind.park();
+            state_->behind.park(std::move(on_disconnect));
         }
     }
 

@@ -6,12 +6,24 @@
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/ssl/stream.hpp>
 #include <boost/asio/write.hpp>
+#include <poll.h>
 
 namespace tanji::api {
 namespace {
 
 namespace asio = boost::asio;
 using asio::ip::tcp;
+
+void watch_socket(tcp::socket& socket, std::function<void()> on_disconnect) {
+    auto on_readable = [&socket,
+                        then = std::move(on_disconnect)](boost::system::error_code failed) {
+        pollfd closed{.fd = socket.native_handle(), .events = POLLRDHUP, .revents = 0};
+        if (!failed && ::poll(&closed, 1, 0) > 0) {
+            then();
+        }
+    };
+    socket.async_wait(tcp::socket::wait_read, std::move(on_readable));
+}
 
 class Plain : public Stream {
 public:
@@ -49,6 +61,10 @@ public:
         boost::system::error_code ignored;
         socket_.shutdown(tcp::socket::shutdown_send, ignored);
         co_return;
+    }
+
+    void watch_disconnect(std::function<void()> then) override {
+        watch_socket(socket_, std::move(then));
     }
 
     void cancel() override {
@@ -102,6 +118,10 @@ public:
         static_cast<void>(co_await stream_.async_shutdown(returned));
         boost::system::error_code ignored;
         stream_.next_layer().shutdown(tcp::socket::shutdown_send, ignored);
+    }
+
+    void watch_disconnect(std::function<void()> then) override {
+        watch_socket(stream_.next_layer(), std::move(then));
     }
 
     void cancel() override {

@@ -286,7 +286,7 @@ Handler with_access_log(Context& context, Handler handler) {
                 {
                     .on_worker = [respond](std::function<void()> work
                                  ) { respond.resume(std::move(work)); },
-                    .park = [respond] { respond.park(); },
+                    .park = std::bind_front(&Respond::park, respond),
                 }
             )
         );

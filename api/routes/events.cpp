@@ -373,19 +373,19 @@ public:
                            order_.filter.wants_checkpoints();
         const std::int64_t left = until_ - steady_ms();
         const bool waits = page.events.empty() && page.caught_up && !newly && left > 0 &&
-                           !context_.service.is_draining();
+                           !context_.service.is_draining() && !follower_.is_cancelled();
         if (!waits) {
             context_.observer.events_sent(page.events.size());
             respond_(page_reply(view, page, newly ? certified_data(view) : std::string()));
             return;
         }
         if (!std::exchange(has_waited_, true)) {
-            respond_.park();
+            respond_.park(follower_.canceller());
         }
         order_.after = page.next;
         const auto ready = [self = shared_from_this(), size = view.head().size] {
             const LedgerPosition::Current position = self->follower_.now(self->context_.service);
-            return position.draining || position.size > size ||
+            return position.draining || self->follower_.is_cancelled() || position.size > size ||
                    (position.certified > self->certified_ && self->order_.filter.wants_checkpoints()
                    );
         };

@@ -126,6 +126,15 @@ LedgerPosition::Current LedgerPosition::Subscription::now(Service& service) cons
     return current;
 }
 
+std::function<void()> LedgerPosition::Subscription::canceller() const {
+    return [position = position_, flag = std::weak_ptr(is_cancelled_)] {
+        if (const auto is_cancelled = flag.lock()) {
+            *is_cancelled = true;
+            ++position->account_changes_;
+        }
+    };
+}
+
 std::uint64_t LedgerPosition::account_changes(Service& service) {
     const std::scoped_lock lock(mutex_);
     refresh_if_stale(service);

@@ -83,13 +83,21 @@ public:
         // on has one, as far as the ledger was read.
         Current now(Service& service) const;
 
+        // Returns a function that makes is_cancelled() true. Any thread may call it, also after
+        // this object has gone.
+        std::function<void()> canceller() const;
+        bool is_cancelled() const { return *is_cancelled_; }
+
     private:
         const std::shared_ptr<LedgerPosition> position_;
         const std::string account_;
+        const std::shared_ptr<std::atomic<bool>> is_cancelled_ =
+            std::make_shared<std::atomic<bool>>(false);
     };
     std::size_t subscribers() const { return subscribers_; }
 
-    // Grows whenever `size` changes for any followed account, or `draining` does.
+    // Grows whenever `size` changes for any followed account, `draining` changes, or a subscription
+    // is cancelled.
     std::uint64_t account_changes(Service& service);
 
 private:
@@ -107,7 +115,7 @@ private:
     Current now_;
     std::int64_t refreshed_at_ = 0;  // ms of the steady clock
     std::map<std::string, Followed> accounts_;
-    std::uint64_t account_changes_ = 0;
+    std::atomic<std::uint64_t> account_changes_ = 0;
     std::atomic<std::size_t> subscribers_ = 0;
 };
 

@@ -127,18 +127,18 @@ public:
             return;
         }
         const std::int64_t left = order_.until - steady_ms();
-        const bool waits =
-            reader.notices().empty() && *caught_up && left > 0 && !context_.service.is_draining();
+        const bool waits = reader.notices().empty() && *caught_up && left > 0 &&
+                           !context_.service.is_draining() && !follower_.is_cancelled();
         if (!waits) {
             respond_(page(view, reader, *caught_up));
             return;
         }
         if (!std::exchange(has_waited_, true)) {
-            respond_.park();
+            respond_.park(follower_.canceller());
         }
         const auto ready = [self = shared_from_this(), size = view.head().size] {
             const LedgerPosition::Current position = self->follower_.now(self->context_.service);
-            return position.draining || position.size > size;
+            return position.draining || self->follower_.is_cancelled() || position.size > size;
         };
         context_.waiting.wait(static_cast<std::uint32_t>(left), ready, [self = shared_from_this()] {
             self->respond_.resume([self] { self->long_poll(*self->context_.service.local()); });

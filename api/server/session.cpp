@@ -84,7 +84,11 @@ void run(
 // How a handler continues later, on a worker. If that work throws, the request is dropped
 // unanswered, and answer() replies with `internal`.
 Respond::AsyncHooks behind(
-    SessionEnvironment& environment, const RequestPtr& request, std::weak_ptr<RequestSlot> slot
+    const asio::any_io_executor& executor,
+    SessionEnvironment& environment,
+    const RequestPtr& request,
+    std::weak_ptr<RequestSlot> slot,
+    std::weak_ptr<BufferedStream> wire
 ) {
     return {
         .on_worker =
@@ -100,10 +104,18 @@ Respond::AsyncHooks behind(
                 );
             },
         .park =
-            [slot = std::move(slot)] {
+            [executor, slot = std::move(slot), wire = std::move(wire)](std::function<void()> then) {
                 if (const auto held = slot.lock()) {
                     held->release();
                 }
+                if (!then) {
+                    return;
+                }
+                asio::post(executor, [wire, then = std::move(then)] {
+                    if (const auto open = wire.lock()) {
+                        open->watch_disconnect(then);
+                    }
+                });
             },
     };
 }
@@ -130,7 +142,8 @@ asio::awaitable<Response> answer(
     asio::any_io_executor executor,
     SessionEnvironment& environment,
     const Admitted& admitted,
-    const std::shared_ptr<RequestSlot>& slot
+    const std::shared_ptr<RequestSlot>& slot,
+    const std::shared_ptr<BufferedStream>& wire
 ) {
     const RequestPtr request = admitted.request;
     auto response = co_await asio::
@@ -143,7 +156,7 @@ asio::awaitable<Response> answer(
                             std::move (*done)(std::move(made));
                         });
                     },
-                    behind(environment, request, slot)
+                    behind(executor, environment, request, slot, wire)
                 );
                 run(environment, *admitted.route, request, std::move(respond));
             },
@@ -464,7 +477,8 @@ private:
                 co_return co_await refuse_request(*admitted, read.error(), true, begun);
             }
         }
-        Response response = co_await answer(executor_, environment_, *admitted, slot);
+        wire_->allow(no_deadline_ms);  // a long poll watches the socket until its own timeout
+        Response response = co_await answer(executor_, environment_, *admitted, slot, wire_);
         environment_.admission_control.complete(response, admitted->request.get());
         report(
             admitted->route->name,

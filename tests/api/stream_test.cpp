@@ -174,6 +174,35 @@ TEST_F(Streams, AreLimitedAndAClosedStreamFreesItsSlot) {
     })) << "the place was not given back";
 }
 
+TEST_F(Streams, AnAbandonedPollFreesItsSlotBeforeItsTimeout) {
+    Settings settings;
+    settings.api.limits.streams = 1;
+    const Listener listener(node_, settings);
+    // The first page has an event, so this request needs a slot but does not wait in it.
+    const auto has_slot = [&] {
+        return client_of(listener.url()).get("/v1/events?wait=1").value().status == 200;
+    };
+    const std::int64_t timeout_at = steady_ms() + 30'000;
+    std::vector<RawConnection> polls;
+    ASSERT_TRUE(tests::holds_soon([&] {
+        polls.emplace_back(listener.port())
+            .send("GET /v1/events?after=now&wait=30 HTTP/1.1\r\nHost: a\r\n\r\n");
+        return !has_slot();
+    }));
+    polls.clear();
+    EXPECT_TRUE(tests::holds_soon(has_slot));
+    EXPECT_LT(steady_ms(), timeout_at);
+}
+
+TEST_F(Streams, AConnectionServesFurtherRequestsAfterAPoll) {
+    const Listener listener(node_);
+    const RawConnection raw(listener.port());
+    raw.send("GET /v1/events?after=now&wait=1 HTTP/1.1\r\nHost: a\r\n\r\n");
+    read_until(raw, R"("caught_up":true})");
+    raw.send("GET /v1/events HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
+    EXPECT_TRUE(raw.read_all().contains("ledger.genesis"));
+}
+
 TEST_F(Streams, APollIsAnsweredWhenSomethingHappens) {
     const Listener listener(node_);
     std::thread later([&] {
