@@ -14,14 +14,15 @@ namespace {
 namespace asio = boost::asio;
 using asio::ip::tcp;
 
-void watch_socket(tcp::socket& socket, std::function<void()> on_disconnect) {
-    auto on_readable = [&socket,
-                        then = std::move(on_disconnect)](boost::system::error_code failed) {
-        pollfd closed{.fd = socket.native_handle(), .events = POLLRDHUP, .revents = 0};
-        if (!failed && ::poll(&closed, 1, 0) > 0) {
-            then();
-        }
-    };
+// `events` are those of poll(2) that count as a disconnect.
+void watch_socket(tcp::socket& socket, short events, std::function<void()> on_disconnect) {
+    auto on_readable =
+        [&socket, events, then = std::move(on_disconnect)](boost::system::error_code failed) {
+            pollfd closed{.fd = socket.native_handle(), .events = events, .revents = 0};
+            if (!failed && ::poll(&closed, 1, 0) > 0) {
+                then();
+            }
+        };
     socket.async_wait(tcp::socket::wait_read, std::move(on_readable));
 }
 
@@ -64,7 +65,7 @@ public:
     }
 
     void watch_disconnect(std::function<void()> then) override {
-        watch_socket(socket_, std::move(then));
+        watch_socket(socket_, POLLRDHUP, std::move(then));
     }
 
     void cancel() override {
@@ -121,7 +122,7 @@ public:
     }
 
     void watch_disconnect(std::function<void()> then) override {
-        watch_socket(stream_.next_layer(), std::move(then));
+        watch_socket(stream_.next_layer(), POLLIN, std::move(then));
     }
 
     void cancel() override {

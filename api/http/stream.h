@@ -32,8 +32,9 @@ public:
     virtual boost::asio::awaitable<bool> write(std::string_view first, std::string_view second) = 0;
     // Ends the connection in an orderly way, so that the peer knows it has received everything.
     virtual boost::asio::awaitable<void> finish() = 0;
-    // Calls `then` if the peer has closed its side when the socket next becomes readable. It reads
-    // nothing, so other operations may follow. REQUIRES: `then` keeps the stream alive.
+    // Calls `then` if the peer has closed its side when the socket next becomes readable. With TLS
+    // any bytes count, because close_notify is encrypted and precedes the FIN. It reads nothing, so
+    // other operations may follow. REQUIRES: `then` keeps the stream alive.
     virtual void watch_disconnect(std::function<void()> then) = 0;
     // Cancels the current operation.
     virtual void cancel() = 0;
