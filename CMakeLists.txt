@@ -1,7 +1,7 @@
 # Read the target_link_libraries lines: they are the layer diagram of docs/architecture.md.
 cmake_minimum_required(VERSION 3.25)
-project(tanji VERSION 0.6.0 LANGUAGES CXX)
-set(tanji_is_release ON)  # ON only in the commit of a release
+project(tanji VERSION 0.7.0 LANGUAGES CXX)
+set(tanji_is_release OFF)  # ON only in the commit of a release
 
 option(TANJI_TESTS "Build the tests" ON)
 option(TANJI_SIMULATION "Build the simulator of whole clusters" ${TANJI_TESTS})
