@@ -1,14 +1,28 @@
 # Read the target_link_libraries lines: they are the layer diagram of docs/architecture.md.
 cmake_minimum_required(VERSION 3.25)
+
+# Without a preset, the programs are optimised like the shipped ones. Compiling each file alone would take hours.
+if(NOT DEFINED ENV{CMAKE_BUILD_TYPE})
+    set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, RelWithDebInfo, MinSizeRel or Debug")
+endif()
+set(CMAKE_CXX_FLAGS_RELEASE -O2 CACHE STRING "Compiler options of the build type Release")
+set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile several files as one unit")
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 48 CACHE STRING "Files in a unit; fewer need less memory")
+set(CMAKE_DISABLE_PRECOMPILE_HEADERS ${CMAKE_UNITY_BUILD} CACHE BOOL "Do not precompile the standard headers")
+
 project(tanji VERSION 0.7.0 LANGUAGES CXX)
 set(tanji_is_release OFF)  # ON only in the commit of a release
 
-option(TANJI_TESTS "Build the tests" ON)
-option(TANJI_SIMULATION "Build the simulator of whole clusters" ${TANJI_TESTS})
+include(CMakeDependentOption)
+cmake_dependent_option(TANJI_TESTS "Build the tests" ON "EXISTS \"${PROJECT_SOURCE_DIR}/tests\"" OFF)
+cmake_dependent_option(TANJI_ALL_TESTS "Let ctest run all tests, not only the essential ones" OFF TANJI_TESTS OFF)
+option(TANJI_SIMULATION "Build the simulator of whole clusters" ${TANJI_ALL_TESTS})
 set(TANJI_HOT_FLAGS "" CACHE STRING
     "More compiler options for what tests call millions of times, such as -O1 where the rest has -O0")
-set(TANJI_TEST_FLAGS "" CACHE STRING
-    "More compiler options for the unit tests' own sources, such as -O0 where the rest has -O2")
+if(CMAKE_BUILD_TYPE STREQUAL Release)
+    set(TANJI_TEST_FLAGS -O0 CACHE STRING "More compiler options for the unit tests' own sources")
+endif()
+set(TANJI_EDITED "" CACHE STRING "Sources that a unity build compiles alone, as paths from the root")
 option(TANJI_FUZZ "Build the fuzz targets for libFuzzer (clang only)" OFF)
 
 set(CMAKE_CXX_STANDARD 23)
@@ -23,9 +37,10 @@ endforeach()
 # `char` is unsigned on ARM64, and signed where the tests run.
 add_compile_options(-fsigned-char)
 
-# What is shipped names no folder of the machine that built it. ccache makes paths relative (CMakePresets.json).
-add_compile_options(
-    $<$<CONFIG:Release>:-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=> $<$<CONFIG:Release>:-ffile-prefix-map=../../=>)
+# No object names the folder that it was built in, so checkouts share them through ccache, which makes paths relative
+# (CMakePresets.json). Debuggers need the whole paths, so only what is shipped loses them everywhere.
+set(prefix_map -f$<IF:$<CONFIG:Release>,file,macro>-prefix-map)
+add_compile_options(${prefix_map}=${PROJECT_SOURCE_DIR}/= ${prefix_map}=../../=)
 
 # Debian's hardening flags, as `dpkg-buildflags` gives them with hardening=+all. Debian's compilers make
 # position-independent programs by default.
@@ -39,32 +54,7 @@ if(CMAKE_BUILD_TYPE STREQUAL Release)
     endif()
 endif()
 
-find_package(Threads REQUIRED)
-find_package(PkgConfig REQUIRED)
-find_package(OpenSSL 3 REQUIRED)
-pkg_check_modules(sodium REQUIRED IMPORTED_TARGET libsodium)
-pkg_check_modules(secp256k1 REQUIRED IMPORTED_TARGET libsecp256k1)
-pkg_check_modules(cryptopp REQUIRED IMPORTED_TARGET libcrypto++)
-pkg_check_modules(systemd REQUIRED IMPORTED_TARGET libsystemd)
-pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)
-pkg_check_modules(toml REQUIRED IMPORTED_TARGET tomlplusplus)
-pkg_check_modules(icu REQUIRED IMPORTED_TARGET icu-uc icu-i18n)
-pkg_check_modules(uchardet REQUIRED IMPORTED_TARGET uchardet)
-pkg_check_modules(pugixml REQUIRED IMPORTED_TARGET pugixml)
-pkg_check_modules(zip REQUIRED IMPORTED_TARGET libzip)
-pkg_check_modules(zlib REQUIRED IMPORTED_TARGET zlib)
-pkg_check_modules(xlsxwriter REQUIRED IMPORTED_TARGET xlsxwriter)
-pkg_check_modules(qrencode REQUIRED IMPORTED_TARGET libqrencode)
-pkg_check_modules(sqlite REQUIRED IMPORTED_TARGET sqlite3)
-pkg_check_modules(pq REQUIRED IMPORTED_TARGET libpq)
-pkg_check_modules(libzstd REQUIRED IMPORTED_TARGET libzstd)  # RocksDB uses the prefix zstd
-find_package(RocksDB REQUIRED)
-find_package(cereal REQUIRED)
-find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS json url)
-find_package(fmt REQUIRED)
-find_package(spdlog REQUIRED)
-find_package(CLI11 REQUIRED)
-find_package(prometheus-cpp REQUIRED)
+include(tools/dev/cmake/dependencies.cmake)
 
 set(tanji_warnings
     -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wold-style-cast
@@ -110,6 +100,22 @@ if(TANJI_FUZZ)
     list(APPEND tanji_hot characters text table)
 endif()
 
+# Takes the files of TANJI_EDITED out of their units, so that another edit recompiles one file. An empty file takes
+# each one's place in the list, because otherwise all later units would shift and be recompiled.
+function(tanji_isolate_edited sources_variable)
+    set(listed "")
+    foreach(source ${${sources_variable}})
+        list(APPEND listed ${source})
+        cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${PROJECT_SOURCE_DIR} OUTPUT_VARIABLE path)
+        if(path IN_LIST TANJI_EDITED)
+            set_source_files_properties(${source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+            file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/placeholders/${path} CONTENT "")
+            list(APPEND listed ${PROJECT_BINARY_DIR}/placeholders/${path})
+        endif()
+    endforeach()
+    set(${sources_variable} ${listed} PARENT_SCOPE)
+endfunction()
+
 # A library is one or more whole folders; what it may include is checked by tests/layering.cmake.
 function(tanji_library name)
     set(sources "")
@@ -118,6 +124,7 @@ function(tanji_library name)
         list(APPEND sources ${found})
     endforeach()
     list(FILTER sources EXCLUDE REGEX "/(main|allocator)\\.cpp$")
+    tanji_isolate_edited(sources)
     add_library(${name} STATIC ${sources})
     set_target_properties(${name} PROPERTIES LINKER_LANGUAGE CXX OUTPUT_NAME tanji_${name})
     target_include_directories(${name} PUBLIC ${PROJECT_SOURCE_DIR})
@@ -145,8 +152,8 @@ function(tanji_embed target)
     add_custom_command(
         OUTPUT ${generated}
         COMMAND ${CMAKE_COMMAND} -DOUTPUT=${generated} "-DPAIRS=${pairs}"
-                -DROOT=${PROJECT_SOURCE_DIR} -P ${PROJECT_SOURCE_DIR}/tests/embed.cmake
-        DEPENDS ${files} ${PROJECT_SOURCE_DIR}/tests/embed.cmake
+                -DROOT=${PROJECT_SOURCE_DIR} -P ${PROJECT_SOURCE_DIR}/tools/dev/cmake/embed.cmake
+        DEPENDS ${files} ${PROJECT_SOURCE_DIR}/tools/dev/cmake/embed.cmake
         VERBATIM)
     target_sources(${target} PRIVATE ${generated})
     set_source_files_properties(${generated} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
@@ -159,8 +166,8 @@ function(tanji_embed_folder target folder name)
     add_custom_command(
         OUTPUT ${generated}
         COMMAND ${CMAKE_COMMAND} -DOUTPUT=${generated} -DFOLDER=${PROJECT_SOURCE_DIR}/${folder}
-                -DNAME=${name} -P ${PROJECT_SOURCE_DIR}/tests/embed_folder.cmake
-        DEPENDS ${files} ${PROJECT_SOURCE_DIR}/tests/embed_folder.cmake
+                -DNAME=${name} -P ${PROJECT_SOURCE_DIR}/tools/dev/cmake/embed_folder.cmake
+        DEPENDS ${files} ${PROJECT_SOURCE_DIR}/tools/dev/cmake/embed_folder.cmake
         VERBATIM)
     target_sources(${target} PRIVATE ${generated})
     set_source_files_properties(${generated} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)

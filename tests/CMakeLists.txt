@@ -1,6 +1,4 @@
 # One test program per layer, linked with that layer alone: if it links, the layer stands alone.
-find_package(GTest REQUIRED)
-
 set(tanji_precompiled ${tanji_precompiled} <gmock/gmock.h> <gtest/gtest.h>)
 tanji_headers(test_headers)
 target_link_libraries(test_headers PRIVATE GTest::gmock)
@@ -31,6 +29,7 @@ function(tanji_tests name)
     if(NOT sources)
         return()
     endif()
+    tanji_isolate_edited(sources)
     add_executable(${name}_tests ${sources})
     add_dependencies(test_programs ${name}_tests)
     target_compile_options(${name}_tests PRIVATE ${tanji_warnings} -Wno-shadow)
@@ -57,7 +56,8 @@ function(tanji_tests name)
     # Asked for their tests by ctest, not by the build: with sanitizers that is slow.
     set(suites ${CMAKE_CURRENT_BINARY_DIR}/${name}_suites.cmake)
     file(GENERATE OUTPUT ${suites} CONTENT
-        "set(program $<TARGET_FILE:${name}_tests>)\nset(label ${name})\ninclude(${CMAKE_CURRENT_SOURCE_DIR}/support/suites.cmake)\n")
+        "set(program $<TARGET_FILE:${name}_tests>)\nset(label ${name})\nset(all_tests ${TANJI_ALL_TESTS})
+include(${CMAKE_CURRENT_SOURCE_DIR}/support/suites.cmake)\n")
     set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${suites})
 endfunction()
 
@@ -79,15 +79,17 @@ endif()
 include(stories.cmake)
 
 # The simulator, in parts that run side by side.
-set(simulation_parts 4)
-foreach(part RANGE 1 ${simulation_parts})
-    math(EXPR index "${part} - 1")
-    add_test(NAME simulation.part-${part}-of-${simulation_parts}
-        COMMAND ${yielding} ${TANJI_PROGRAMS}/tests/simulation_tests --gtest_brief=1)
-    set_tests_properties(simulation.part-${part}-of-${simulation_parts} PROPERTIES
-        LABELS "simulation;full" COST 100
-        ENVIRONMENT "GTEST_TOTAL_SHARDS=${simulation_parts};GTEST_SHARD_INDEX=${index}")
-endforeach()
+if(TANJI_SIMULATION)
+    set(simulation_parts 4)
+    foreach(part RANGE 1 ${simulation_parts})
+        math(EXPR index "${part} - 1")
+        add_test(NAME simulation.part-${part}-of-${simulation_parts}
+            COMMAND ${yielding} ${TANJI_PROGRAMS}/tests/simulation_tests --gtest_brief=1)
+        set_tests_properties(simulation.part-${part}-of-${simulation_parts} PROPERTIES
+            LABELS "simulation;full" COST 100
+            ENVIRONMENT "GTEST_TOTAL_SHARDS=${simulation_parts};GTEST_SHARD_INDEX=${index}")
+    endforeach()
+endif()
 
 if(NOT TANJI_TESTS)
     return()
@@ -116,12 +118,14 @@ add_test(NAME house.layering
     COMMAND ${CMAKE_COMMAND} -P ${CMAKE_CURRENT_SOURCE_DIR}/layering.cmake)
 add_test(NAME house.layering_faults COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering_faults.sh)
 set_tests_properties(house.layering house.layering_faults PROPERTIES LABELS house)
-add_test(NAME house.pages_build COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/pages_build.sh)
-set_tests_properties(house.pages_build PROPERTIES LABELS "house;full" SKIP_RETURN_CODE 77 COST 500)
 add_test(NAME house.catalogue COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/catalogue.py)
 set_tests_properties(house.catalogue PROPERTIES LABELS house SKIP_RETURN_CODE 77)
-add_test(NAME house.alarm_rules COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/alarm_rules.py)
-set_tests_properties(house.alarm_rules PROPERTIES LABELS "house;full" SKIP_RETURN_CODE 77)
+if(TANJI_ALL_TESTS)
+    add_test(NAME house.pages_build COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/pages_build.sh)
+    set_tests_properties(house.pages_build PROPERTIES LABELS "house;full" SKIP_RETURN_CODE 77 COST 500)
+    add_test(NAME house.alarm_rules COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/alarm_rules.py)
+    set_tests_properties(house.alarm_rules PROPERTIES LABELS "house;full" SKIP_RETURN_CODE 77)
+endif()
 # Also for the unit tests and Python scripts that skip a part by themselves.
 add_test(NAME house.packages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/needs)
 set_tests_properties(house.packages PROPERTIES LABELS house SKIP_RETURN_CODE 77)

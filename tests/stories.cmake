@@ -24,7 +24,7 @@ tests_named(area_pages pages.* dossier import_page savings_books successor_pages
 tests_named(area_sdk kit kit_install wallet gateway.generated_clients gateway.sdk gateway.wallet_app)
 tests_named(area_docs founding manual manual_zh reference)
 
-# These run in plain `tools/test`. All others have the label `full`.
+# These run in plain `tools/test`, and without TANJI_ALL_TESTS. All others have the label `full`.
 tests_named(essential audit corrections crowds forget importing kill_rounds manual race reference snapshot timestamps
     wallet gateway.story)
 # These have elections, kills or full disks, whose deadlines need a processor at once. But they mostly wait, so they
@@ -43,13 +43,18 @@ tests_named(slow benchmark installed kit_install manual_zh)
 tests_named(not_on_postgresql daily_run documents filing generated_clients horizon points scenes wallet_app
     wallet_opening wallet_page wallet_tasks wechat "office.(decisions_page|staff_page|support_page|wallet_.*)")
 
-# add_story(NAME COMMAND…). Stories start before the unit tests, as they take longest.
+# add_story(NAME COMMAND… [VARIABLES MODIFICATION…] [AFTER TEST…]). Stories start before the unit tests, as they take
+# longest.
 function(add_story name)
+    if(NOT TANJI_ALL_TESTS AND NOT name MATCHES "${essential}")
+        return()
+    endif()
+    cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "VARIABLES;AFTER")
     if(name MATCHES "${with_elections}")
-        add_test(NAME ${name} COMMAND ${ARGN})
+        add_test(NAME ${name} COMMAND ${arg_UNPARSED_ARGUMENTS})
         set_tests_properties(${name} PROPERTIES RESOURCE_LOCK elections COST 1000)
     else()
-        add_test(NAME ${name} COMMAND ${yielding} ${ARGN})
+        add_test(NAME ${name} COMMAND ${yielding} ${arg_UNPARSED_ARGUMENTS})
         set_tests_properties(${name} PROPERTIES PROCESSORS 2 COST 500)
     endif()
     set(labels "")
@@ -70,8 +75,8 @@ function(add_story name)
     if(name MATCHES "${long}" AND NOT name MATCHES "${on_postgresql_in_ci}")
         list(APPEND labels long)
     endif()
-    set_tests_properties(${name} PROPERTIES LABELS "end_to_end;${labels}" SKIP_RETURN_CODE 77
-        ENVIRONMENT TANJI_TEST_PROGRAMS=${CMAKE_CURRENT_BINARY_DIR})
+    set_tests_properties(${name} PROPERTIES LABELS "end_to_end;${labels}" SKIP_RETURN_CODE 77 DEPENDS "${arg_AFTER}"
+        ENVIRONMENT TANJI_TEST_PROGRAMS=${CMAKE_CURRENT_BINARY_DIR} ENVIRONMENT_MODIFICATION "${arg_VARIABLES}")
 endfunction()
 
 file(GLOB stories CONFIGURE_DEPENDS ${scripts}/*.sh)
@@ -93,18 +98,16 @@ list(REMOVE_ITEM files upgrade)  # gateway_upgrade.sh runs it
 set(route_tests "")
 foreach(file ${files})
     string(REPLACE / . name ${file})
-    add_story(gateway.${name} ${scripts}/gateway.sh ${TANJI_PROGRAMS} ${file})
     # tools/test sets TANJI_SEEDS for the simulator.
-    set_tests_properties(gateway.${name} PROPERTIES ENVIRONMENT_MODIFICATION
-        "TANJI_SEEDS=unset:;TANJI_ROUTES=set:${CMAKE_CURRENT_BINARY_DIR}/routes/gateway.${name}")
+    add_story(gateway.${name} ${scripts}/gateway.sh ${TANJI_PROGRAMS} ${file}
+        VARIABLES TANJI_SEEDS=unset: TANJI_ROUTES=set:${CMAKE_CURRENT_BINARY_DIR}/routes/gateway.${name})
     list(APPEND route_tests gateway.${name})
     if(NOT name MATCHES "${not_on_postgresql}")
-        add_story(gateway_postgresql.${name} ${scripts}/gateway_postgresql.sh ${TANJI_PROGRAMS} ${file})
-        set_tests_properties(gateway_postgresql.${name} PROPERTIES ENVIRONMENT_MODIFICATION TANJI_SEEDS=unset:)
+        add_story(gateway_postgresql.${name} ${scripts}/gateway_postgresql.sh ${TANJI_PROGRAMS} ${file}
+            VARIABLES TANJI_SEEDS=unset:)
     endif()
 endforeach()
 
 list(TRANSFORM route_tests PREPEND ${CMAKE_CURRENT_BINARY_DIR}/routes/ OUTPUT_VARIABLE route_files)
 add_story(gateway.routes sh -c [["$0" node20 && node "$@"]] ${CMAKE_CURRENT_SOURCE_DIR}/needs
-    ${CMAKE_CURRENT_SOURCE_DIR}/gateway/routes.mjs ${route_files})
-set_tests_properties(gateway.routes PROPERTIES DEPENDS "${route_tests}")
+    ${CMAKE_CURRENT_SOURCE_DIR}/gateway/routes.mjs ${route_files} AFTER ${route_tests})

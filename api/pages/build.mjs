@@ -61,7 +61,7 @@ function pageWith(links, script) {
 
 /**
  * Names a script of the public pages after one of its modules. Names from their contents would all change with any one,
- * because the scripts import each other. tests/embed_folder.cmake replaces VERSION by a digest of them all.
+ * because the scripts import each other. embed_folder.cmake replaces VERSION by a digest of them all.
  */
 function scriptName({ entryPoint, inputs }) {
   const module = entryPoint ?? Object.keys(inputs).sort().at(-1) ?? 'runtime';

@@ -16,6 +16,9 @@ endif()
 
 # `cost`: before what comes later in this order, so that a long test is not the last one.
 function(add_part filter cost tail environment)
+    if(NOT all_tests AND filter MATCHES "${repetitions}")
+        return()
+    endif()
     string(REGEX REPLACE "\\.\\*$" "" name ${filter})
     set(test ${label}.${name}${tail})
     add_test(${test} nice -n 10 ${CMAKE_CURRENT_LIST_DIR}/run_suite ${program} --gtest_filter=${filter})

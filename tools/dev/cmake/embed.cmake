@@ -1,10 +1,10 @@
 # Writes OUTPUT: one string_view in tanji::assets per file of PAIRS (file, name, file, name, …) below ROOT.
 # The assembler reads the files. The node's contract is embedded without its line breaks and indentation.
 #
-#     cmake -DOUTPUT=out.cpp "-DPAIRS=api/openapi.json;openapi_json" -DROOT=. -P tests/embed.cmake
+#     cmake -DOUTPUT=out.cpp "-DPAIRS=api/openapi.json;openapi_json" -DROOT=. -P tools/dev/cmake/embed.cmake
 include(${CMAKE_CURRENT_LIST_DIR}/embed_file.cmake)
 
-set(text "// Made by tests/embed.cmake.\n#include <string_view>\n\nnamespace tanji::assets {\n")
+set(text "// Made by tools/dev/cmake/embed.cmake.\n#include <string_view>\n\nnamespace tanji::assets {\n")
 while(PAIRS)
     list(POP_FRONT PAIRS file name)
     set(path ${ROOT}/${file})

@@ -1,6 +1,6 @@
 # Writes OUTPUT: the files of FOLDER as the table tanji::assets::NAME, each also compressed with gzip.
 #
-#     cmake -DOUTPUT=out.cpp -DFOLDER=api/pages/dist -DNAME=pages -P tests/embed_folder.cmake
+#     cmake -DOUTPUT=out.cpp -DFOLDER=api/pages/dist -DNAME=pages -P tools/dev/cmake/embed_folder.cmake
 #
 # In names and contents, `-VERSION.js` gets a digest of all scripts that are named so. They import each other and are
 # cached for ever, so all need new names when one changes. Doing that here keeps their names in git stable.
@@ -38,7 +38,7 @@ foreach(path ${paths})
     embed_file(${compressed} ${symbol}_gzip arrays gzip)
     string(APPEND table "    {\"${name}\", ${plain}, ${gzip}},\n")
 endforeach()
-file(WRITE ${OUTPUT} "// Made by tests/embed_folder.cmake.
+file(WRITE ${OUTPUT} "// Made by tools/dev/cmake/embed_folder.cmake.
 #include \"api/assets.h\"
 
 namespace tanji::assets {
