@@ -175,13 +175,15 @@ build_inputs() {
 }
 
 # configure PRESET: starts afresh if the inputs have changed, or if the last attempt was interrupted. ccache
-# then restores each object whose sources and headers are unchanged.
+# then restores each object whose sources and headers are unchanged. `edited` lists the sources to compile alone.
 configure() {
-    local folder=$root/build/$1 inputs
+    local folder=$root/build/$1 setting=TANJI_EDITED:STRING=${edited:-} inputs
     inputs=$(build_inputs)
     if [ "$inputs" != "$(cat "$folder/inputs.txt" 2>/dev/null)" ] || [ ! -f "$folder/build.ninja" ]; then
         rm -rf "$folder"/{inputs.txt,CMakeCache.txt,CMakeFiles,tests/CMakeFiles}
-        cmake -S "$root" --preset "$1" >/dev/null && echo "$inputs" >"$folder/inputs.txt"
+        cmake -S "$root" --preset "$1" "-D$setting" >/dev/null && echo "$inputs" >"$folder/inputs.txt"
+    elif ! grep -qxF "$setting" "$folder/CMakeCache.txt"; then
+        cmake "-D$setting" "$folder" >/dev/null
     fi
 }
 
