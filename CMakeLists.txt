@@ -290,7 +290,7 @@ tanji_library(node
     node/archive tools/cmd/tanjid)
 target_link_libraries(node
     PUBLIC api client replica cluster files anchors
-    PRIVATE characters text version rocks_store RocksDB::rocksdb cereal::cereal OpenSSL::SSL PkgConfig::toml
+    PRIVATE characters defaults text version rocks_store RocksDB::rocksdb cereal::cereal OpenSSL::SSL PkgConfig::toml
             PkgConfig::systemd PkgConfig::libzstd spdlog::spdlog prometheus-cpp::core Threads::Threads)
 
 tanji_embed(node docs/systemd/tanjid.service systemd_unit)
@@ -328,6 +328,10 @@ endforeach()
 # Files that people edit. The node reads those too, so it uses only the C library.
 tanji_library(characters node/characters)
 target_link_libraries(characters PUBLIC proof)
+
+# What `--defaults` adds to the settings of nodes and gateways.
+tanji_library(defaults node/defaults)
+target_link_libraries(defaults PRIVATE PkgConfig::toml)
 
 # Translated messages, also about such files.
 tanji_library(text tools/lib/text)
@@ -418,7 +422,7 @@ list(TRANSFORM cli_folders PREPEND tools/cmd/tanji/)
 tanji_library(cli tools/cmd/tanji ${cli_folders})
 target_link_libraries(cli
     PUBLIC terminal rides verify anchor seal
-    PRIVATE postgres qr_code version Boost::json CLI11::CLI11 PkgConfig::xlsxwriter)
+    PRIVATE defaults postgres qr_code version Boost::json CLI11::CLI11 PkgConfig::xlsxwriter)
 tanji_embed(cli
     api/pages/dist/import/index.html import_page
     api/pages/dist/tanji.html saved_page
@@ -449,7 +453,7 @@ list(TRANSFORM gateway_folders PREPEND tools/gateway/)
 tanji_library(gateway ${gateway_folders} tools/cmd/gateway)
 target_link_libraries(gateway
     PUBLIC terminal facts verify
-    PRIVATE postgres http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite
+    PRIVATE defaults postgres http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite
             PkgConfig::sodium PkgConfig::systemd OpenSSL::Crypto Threads::Threads)
 tanji_embed(gateway
     tools/gateway/openapi.json gateway_openapi_json

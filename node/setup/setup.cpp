@@ -297,7 +297,9 @@ Result<InitDone> init_node(const InitRequest& request, const MakeFirstBlock& fir
     const Config config = node_config(request);
     auto status = write_genesis(config.node.genesis, genesis, done.files);
     if (status) {
-        status = write_new(request.out + "/node.toml", commented_node_toml(config), done.files);
+        const std::string text =
+            with_defaults(request.defaults, SettingsFile::node, commented_node_toml(config));
+        status = write_new(request.out + "/node.toml", text, done.files);
     }
     if (status) {
         const NodeIdentity identity = {done.ledger, done.node, keys.log.id()};

@@ -2,6 +2,7 @@
 
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
+#include "node/defaults/defaults.h"
 #include "tools/cmd/gateway/recover.h"
 #include "tools/gateway/backup/backups.h"
 #include "tools/gateway/backup/secrets_archive.h"
@@ -51,6 +52,7 @@ struct InitOptions {
     std::string node = "http://127.0.0.1:8460";
     std::string listen = "127.0.0.1:8470";
     std::string genesis;
+    std::string defaults;
     std::string out = ".";
     std::string key = "gateway.key";
     std::vector<std::string> parts;
@@ -215,7 +217,15 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
         write_new("gateway.secret", to_hex(random_bytes(32)) + "\n");
         write_new("token.secret", to_hex(random_bytes(32)) + "\n");
     }
-    write_new("gateway.toml", settings);
+    write_new(
+        "gateway.toml",
+        with_defaults(defaults_named(options.defaults), SettingsFile::gateway, settings)
+    );
+    if (present.is_null() && options.defaults.empty()) {
+        tool.log_info(tr("note: a new installation is safer with --defaults {}", newest_defaults));
+    } else if (!present.is_null() && !options.defaults.empty()) {
+        tool.log_info(tr("warning: {} exists, so --defaults does not change it", file.string()));
+    }
     write_new(options.key, SigningKey::generate().to_pem());
 
     ledger::KeyRow terms;
@@ -468,7 +478,7 @@ void register_gateway(tools::Group& top, const std::vector<Part>& parts) {
     tools::Subcommand init =
         top.add("init", "write settings, key, secrets and key request for a member");
     init.examples(
-        "tanji-gateway init --member metro --out /var/lib/tanji-gateway",
+        "tanji-gateway init --defaults 0.7 --member metro --out /var/lib/tanji-gateway",
         "tanji-gateway init --member metro --key second.key    only a new key and its request"
     );
     InitOptions& options = init.run_with(init_gateway);
@@ -479,6 +489,10 @@ void register_gateway(tools::Group& top, const std::vector<Part>& parts) {
     )
         .or_env("TANJI_NODE");
     init.option("--genesis", &options.genesis, "read this genesis file instead of asking a node");
+    init.option(
+            "--defaults", &options.defaults, "write the safer settings of this release; recommended"
+    )
+        .one_of({newest_defaults});
     init.option("--listen", &options.listen, "the address and port of the gateway");
     init.option("--out", &options.out, "the folder; its files are never overwritten");
     init.option("--key", &options.key, "name of the key file in that folder");

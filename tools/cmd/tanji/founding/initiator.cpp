@@ -26,6 +26,7 @@ namespace {
 
 struct Initiator {
     std::string plan = "plan.toml";
+    std::string defaults;
     std::vector<std::string> files;
     std::vector<std::string> reissued;
 
@@ -50,7 +51,17 @@ struct Initiator {
 
 void write_plan(CliContext& tool, const Initiator& self) {
     if (!is_present(self.plan)) {
-        write_file(self.plan, assets::founding_plan);
+        const bool is_newest = defaults_named(self.defaults) == Defaults::v0_7;
+        write_file(
+            self.plan, render(assets::founding_plan, {{is_newest ? "if_0_7" : "if_0_6", ""}})
+        );
+        if (!is_newest) {
+            tool.log_info(
+                tr("note: a new installation is safer with --defaults {}", newest_defaults)
+            );
+        }
+    } else if (!self.defaults.empty()) {
+        tool.log_info(tr("warning: {} exists, so --defaults does not change it", self.plan));
     }
     tool.log_info(tr("next: edit {}, and run tanji found invite", self.plan));
 }
@@ -347,7 +358,9 @@ void launch(CliContext& tool, const Initiator& self) {
 
 void register_founding(Group& top) {
     Group found = top.group("found", "found a consortium by invitation");
-    found.examples("tanji found plan      then invite, join, assemble, approve and launch");
+    found.examples(
+        "tanji found plan --defaults 0.7    then invite, join, assemble, approve and launch"
+    );
     const auto step = [&](Subcommand& command, auto* action) -> Initiator& {
         Initiator& self = command.run_with(action);
         command.option(
@@ -355,13 +368,17 @@ void register_founding(Group& top) {
         );
         return self;
     };
-    step(
-        found.add("plan", "initiator: write a commented plan to edit").examples("tanji found plan"),
-        write_plan
-    );
+    Subcommand command = found.add("plan", "initiator: write a commented plan to edit");
+    command.examples("tanji found plan --defaults 0.7");
+    command
+        .option(
+            "--defaults",
+            &step(command, write_plan).defaults,
+            "plan four nodes, and the safer settings of this release; recommended"
+        )
+        .one_of({newest_defaults});
 
-    Subcommand command =
-        found.add("invite", "initiator: check the plan, and write the invitations");
+    command = found.add("invite", "initiator: check the plan, and write the invitations");
     command.examples("tanji found invite", "tanji found invite --reissue metro");
     command.option(
         "--reissue", &step(command, invite).reissued, "revoke this member's invitation and reply"

@@ -462,7 +462,12 @@ struct Machine {
         if (!is_present(gateway / "gateway.toml")) {
             write_file(gateway / "awaiting-launch", "");
         }
-        write_settings(gateway / "gateway.toml", render(assets::founding_gateway, values), 0600);
+        const std::string text = render(assets::founding_gateway, values);
+        write_settings(
+            gateway / "gateway.toml",
+            with_defaults(plan.defaults(), SettingsFile::gateway, text),
+            0600
+        );
     }
 
     // Makes the secrets that are missing, the settings and the sheet.
@@ -480,7 +485,10 @@ struct Machine {
         }
         if (!self.node.empty()) {
             provide_folder(data, 0700);
-            write_settings(etc / "node.toml", render(assets::founding_node, values), 0644);
+            const std::string text = render(assets::founding_node, values);
+            write_settings(
+                etc / "node.toml", with_defaults(plan.defaults(), SettingsFile::node, text), 0644
+            );
         }
         for (const std::string& name : key_names(self)) {
             const fs::path file = key_file(self.slug, name);
@@ -540,6 +548,8 @@ struct Machine {
             run_program(
                 {"tanjid",
                  "init",
+                 "--defaults",  // silences the advice about a node.toml that is deleted below
+                 newest_defaults,
                  "--member",
                  slug,
                  "--genesis",

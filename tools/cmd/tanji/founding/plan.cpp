@@ -353,6 +353,11 @@ void check_members(Plan& plan) {
         plan.risks.emplace(
             "few-voters", tr("with fewer than three nodes, one failure stops the ledger")
         );
+    } else if (plan.node_urls().size() == 3) {
+        plan.warnings.push_back(
+            tr("three nodes survive an outage, but one dishonest member can mislead a second node, "
+               "and so forge a receipt. Plan four")
+        );
     }
 }
 
@@ -668,6 +673,12 @@ Plan read_plan(const JsonValue& json) {
     JsonErrors errors;
     JsonReader in(json, "", errors);
     plan.name = read_names(in);
+    if (json.find("defaults") != nullptr) {
+        if (json.text_in("defaults") != newest_defaults) {
+            fail("this release knows only defaults = \"{}\", with the quotes", newest_defaults);
+        }
+        in.text("defaults", 8);
+    }
     in.text("origin", 200);
     in.region("city");
     in.slug("scheme");

@@ -12,6 +12,7 @@
 #include "ledger/base/text.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/points/programme.h"
+#include "node/defaults/defaults.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/price.h"
@@ -74,6 +75,7 @@ struct Plan {
     const JsonValue& anchors() const;  // null without that section
     bool has_chain() const { return anchors().find("chain_url") != nullptr; }
     bool has_price() const { return json.find("yuan_per_tonne") != nullptr; }
+    Defaults defaults() const { return defaults_named(json.text_in("defaults")); }
     // Never the newest version, because every release must derive the same ledger from a plan.
     std::uint64_t rules() const { return has_price() ? 5 : 4; }
     Price price() const { return {terms.rate_points, terms.rate_grams, terms.micro_per_point}; }

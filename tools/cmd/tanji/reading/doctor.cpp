@@ -2,16 +2,18 @@
 // them, who must act, and the commands, in an order that works. It needs no credential, and
 // verifies nothing. One complete methodology suffices: the gaps of others are then warnings.
 // It also warns of terms that cost riders points or sponsors money or that prevent an audit, and of
-// old factors, missing or late anchors and backups, and all that ends within 30 days. Members'
-// private files are left to `tanji-gateway check`.
+// old factors, missing or late anchors and backups, and all that ends within 30 days. Of a member's
+// private files it reads only the settings, and leaves the rest to `tanji-gateway check`.
 
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "ledger/carbon/methodology/catalogue.h"
+#include "node/defaults/defaults.h"
 #include "tools/cmd/tanji/check/planned_anchors.h"
 #include "tools/cmd/tanji/command/publication.h"
 #include "tools/cmd/tanji/reading/reading.h"
 #include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/base/json_builder.h"
@@ -80,6 +82,7 @@ public:
             check_gateways(gateways);
             check_anchors();
             check_node_backup(dir);
+            check_settings(dir);
         }
         report();
     }
@@ -562,7 +565,7 @@ private:
         };
         if (have_service_keys(rules_) && std::ranges::none_of(operators, signs_up)) {
             note("wallet_gateway", tr("no gateway signs citizens up"), false);
-            ask("tanji-gateway init --member MEMBER --part wallet", operators);
+            ask("tanji-gateway init --defaults 0.7 --member MEMBER --part wallet", operators);
         }
         std::map<std::string, Names> owners{
             {text_of(part(ledger_, "gateways"), "wallet"), operators},
@@ -704,6 +707,48 @@ private:
             note("node_backup", tr("the node's backup is on the node's own disk"), false);
             ask("mount DEVICE " + text_of(last, "to"), who);
         }
+    }
+
+    // Only this machine's files: a server does not publish which protections it lacks.
+    void check_settings(const std::string& dir) {
+        if (try_read_file(dir + "/genesis.json").value_or(genesis_.file) != genesis_.file) {
+            return;
+        }
+        check_defaults(SettingsFile::node, dir + "/node.toml");
+        check_defaults(SettingsFile::gateway, dir + "/gateway.toml");
+        const std::string gateway = is_system_ ? "/var/lib/tanji-gateway" : dir + "/gateway";
+        check_defaults(SettingsFile::gateway, gateway + "/gateway.toml");
+    }
+
+    void check_defaults(SettingsFile kind, const std::string& file) {
+        if (std::error_code error; !std::filesystem::exists(file, error) && !error) {
+            return;
+        }
+        const auto text = try_call([&] { return read_text_file(file, file_bytes_max); });
+        const auto lacking = text ? lacking_settings(kind, *text) : std::nullopt;
+        if (!lacking) {
+            note(
+                "defaults",
+                tr("{} was not checked: you may not read it, or it is not TOML", file),
+                false
+            );
+        } else if (lacking->empty()) {
+            return;
+        } else {
+            Names lines;
+            for (const SaferSetting& each : *lacking) {
+                lines.push_back(
+                    each.section.empty() ? each.line()
+                                         : fmt::format("[{}] {}", each.section, each.line())
+                );
+            }
+            const Message problem =
+                tr("{} lacks safer settings: {}. Read docs/upgrading.md, add them, and restart",
+                   file,
+                   fmt::to_string(fmt::join(lines, ", ")));
+            note("defaults", problem, false);
+        }
+        findings_.back().who.insert(self_.empty() ? "MEMBER" : self_);
     }
 
     // Only warnings, because rides and sales never wait for an anchor.
