@@ -131,6 +131,8 @@ add_test(NAME house.packages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/needs)
 set_tests_properties(house.packages PROPERTIES LABELS house SKIP_RETURN_CODE 77)
 add_test(NAME house.skipping COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/skipping.sh)
 set_tests_properties(house.skipping PROPERTIES LABELS house)
+add_test(NAME house.failing_stories COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/failing_stories.sh)
+set_tests_properties(house.failing_stories PROPERTIES LABELS house SKIP_RETURN_CODE 77)
 
 # A fuzz target is an ordinary function. libFuzzer gets a program for each; the ordinary tests replay
 # the corpora of all with one program, with any compiler.

@@ -27,7 +27,7 @@ import chaos
 from cluster import Cluster, Node
 from cluster_load import Clients
 from ports import free_ports
-from story import Failed, check, start
+from story import Failed, check, keep_waiting, start
 
 MONITORING = pathlib.Path(__file__).resolve().parents[2] / "docs/monitoring"
 RULES = MONITORING / "tanji-rules.yml"
@@ -194,7 +194,7 @@ class Table:
                     return
             check(time.monotonic() - begun < PATIENCE_S,
                   f"{fault.title}: {wanted} does not ring: {json.dumps(rings, indent=1)}")
-            time.sleep(0.5)
+            keep_waiting(0.5, f"{fault.alarm} fires")
 
     def thaw_disks(self) -> None:
         for node in self.cluster.mounted:

@@ -12,7 +12,7 @@ demo=$work/demo
 keys=$demo/keys
 tanjid demo --nodes 4 --keep "$demo" --no-input --port "$port" >"$work/demo.log" 2>&1 &
 pid_of[demo]=$!
-await_while_running grep -q 'Tanji demo:' demo.log
+await grep -q 'Tanji demo:' demo.log
 TANJI_NODE=$(jq -r .api "$demo/demo.json")
 export TANJI_NODE
 

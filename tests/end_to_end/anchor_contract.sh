@@ -13,7 +13,7 @@ node "$contract/compile.mjs"
 
 "$anvil" --host 127.0.0.1 --port 0 --accounts 1 >"$work/said" 2>&1 &
 pid_of[chain]=$!
-await_while_running grep -q '127\.0\.0\.1:[0-9]' said
+await grep -q '127\.0\.0\.1:[0-9]' said
 address=$(grep -o '127\.0\.0\.1:[0-9]*' said)
 TANJI_TEST_CHAIN="http://$address" "$tests/anchor_tests" --gtest_brief=1 \
     --gtest_filter='*OnAChain.*'

@@ -51,6 +51,7 @@ expect 1 'does not accept the token' tanji audit "$node" --token-file bad.token
 changed() {
     rm -f proxy.log
     python3 -u "$here/changing_proxy.py" "$port" "$1" >proxy.log 2>&1 &
+    pid_of[proxy]=$!
     await grep '^port ' proxy.log
     expect 4 "$2" tanji audit "http://127.0.0.1:$(sed -n 's/^port //p' proxy.log)" \
         --token-file demo/keys/verico.token

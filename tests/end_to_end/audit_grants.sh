@@ -9,7 +9,7 @@ prepare_one_node "$@"
 "$here/../needs" postgresql
 chmod 711 .
 "$here/postgresql_server" pg $((port + 5)) >postgres.log 2>&1 &
-postgres=$!
+postgres=$! pid_of[postgres]=$!
 trap 'kill -INT $postgres; wait $postgres || true' EXIT
 db=postgresql://tanji:secret@127.0.0.1:$((port + 5))/postgres
 sql() { psql -XAtq -v ON_ERROR_STOP=1 "$db" -c "SET search_path = tanji" -c "$1"; }

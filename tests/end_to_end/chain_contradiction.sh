@@ -21,7 +21,7 @@ stop_nodes() {
 
 port=$(free_ports 60)
 "$anvil" --host 127.0.0.1 --port $((port + 50)) --block-time 0.2 >"$work/anvil.log" 2>&1 &
-chain=$!
+chain=$! pid_of[chain]=$!
 await grep -q 'Listening on' "$work/anvil.log"
 url=http://127.0.0.1:$((port + 50))
 settings=(--set "chain.url=$url" --set chain.id=31337 --set chain.every_s=1 --set chain.final_blocks=2)
@@ -32,7 +32,7 @@ start_nodes() {
     local member node
     for member in "${members[@]}"; do
         tanjid start -c "$work/four/$member/node.toml" "${settings[@]}" >>"$work/$member.log" 2>&1 &
-        pids+=($!)
+        pids+=($!) pid_of[$member]=$!
     done
     for node in 0 1 2 3; do await is_ready "$node"; done
 }

@@ -28,14 +28,14 @@ contract=$(tanjid chain deploy "$account" "${settings[@]}" 2>deploy.log | grep -
 settings+=(--set "chain.contract=$contract")
 tanjid start "${settings[@]}" --set "chain.url=$url/busy" >node.log 2>&1 &
 pid_of[metro]=$!
-await_while_running curl -sf "$TANJI_NODE/readyz"
+await curl -sf "$TANJI_NODE/readyz"
 tanji trust add out/genesis.json >/dev/null
 
 # Two anchors, so that the first is no longer in the contract's storage.
-await_while_running tanji receipt 0 --anchored --save first.json
+await tanji receipt 0 --anchored --save first.json
 tanji publish factors "$here/../../packs/factors.json" --key out/metro.key --until certified --yes >/dev/null
 leaf=$(($(curl -sf "$TANJI_NODE/v1/ledger" | jq .certified_size) - 1))
-await_while_running tanji receipt "$leaf" --anchored --save second.json
+await tanji receipt "$leaf" --anchored --save second.json
 reference() { jq '.anchors[0].proof | @base64d | fromjson' "$1"; }
 block=$(reference first.json | jq .block)
 [ "$(reference first.json | jq -r .contract)" = "$contract" ] || fail "the receipt names another contract"
@@ -106,7 +106,7 @@ has '^proofs +none, so readers check receipts online'
 stop metro
 tanjid start "${settings[@]}" --set chain.url= >>node.log 2>&1 &
 pid_of[metro]=$!
-await_while_running curl -sf "$TANJI_NODE/readyz"
+await curl -sf "$TANJI_NODE/readyz"
 said 0 audit "$TANJI_NODE" --anchors online.toml
 has '✓ existed before .* of chain 20200'
 # The state is newer than the block that the audit asked for, so it reads the contract again.
@@ -125,7 +125,7 @@ tanjid start "${settings[@]}" --set chain.url= --set timestamps.every_s=1 --set 
     --set "timestamps.urls=[\"http://127.0.0.1:$(cat tsa/port)/long\"]" >>node.log 2>&1 &
 pid_of[metro]=$!
 is_stamped() { curl -sf "$TANJI_NODE/v1/anchors?kind=timestamp" | jq -e '.data[0]'; }
-await_while_running is_stamped
+await is_stamped
 said 0 receipt 0 --anchored --save stamped.json
 jq -e 'any(.anchors[]; .kind == "timestamp")' stamped.json >/dev/null || fail "a reference displaced the timestamp"
 echo "chain_reference: ok"

@@ -81,6 +81,7 @@ class Node:
                     "limits.connections_per_address": 1024, **self.cluster.settings}
         self.process = start_node(self.build / "tanjid", self.folder / "node.toml", self.log, settings,
                                   env=self.environment())
+        self.process.may_end = lambda: self.may_end or self.cluster.known
 
     def environment(self):
         """For programs that run by this node's clock."""

@@ -30,7 +30,7 @@ expect() {
 }
 
 python3 "$here/stamp_server.py" "$work/stamps" 2>"$work/stamps.log" &
-authority=$!
+authority=$! pid_of[authority]=$!
 await test -e "$work/stamps/url"
 
 port=$(free_ports 60)
@@ -40,7 +40,7 @@ start_nodes() {
     local member node
     for member in "${members[@]}"; do
         tanjid start -c "$work/four/$member/node.toml" "$@" >>"$work/$member.log" 2>&1 &
-        pids+=($!)
+        pids+=($!) pid_of[$member]=$!
     done
     for node in 0 1 2 3; do await is_ready "$node"; done
 }

@@ -24,7 +24,7 @@ cp -r demo/node-1 other
 kill -CONT "${pid_of[demo]}"
 open_account --save plain.json
 said 4 verify plain.json --policy demo/policy.txt --anchors demo/anchors.toml
-await_while_running tanji receipt "$(jq -r '.leaf | fromjson | .id' plain.json)" --anchored --save anchored.json
+await tanji receipt "$(jq -r '.leaf | fromjson | .id' plain.json)" --anchored --save anchored.json
 said 0 verify anchored.json --policy demo/policy.txt --anchors demo/anchors.toml
 has '✓ existed before .* of chain 31337'
 said 0 audit "$TANJI_NODE" --policy demo/genesis.json --anchors demo/anchors.toml
@@ -34,7 +34,7 @@ other=http://127.0.0.1:$((port + 5))
 tanjid start -c demo/node-1/node.toml --set "node.data_dir=$work/other" --set "api.listen=${other#http://}" \
     --set "peers.listen=127.0.0.1:$((port + 6))" --set "admin.listen=127.0.0.1:$((port + 7))" >other.log 2>&1 &
 pid_of[other]=$!
-await_while_running curl -sf "$other/readyz"
+await curl -sf "$other/readyz"
 mkdir liar newcomer
 until [ "$(size_at "$other")" -gt "$(size_at "$TANJI_NODE")" ]; do HOME=$work/liar open_account --node "$other"; done
 HOME=$work/newcomer said 4 audit "$other" --policy demo/genesis.json --anchors demo/anchors.toml

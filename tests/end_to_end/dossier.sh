@@ -25,13 +25,13 @@ expect() {
 
 mkdir -p tsa "$HOME/.config/tanji"
 python3 "$here/authority.py" tsa 2>authority.log &
-authority=$!
+authority=$! pid_of[authority]=$!
 port=$(free_ports)
 export TANJI_NODE=http://127.0.0.1:$port
 
 # The people and rides of a demo, whose node then gets time stamps.
 tanjid demo --nodes 1 --keep demo --no-input --port "$port" >demo.log 2>&1 &
-node=$!
+node=$! pid_of[node]=$!
 until [ -s demo/demo.json ] && [ -s tsa/port ]; do
     kill -0 "$node" 2>/dev/null || fail "the demo ended"
     sleep 0.1
@@ -40,7 +40,7 @@ kill "$node"
 wait "$node" || true
 tanjid start -c demo/node-1/node.toml --set timestamps.every_s=1 --set timestamps.ca_file="$PWD/tsa/roots.pem" \
     --set timestamps.urls="[\"http://127.0.0.1:$(cat tsa/port)/long\"]" >node.log 2>&1 &
-node=$!
+node=$! pid_of[node]=$!
 await tanji status
 fact() { jq -r "$1" demo/demo.json; }
 account=$(fact '.accounts[0].account')

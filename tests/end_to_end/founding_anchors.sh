@@ -20,7 +20,7 @@ start_chain() {
     "$here/../chain/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil" --host 127.0.0.1 --port $((port + 50)) \
         --accounts 1 --slots-in-an-epoch 0 --silent "$@" >anvil.log 2>&1 &
     pid_of[chain]=$!
-    await_while_running rpc eth_chainId
+    await rpc eth_chainId
 }
 stop_chain() {
     kill "${pid_of[chain]}"
@@ -81,7 +81,7 @@ pid_of[authority]=$!
 tanjid init --member watcher --data-dir watcher/data --out watcher --listen "${witness#http://}" \
     --admin "127.0.0.1:$((port + 56))" >/dev/null 2>&1
 vkey=$(tanjid witness key -c watcher/node.toml --set witnesses.name=watcher.example/w1)
-await_while_running test -s tsa/port
+await test -s tsa/port
 
 echo '--- plans'
 refuses '/^chain_\|^timestamp\|^witnesses/d' 'no-anchor: '
@@ -172,21 +172,21 @@ said 2 found launch ./*.approval.json
 has 'no node can pay for an anchor'
 mapfile -t signers < <(grep -oE '0x[0-9a-f]{40}' said)
 for signer in "${signers[@]}"; do fund "$signer"; done
-await_while_running tanjid status --ready --admin "http://127.0.0.1:$((port + 2))"
-await_while_running launches 2
+await tanjid status --ready --admin "http://127.0.0.1:$((port + 2))"
+await launches 2
 has 'warning: no witness anchor yet'
-await_while_running finds anchor_missing 'the plan names a witness anchor'
+await finds anchor_missing 'the plan names a witness anchor'
 start watcher --set witnesses.name=watcher.example/w1 --set "witnesses.cosigns=[$log_keys]"
-await_while_running launches 600
+await launches 600
 [ "$(grep -c 'anchor has arrived' said)" = 3 ] || fail "an anchor is missing: $(cat said)"
-await_while_running finds ''
+await finds ''
 tanjid config show -c city/node.toml >said
 has 'public_text = "organisations"'
 has 'footer = .*粤ICP备\\"1\\"号 @url@.*https://filing.example/\?a=1.*12345'
 
 echo '--- a receipt, and an audit of all anchors'
 size=$(curl -sf "$TANJI_NODE/v1/ledger" | jq .size)
-for kind in chain timestamp witness; do await_while_running is_anchored_by $kind; done
+for kind in chain timestamp witness; do await is_anchored_by $kind; done
 decision=$(curl -sf "$TANJI_NODE/v1/decisions" | jq -er '.data[] | select(.type == "programme.publish").leaf_index')
 command=$(curl -sf "$TANJI_NODE/v1/leaves/$decision" | jq -er .value.id)
 cmp anchors.toml certco/anchors.toml
@@ -202,10 +202,10 @@ echo '--- other signers, and three hours without their anchors'
 tanjid chain signers "$payer" -c city/node.toml >said
 read -ra handed_on < <(grep '^tanjid chain signers' said)
 "${handed_on[@]}" -c metro/node.toml >said
-await_while_running finds anchor_contract 'other signers than the founding document'
+await finds anchor_contract 'other signers than the founding document'
 said 0 found approve founding.json --dir city --yes
 jq '.set = "later@1"' "$here/../../packs/factors.json" >later.json
 said 0 publish factors later.json --propose --key city/member/city.key --yes --timeout 600
 write_clock later $((3 * 3600))
-TANJI_TEST_CLOCK=$work/later await_while_running finds 'anchor_late anchor_contract' 'the last chain anchor is of'
+TANJI_TEST_CLOCK=$work/later await finds 'anchor_late anchor_contract' 'the last chain anchor is of'
 echo "founding_anchors: ok"

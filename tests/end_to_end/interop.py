@@ -11,7 +11,7 @@ import sys
 import time
 
 from cluster import RECOVERY_S, Cluster
-from story import check
+from story import check, keep_waiting
 
 NODES = 4
 
@@ -38,7 +38,7 @@ class Verifier:
                 return
             check(time.monotonic() < deadline,
                   f"verify {what} at node {node.number}: {found} after {RECOVERY_S} s, not {wanted}")
-            time.sleep(0.05)
+            keep_waiting(0.05, f"verify {what} finds {wanted}")
 
 
 def main():

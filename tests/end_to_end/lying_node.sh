@@ -16,6 +16,7 @@ liar=http://127.0.0.1:$((port + 5))
 lie() { echo "$@" >lie; }
 lie none
 python3 "$here/lying_proxy.py" $((port + 5)) "$port" &
+pid_of[proxy]=$!
 await curl -sf "$liar/v1/ledger"
 
 wallet=(--key city/wallet/wallet.key)

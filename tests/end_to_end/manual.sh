@@ -38,7 +38,7 @@ start=("$programs/tanjid" demo --city --keep demo --port "$port" "${chain[@]}")
 [ "${2:-en}" = en ] || start+=(--nodes 1)
 HOME=$TANJI_CITY/home SHELL=$BASH \
     script -qfec "exec ${start[*]@Q}" /dev/null <../keyboard >../screen 2>&1 &
-city=$!
+city=$! pid_of[city]=$!
 postgres=''
 stop() {
     kill "$city" 2>/dev/null || true
@@ -57,7 +57,7 @@ start_postgres() {
     export PGHOST=127.0.0.1 PGPORT=$((${TANJI_TEST_PORTS%-*} + 399)) PGUSER=tanji
     chmod 711 "$work"
     "$here/postgresql_server" "$work/pg" "$PGPORT" >"$work/postgres.log" 2>&1 4>&- &
-    postgres=$!
+    postgres=$! pid_of[postgres]=$!
     await psql postgres -c SELECT
 }
 

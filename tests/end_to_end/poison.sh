@@ -30,11 +30,12 @@ start() {
         done
         echo $status >"$work/$1.end"
     ) 2>/dev/null &  # bash tells of each crash
+    pid_of[$1]=$!
 }
 end() { if [ -s "$work/$1.pid" ]; then kill "$(cat "$work/$1.pid")" 2>/dev/null || true; fi; }
 stop() {
     end "$1"
-    await test -s "$work/$1.end"
+    wait "${pid_of[$1]}"
     [ "$(cat "$work/$1.end")" = 0 ] || fail "$1 ended with $(cat "$work/$1.end")"
 }
 applied_by() { curl -s "$(admin_of "$1")/admin/status" | jq .applied_index; }

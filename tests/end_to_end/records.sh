@@ -9,8 +9,6 @@ set -euo pipefail
 begin_story "$@"
 port=$(free_ports 50)
 
-await() { await_while_running "$@"; }
-
 members=(metro wallet registry certco)
 port_of() {
     for i in "${!members[@]}"; do

@@ -35,7 +35,7 @@ open() {
         --set "admin.listen=127.0.0.1:$((port + 2))" --set drain.delay_s=0 \
         "${@:2}" >>"$work/node.log" 2>&1 &
     pid_of[node]=$!
-    await_while_running curl -sf "$TANJI_NODE/readyz"
+    await curl -sf "$TANJI_NODE/readyz"
 }
 close() { stop node; }
 

@@ -20,7 +20,7 @@ size() { curl -sf "$TANJI_NODE/log/checkpoint" | sed -n 2p; }
 is_current() { gives 'SELECT count(*) FROM leaves' "$(size)"; }
 start_postgres() {
     "$here/postgresql_server" pg $((port + 5)) >>postgres.log 2>&1 &
-    postgres=$!
+    postgres=$! pid_of[postgres]=$!
     await sql 'SELECT'
 }
 start() {
@@ -204,12 +204,13 @@ block_commits() {
     sql 'BEGIN; LOCK log IN SHARE MODE; SELECT pg_sleep(600)' 2>/dev/null &
     await gives "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'" 1
     tanji replica site "$db" --json >first.json &
-    loader=$!
+    loader=$! pid_of[loader]=$!
     await gives 'SELECT 1 FROM pg_locks WHERE NOT granted' 1
 }
 allow_commits() { expect "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'PgSleep'" t; }
 block_commits
 kill -9 $loader
+wait $loader || true
 allow_commits
 await gives "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'" 0
 
@@ -291,7 +292,7 @@ sql 'UPDATE log SET schema_version = 1'
 kill -INT $postgres
 wait $postgres || true
 PGOPTIONS='-c idle_session_timeout=900' tanji replica "$TANJI_NODE" "$db" --follow --every 1 >>follow.log 2>&1 &
-loader=$!
+loader=$! pid_of[loader]=$!
 await grep retrying follow.log
 start_postgres
 await grep 'following the log again' follow.log

@@ -18,8 +18,8 @@ tanjid start -c one/metro/node.toml >node.log 2>&1 &
 pid_of[node]=$!
 python3 -m http.server --bind 127.0.0.1 $((port + 5)) >web.log 2>&1 &
 pid_of[web]=$!
-await_while_running curl -sf "$TANJI_NODE/readyz"
-await_while_running curl -sf "$web"
+await curl -sf "$TANJI_NODE/readyz"
+await curl -sf "$web"
 said 0 trust add one/genesis.json
 
 for name in bureau other; do

@@ -21,8 +21,6 @@ fi
 begin_story "$@"
 export TANJI_NODE=http://127.0.0.1:19410
 
-await() { await_while_running "$@"; }
-
 members=(metro wallet registry certco)
 admin_of() {
     for i in "${!members[@]}"; do

@@ -16,13 +16,22 @@ export function enterStory() {
   process.exit(spawnSync(beside('../story'), words, { stdio: 'inherit' }).status ?? 1);
 }
 
+/** For each `until` in progress, a function that describes it. */
+const waits = new Set();
+
 /** Polls until `ask` returns something truthy, and returns that. The timeout only ends a test that hangs. */
 export async function until(ask, state = `${ask}`, timeoutMs = 600_000) {
-  for (let end = performance.now() + timeoutMs, pause = 20; ; pause = Math.min(250, pause * 1.5)) {
-    const found = await ask();
-    if (found) return found;
-    if (performance.now() > end) throw new Error(`never came true: ${typeof state === 'function' ? state() : state}`);
-    await sleep(pause);
+  const describe = () => (typeof state === 'function' ? state() : state);
+  waits.add(describe);
+  try {
+    for (let end = performance.now() + timeoutMs, pause = 20; ; pause = Math.min(250, pause * 1.5)) {
+      const found = await ask();
+      if (found) return found;
+      if (performance.now() > end) throw new Error(`never came true: ${describe()}`);
+      await sleep(pause);
+    }
+  } finally {
+    waits.delete(describe);
   }
 }
 
@@ -33,6 +42,21 @@ export const freePorts = (count) => Number(execFileSync('python3', [beside('port
 
 const hasEnded = (child) => child.exitCode !== null || child.signalCode !== null;
 
+/** Ends the story if this server exits before the story stops it, because each later wait would run into its timeout. */
+export function mustKeepRunning(child, output = () => child.output) {
+  const fail = (status, signal) => {
+    const awaited = [...waits].map((describe) => `while waiting for: ${describe()}\n`).join('');
+    fs.writeSync(2, `FAILED: ${child.spawnargs.join(' ')} ended with ${status ?? signal}\n${awaited}${output().slice(-2000)}\n`);
+    process.exit(1);
+  };
+  const kill = child.kill.bind(child);
+  child.kill = (signal) => {
+    if (!['SIGSTOP', 'SIGCONT', 'SIGHUP'].includes(signal)) child.off('exit', fail);
+    return kill(signal);
+  };
+  return child.killed ? child : child.on('exit', fail);
+}
+
 /** Starts a program with its output in a file, and waits until `isReady`. */
 export async function startProgram(words, logFile, isReady) {
   const log = fs.openSync(logFile, 'w');
@@ -40,7 +64,7 @@ export async function startProgram(words, logFile, isReady) {
   const output = () => fs.readFileSync(logFile, 'utf8');
   await until(async () => hasEnded(child) || isReady(), () => `${words[0]} is ready:\n${output()}`);
   if (hasEnded(child)) throw new Error(`${words[0]} does not start:\n${output()}`);
-  return child;
+  return mustKeepRunning(child, output);
 }
 
 export async function stopProgram(child) {

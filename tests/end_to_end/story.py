@@ -7,6 +7,7 @@ import base64
 import hashlib
 import json
 import os
+import signal
 import subprocess
 import sys
 import time
@@ -33,27 +34,60 @@ def check(holds: object, sentence: str) -> None:
 
 
 def until(ask: Callable[[], Found], state: str | Callable[[], str]) -> Found:
-    """Polls until `ask` returns something true, and returns that. `state` describes the wait if it times out."""
+    """Polls until `ask` returns something true, and returns that. `state` describes the wait if it fails."""
     deadline, pause = time.monotonic() + PATIENCE_S, 0.02
     while not (found := ask()):
         if time.monotonic() > deadline:
             raise Failed(f"timed out: {state() if callable(state) else state}")
-        time.sleep(pause)
+        keep_waiting(pause, state)
         pause = min(0.2, pause * 1.5)
     return found
 
 
+def keep_waiting(seconds: float, state: str | Callable[[], str]) -> None:
+    """The pause between two attempts. It fails if a program of `start` has died."""
+    for program in Program.started:
+        if program.has_died():
+            said = program.log.read_text(errors="replace")
+            raise Failed(f"{program.args!r} ended with status {program.wait()} while waiting: "
+                         f"{state() if callable(state) else state}\n{said[-2000:]}")
+    time.sleep(seconds)
+
+
 # --- programs ---
 
-def start(words: Iterable[object], log: Path, **options: Any) -> "subprocess.Popen[bytes]":
+class Program(subprocess.Popen[bytes]):
+    started: list["Program"] = []
+    log: Path
+    is_stopped = False
+    may_end: Callable[[], object] | None = None  # whether the story has given it a reason to fail
+
+    def send_signal(self, sig: int) -> None:
+        self.is_stopped |= sig not in (signal.SIGSTOP, signal.SIGCONT, signal.SIGHUP)
+        super().send_signal(sig)
+
+    def has_died(self) -> bool:
+        """Whether it has failed, and the story has neither stopped it nor read its status."""
+        if self.is_stopped or self.returncode is not None or (self.may_end and self.may_end()):
+            return False
+        try:
+            ending = os.waitid(os.P_PID, self.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT)
+        except ChildProcessError:  # another thread has just read it
+            return False
+        return ending is not None and ending.si_status != 0
+
+
+def start(words: Iterable[object], log: Path, **options: Any) -> Program:
     """Starts a program that appends both of its streams to `log`."""
     with open(log, "ab") as file:
-        return subprocess.Popen([str(word) for word in words], stdin=subprocess.DEVNULL, stdout=file, stderr=file,
-                                **options)
+        program = Program([str(word) for word in words], stdin=subprocess.DEVNULL, stdout=file, stderr=file, **options)
+    program.log = Path(log).resolve()
+    Program.started.append(program)
+    return program
 
 
 def start_node(program: Path, config: object, log: Path, settings: Mapping[str, object] = {},
-               **options: Any) -> "subprocess.Popen[bytes]":
+               **options: Any) -> Program:
     """Starts a tanjid that has no rate limits and stops without a delay, unless `settings` say otherwise."""
     unlimited = {f"rate.{bucket}": "[0,0]" for bucket in ("ip", "member", "signer", "compute")}
     words = [f"--set={name}={value}" for name, value in {**unlimited, "drain.delay_s": 0, **settings}.items()]

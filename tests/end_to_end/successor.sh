@@ -9,7 +9,6 @@ begin_story "$@"
 port=$(free_ports 50)
 export TANJI_NODE="http://127.0.0.1:$port"
 
-await() { await_while_running "$@"; }
 # ends_with STATUS TEXT COMMAND...
 ends_with() {
     local status=0 expected=$1 text=$2

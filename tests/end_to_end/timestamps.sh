@@ -13,7 +13,7 @@ authority=
 mkdir tsa
 open_authority() {
     python3 "$root/tests/end_to_end/authority.py" tsa "$@" 2>>authority.log &
-    authority=$!
+    authority=$! pid_of[authority]=$!
 }
 open_authority
 await test -s tsa/port
@@ -24,7 +24,7 @@ tanjid init --member metro --data-dir data --out out --listen 127.0.0.1:0 --admi
 tanjid start -c out/node.toml --set timestamps.every_s=1 \
     --set timestamps.ca_file="$work/tsa/roots.pem" \
     --set timestamps.urls="[\"$desk/short\", \"$desk/long\", \"$desk/stranger\"]" >node.log 2>&1 &
-node=$!
+node=$! pid_of[node]=$!
 await grep -q node.started node.log
 api=http://127.0.0.1:$(sed -n 's/.*"node.started".*"port":\([0-9]*\).*/\1/p' node.log)
 

@@ -9,7 +9,6 @@
 set -euo pipefail
 . "$(dirname "$0")/helpers"
 begin_story "$@"
-await() { await_while_running "$@"; }
 
 port=$(free_ports 50)
 port_of() { for i in "${!members[@]}"; do [ "${members[i]}" != "$1" ] || echo $((port + 10 * i)); done; }
@@ -22,7 +21,6 @@ start() {
 }
 is_ready() { tanjid status --ready --admin "$(admin "$1")"; }
 open() { tanji open --key city/wallet/wallet.key "$@"; }
-
 
 found() {
     members=("$@")

@@ -15,7 +15,7 @@ start_demo "$demo" "$port"
 
 # What the wallet says in a step, as soon as it has taken it.
 told() {
-    await_while_running grep -q "^{\"$1\":" "$work/steps"
+    await grep -q "^{\"$1\":" "$work/steps"
     sed -n "s/^{\"$1\":\"\([0-9a-f]*\)\".*/\1/p" "$work/steps"
 }
 

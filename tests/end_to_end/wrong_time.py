@@ -9,7 +9,7 @@ import tempfile
 import time
 
 from cluster import UNREACHABLE, Client, Cluster, Node
-from story import PATIENCE_S, check, until
+from story import PATIENCE_S, check, keep_waiting, until
 
 SEED = 7
 DAY_S = 86_400
@@ -43,7 +43,7 @@ class WrongTime:
             except UNREACHABLE as fault:
                 said = str(fault)
             check(time.monotonic() < deadline, f"not certified: {said[:300]}")
-            time.sleep(0.5)
+            keep_waiting(0.5, "the command is certified")
 
     def alarms(self, node: Node) -> str:
         status = Client(node.admin, 5).ask("GET", "/admin/status").json()

@@ -20,7 +20,7 @@ from cluster import RECOVERY_S, Client, Cluster, Node
 from cluster_check import Checker
 from cluster_load import Book, Clients, Teller
 from kill_desk import ANY
-from story import Failed, check, sign, until
+from story import Failed, check, keep_waiting, sign, until
 
 NODES, SEED, SHOPS = 4, 15, 10
 PROOF_TYPE = "application/vnd.tanji.key-proof+json"
@@ -80,7 +80,7 @@ class Year:
                 reply = Client(port, 20).ask("POST", command.path, command.text, command.media)
                 if self.book.keep(command, reply):
                     break
-            time.sleep(0.05)
+            keep_waiting(0.05, f"{kind} has an outcome")
         found = reply.json().get("code")
         check(found == code, f"{kind} {body} gave {found}, not {code}: {reply.text[:400]}")
         self.done[command.id] = self.book.outcomes[command.id][0]
@@ -113,7 +113,7 @@ class Year:
                 return reply.json()
             check((reply is None or reply.status == 503) and time.monotonic() < deadline,
                   f"{target} gave {reply and reply.text[:300]}")
-            time.sleep(0.1)
+            keep_waiting(0.1, f"a node answers {target}")
 
     def leaf(self, command):
         return self.ask(f"/v1/leaves/{self.done[command]}")["value"]

@@ -1,7 +1,7 @@
 // The steps of `tanji found`, for the tests that found a city. Each member has a folder of its name, and the member
 // `city` runs the only node.
 import fs from 'node:fs';
-import { folder, launch, run } from './machine.mjs';
+import { folder, launch, mustKeepRunning, run } from './machine.mjs';
 import { chat, weChat } from './stand_ins.mjs';
 
 export const read = (file) => fs.readFileSync(`${folder}/${file}`, 'utf8');
@@ -32,7 +32,7 @@ export const launchCity = (founders) => tanji(`found launch --timeout 600 ${foun
 /** Without rate limits: all people share one address, and a day passes in seconds. */
 export function launchNode(settings = 'city/node.toml') {
   const unlimited = ['ip', 'member', 'signer', 'compute'].flatMap((name) => ['--set', `rate.${name}=[0,0]`]);
-  return launch('tanjid', ['start', '-c', settings, ...unlimited], { log: `${folder}/node.log` });
+  return mustKeepRunning(launch('tanjid', ['start', '-c', settings, ...unlimited], { log: `${folder}/node.log` }));
 }
 
 /** Points a gateway at the stand-ins, and turns off its rate limits, its inbox's quiet time and its warnings about backups. */

@@ -8,7 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { databaseOf } from './databases.mjs';
 import { Proxy, request, until } from './http.mjs';
 import { ledger } from './ledger.mjs';
-import { folder, fresh, gatewayProgram, isAlive, isPostgres, isSanitized, launch, port, run, sha256 } from './machine.mjs';
+import { folder, fresh, gatewayProgram, isAlive, isPostgres, isSanitized, launch, mustKeepRunning, port, run, sha256 } from './machine.mjs';
 import { commonSettings } from './settings.mjs';
 import { checkAnswer } from './specification.mjs';
 
@@ -95,6 +95,7 @@ export class Gateway {
     await until(() => this.#children.every((child) => isReady(child) || !isAlive(child)), `${this.member} starts`);
     for (const child of this.#children) {
       assert.ok(isReady(child) || child.killed, `${this.member} did not start:\n${child.output}`);
+      mustKeepRunning(child);
     }
   }
 

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { generateKeyPairSync } from 'node:crypto';
 import fs from 'node:fs';
 import { request, until } from './http.mjs';
-import { base64, env, envelopeOf, folder, fresh, isAlive, keyIn, launch, port, programs, root, run, sha256, shiftClock } from './machine.mjs';
+import { base64, env, envelopeOf, folder, fresh, keyIn, launch, mustKeepRunning, port, programs, root, run, sha256, shiftClock } from './machine.mjs';
 
 const members = ['metro', 'wallet', 'bike', 'verifier', 'registry', 'shop'];
 const roles = [
@@ -41,11 +41,8 @@ export const ledger = {
     node?.kill();
     await node?.ended;
     const words = ['start', '-c', 'ledger/metro/node.toml', ...[...unlimited, ...settings].flatMap((each) => ['--set', each])];
-    node = launch(`${programs}/tanjid`, words, { log: `${folder}/node.log` });
-    await until(async () => {
-      assert.ok(isAlive(node), node.output);
-      return (await request(`${url}/readyz`)).status === 200;
-    });
+    node = mustKeepRunning(launch(`${programs}/tanjid`, words, { log: `${folder}/node.log` }));
+    await until(async () => (await request(`${url}/readyz`)).status === 200, 'the node is ready');
   },
 
   async addTokens() {

@@ -8,7 +8,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { enterStory, freePorts } from '../end_to_end/story.mjs';
 
-export { shiftClock } from '../end_to_end/story.mjs';
+export { mustKeepRunning, shiftClock } from '../end_to_end/story.mjs';
 
 enterStory();
 

@@ -17,7 +17,7 @@ from typing import Any
 STORIES = pathlib.Path(__file__).resolve().parents[1] / "end_to_end"
 sys.path.append(str(STORIES))
 from ports import free_ports  # noqa: E402
-from story import PATIENCE_S, clock_environment, set_clock, until  # noqa: E402
+from story import PATIENCE_S, clock_environment, set_clock, start, until  # noqa: E402
 
 Json = dict[str, Any]
 
@@ -101,10 +101,8 @@ class Release:
             cursor = f"&cursor={page['next']}"
 
     def start(self, *words: object) -> None:
-        with open(self.folder / "node.log", "ab") as log:
-            self.node = subprocess.Popen([str(self.programs / "tanjid"), *map(str, words)],
-                                         cwd=self.folder, env=self.environment, stdout=log,
-                                         stderr=log, stdin=subprocess.DEVNULL)
+        self.node = start([self.programs / "tanjid", *words], self.folder / "node.log", cwd=self.folder,
+                          env=self.environment)
         until(lambda: ask(self.url + "/readyz")[0] == 200, "the node is ready")
 
     def stop(self) -> None:

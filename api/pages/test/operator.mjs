@@ -4,10 +4,10 @@
 //     node test/operator.mjs PROGRAMS FOLDER [PICTURES]
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
-import { openSync, statfsSync } from 'node:fs';
+import { openSync, readFileSync, statfsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { violationsOf } from './accessibility.mjs';
-import { freePorts, stopProgram, until } from '../../../tests/end_to_end/story.mjs';
+import { freePorts, mustKeepRunning, stopProgram, until } from '../../../tests/end_to_end/story.mjs';
 import { openBrowser, openWindow, patienceMs, usePages } from './browser.mjs';
 
 const [programs, folder, pictures] = process.argv.slice(2);
@@ -25,7 +25,9 @@ function start(member, ...settings) {
   const log = openSync(`${folder}/${member}.log`, 'a');
   const words = ['start', '-c', `${four}/${member}/node.toml`, '--set', 'drain.delay_s=0'];
   const more = settings.flatMap((setting) => ['--set', setting]);
-  running.set(member, spawn(`${programs}/tanjid`, [...words, ...more], { stdio: ['ignore', log, log] }));
+  const node = spawn(`${programs}/tanjid`, [...words, ...more], { stdio: ['ignore', log, log] });
+  const output = () => readFileSync(`${folder}/${member}.log`, 'utf8');
+  running.set(member, mustKeepRunning(node, output));
 }
 
 async function stop(member) {

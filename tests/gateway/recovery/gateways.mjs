@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import { databaseOf, psql } from '../databases.mjs';
 import { adaptGateway, edit, read, write } from '../founding.mjs';
 import { Proxy, request, until } from '../http.mjs';
-import { folder, fresh, isAlive, isPostgres, launch, port, run } from '../machine.mjs';
+import { folder, fresh, isAlive, isPostgres, launch, mustKeepRunning, port, run } from '../machine.mjs';
 import { hooks } from '../stand_ins.mjs';
 import { node, ports } from './node.mjs';
 
@@ -73,6 +73,7 @@ class FoundedGateway {
     for (const { process: child } of this.instances) {
       await until(() => child.output.includes('listening on') || !isAlive(child));
       assert.ok(isAlive(child), child.output);
+      mustKeepRunning(child);
     }
   }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { Key } from '../../end_to_end/story.mjs';
 import { edit, launchNode, read } from '../founding.mjs';
 import { request, until } from '../http.mjs';
-import { env, envelopeOf, fresh, isAlive, port, run, shiftClock } from '../machine.mjs';
+import { env, envelopeOf, fresh, port, run, shiftClock } from '../machine.mjs';
 
 export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;
@@ -28,10 +28,7 @@ export const city = { ledger: null, node: null, settings: 'city/node.toml', data
 
 export async function startNode() {
   city.node = launchNode(city.settings);
-  await until(async () => {
-    assert.ok(isAlive(city.node), city.node.output);
-    return (await request(`${node}/readyz`)).status === 200;
-  });
+  await until(async () => (await request(`${node}/readyz`)).status === 200, 'the node is ready');
   city.ledger = ok(await request(`${node}/v1/ledger`)).ledger;
 }
 
