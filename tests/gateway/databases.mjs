@@ -1,38 +1,71 @@
 // The database of one gateway, from outside: a SQLite file, or a database of a PostgreSQL server that runs
 // in the city's folder.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
+import { createInterface } from 'node:readline';
 import { until } from './http.mjs';
-import { folder, fresh, isAlive, isPostgres, launch, port, run } from './machine.mjs';
+import { folder, fresh, isPostgres, launch, mustKeepRunning, port, run } from './machine.mjs';
 
 /** These programs keep the real clock. */
 const env = { PATH: process.env.PATH, LC_ALL: 'C.UTF-8' };
 
+// It closes the file after each task, because tests replace it, and an open connection would keep its write-ahead log.
 const sqliteScript = `
 import json, sqlite3, sys
-task, file, *other = sys.argv[1:]
-database = sqlite3.connect(file, timeout=120, isolation_level=None)
-database.row_factory = sqlite3.Row
-if task == "sql":
-    print(json.dumps([dict(row) for row in database.execute(sys.stdin.read())], default=bytes.hex))
-elif task == "dump":
-    print("\\n".join(database.iterdump()))
-else:
-    database.backup(sqlite3.connect(other[0]))
+from contextlib import closing
+
+def perform(task, file, argument):
+    with closing(sqlite3.connect(file, timeout=120, isolation_level=None)) as database:
+        database.row_factory = sqlite3.Row
+        if task == "sql":
+            return [dict(row) for row in database.execute(argument)]
+        if task == "dump":
+            return "\\n".join(database.iterdump())
+        with closing(sqlite3.connect(argument)) as copy:
+            database.backup(copy)
+
+for line in sys.stdin:
+    try:
+        reply = {"result": perform(*json.loads(line))}
+    except sqlite3.Error as error:
+        reply = {"error": str(error)}
+    print(json.dumps(reply, default=bytes.hex), flush=True)
 `;
 
+/** Starting Python costs far more than a query. Concurrent queries each get their own, as one may wait for a lock. */
+const idleWorkers = [];
+
+/** It ends when its input closes, and keeps this process alive only during a task. */
+function startWorker() {
+  const child = spawn('python3', ['-I', '-S', '-c', sqliteScript], { cwd: folder, env, stdio: ['pipe', 'pipe', 'inherit'] });
+  child.unref();
+  return { child, replies: createInterface({ input: child.stdout })[Symbol.asyncIterator]() };
+}
+
+async function askSqlite(task, file, argument = null) {
+  const worker = idleWorkers.pop() ?? startWorker();
+  worker.child.stdout.ref();
+  worker.child.stdin.write(`${JSON.stringify([task, file, argument])}\n`);
+  const line = await worker.replies.next();
+  assert.ok(!line.done, `Python ended during: ${task} ${argument}`);
+  worker.child.stdout.unref();
+  idleWorkers.push(worker);
+  const { result, error } = JSON.parse(line.value);
+  assert.ok(!error, `${error}: ${argument}`);
+  return result;
+}
+
 function sqlite(file) {
-  const python = (task, more = [], input = '') => run('python3', ['-I', '-S', '-c', sqliteScript, task, file, ...more], { env, input });
   const clear = () => ['', '-wal', '-shm'].forEach((end) => fs.rmSync(file + end, { force: true }));
   return {
     address: file,
-    sql: async (text) => JSON.parse(await python('sql', [], text)),
-    dump: () => python('dump'),
+    sql: (text) => askSqlite('sql', file, text),
+    dump: () => askSqlite('dump', file),
     clear,
     async backup() {
       const copy = `${folder}/backup-${fresh()}`;
-      await python('backup', [copy]);
+      await askSqlite('backup', file, copy);
       return copy;
     },
     restore(copy) {
@@ -66,10 +99,8 @@ async function startPostgres(bin) {
   postmaster.start = async () => {
     const server = launch(`${bin}/postgres`, words, { ...options, log: `${folder}/postgresql.log`, lastSignal: 'SIGQUIT' });
     postmaster.stop = (signal) => (server.kill(signal), server.ended);
-    await until(() => {
-      assert.ok(isAlive(server), server.output);
-      return server.output.includes('ready to accept connections');
-    });
+    mustKeepRunning(server);
+    await until(() => server.output.includes('ready to accept connections'));
   };
   await postmaster.start();
   return `postgresql://tanji@127.0.0.1:${at}`;

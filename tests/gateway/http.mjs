@@ -25,8 +25,11 @@ function replyOf(status, headers, bytes) {
   return Object.defineProperty(reply, 'bytes', { value: bytes });
 }
 
-/** In tests, each request is sent once, and has its own connection, so none is stale. */
-export const client = { agent: false, timeout: patienceMs, attempt: (send) => send() };
+/** It closes an idle connection long before a server would, so that no request meets a closing one. */
+const agent = new http.Agent({ keepAlive: true, timeout: 1000, maxFreeSockets: 4 });
+
+/** In tests, each request is sent once. */
+export const client = { agent, timeout: patienceMs, attempt: (send) => send() };
 
 /** Resolves to {status, headers, body, text}. */
 export const request = (url, options) => client.attempt(() => requestOnce(url, options), url);
