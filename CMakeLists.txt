@@ -372,7 +372,8 @@ target_link_libraries(postgres PUBLIC tools_base PRIVATE PkgConfig::pq)
 
 # From the rows of a table to records.
 tanji_library(rides tools/lib/rides)
-target_link_libraries(rides PUBLIC ledger_client table PRIVATE PkgConfig::icu)
+# Compiled from its headers, with our assertions, toml++ would abort on a section such as `[地铁]`.
+target_link_libraries(rides PUBLIC ledger_client table PkgConfig::toml PRIVATE PkgConfig::icu)
 
 # From what providers state to rides.
 tanji_library(facts tools/lib/facts)

@@ -65,7 +65,10 @@ sed -i '/^confirm_after_days/d; /^careful_copies/d; s/^careful_recovery = true/c
 lacking new
 has '^new/node.toml lacks safer settings: \[clock\] confirm_after_days = 45\.'
 has '^new/gateway/gateway.toml lacks safer settings: careful_copies = true\.'
-echo '[' >>new/gateway/gateway.toml
+echo '[地铁]' >>new/gateway/gateway.toml
 lacking new/gateway
 has 'gateway.toml was not checked'
+said 2 found invite --plan new/gateway/gateway.toml
+tanji-gateway check -c new/gateway/gateway.toml 2>said || true
+has 'not valid TOML at line'
 echo "defaults: ok"
