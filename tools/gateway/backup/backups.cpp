@@ -4,6 +4,7 @@
 #include "tools/gateway/backup/secrets_archive.h"
 #include "tools/gateway/backup/storage.h"
 #include "tools/gateway/core/alarms.h"
+#include "tools/gateway/core/database_watch.h"
 #include "tools/gateway/core/health.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/lib/base/durability.h"
@@ -20,9 +21,9 @@ namespace tanji::gateway {
 namespace {
 
 // The times of the last copy on the database's disk, and of the last one elsewhere.
-constexpr std::string_view near_copy_mark = "backup.same_disk";
-constexpr std::string_view safe_copy_mark = "backup.other_disk";
-constexpr std::string_view copy_seconds_mark = "backup.seconds";
+const Mark<TimeS> near_copy_mark{"backup.same_disk"};
+const Mark<TimeS> safe_copy_mark{"backup.other_disk"};
+const Mark<TimeS> copy_seconds_mark{"backup.seconds"};
 
 constexpr TimeS daily_copies_kept_s = TimeS{7} * 86'400;
 // Erased data has to leave all backups within 30 days.
@@ -50,22 +51,23 @@ std::string copy_ending(Gateway& gateway) {
     return gateway.db().is_postgresql() ? ".sql" : ".sqlite";
 }
 
-void mark_backup(Gateway& gateway, std::string_view mark, TimeS value) {
+void mark_backup(Gateway& gateway, const Mark<TimeS>& mark, TimeS value) {
     try {
-        gateway.mark(mark, std::to_string(value));
+        mark.write(gateway.db(), value);
     } catch (const DatabaseError& error) {  // a database that cannot write needs its copy most
         log(fmt::format("warning: the gateway will not know of this backup: {}", error.what()));
     }
 }
 
 // An existing `backup.copy` stays: the source is then itself a copy on which no gateway has run.
-std::string marks_of_copy(std::string_view place_mark, TimeS time) {
+std::string marks_of_copy(const Mark<TimeS>& place_mark, TimeS time) {
     return fmt::format(
-        "INSERT INTO marks (name, value) VALUES ('backup.copy', '{1}'), ('{0}', '{1}')"
+        "INSERT INTO marks (name, value) VALUES ('{2}', '{1}'), ('{0}', '{1}')"
         " ON CONFLICT (name) DO UPDATE SET value = excluded.value"
-        " WHERE marks.name <> 'backup.copy' OR marks.value = ''",
-        place_mark,
-        time
+        " WHERE marks.name <> '{2}' OR marks.value = ''",
+        place_mark.name(),
+        time,
+        restored_copy_mark.name()
     );
 }
 
@@ -144,7 +146,7 @@ void back_up_to_file(Gateway& gateway, const std::string& file) {
     const std::filesystem::path folder = std::filesystem::absolute(file).parent_path();
     const bool is_safe =
         !shares_disk(gateway.db(), folder, gateway.folder()) || exists(folder / "copied-elsewhere");
-    const std::string_view place_mark = is_safe ? safe_copy_mark : near_copy_mark;
+    const Mark<TimeS>& place_mark = is_safe ? safe_copy_mark : near_copy_mark;
     const TimeS time = now();
     const std::string partial = file + ".part";
     std::filesystem::remove(partial);
@@ -185,8 +187,7 @@ std::string back_up_to_folder(Gateway& gateway, const std::filesystem::path& fol
 std::optional<BackupPace> backup_pace(Gateway& gateway) {
     constexpr TimeS timer_s = 3'600;
     constexpr TimeS cost_ratio = 20;
-    const TimeS took =
-        parse_int<std::uint32_t>(gateway.marked(copy_seconds_mark).value_or("")).value_or(0);
+    const TimeS took = copy_seconds_mark.read_or_default(gateway.db());
     if (gateway.state<BackupWatch>().is_external || cost_ratio * took <= timer_s) {
         return std::nullopt;
     }
@@ -230,18 +231,15 @@ Message backup_size_flaw(Gateway& gateway) {
 }
 
 std::optional<BackupGap> backup_gap(Gateway& gateway) {
-    const auto time_of = [&](std::string_view mark) {
-        return parse_int<TimeS>(gateway.marked(mark).value_or("")).value_or(0);
-    };
     const auto is_recent = [](TimeS time) { return std::abs(now() - time) <= backup_patience_s; };
     if (gateway.state<BackupWatch>().is_external || is_recent(gateway.since())) {
         return std::nullopt;
     }
-    const TimeS safe = time_of(safe_copy_mark);
+    const TimeS safe = safe_copy_mark.read_or_default(gateway.db());
     if (is_recent(safe)) {
         return std::nullopt;
     }
-    const TimeS last = std::max(safe, time_of(near_copy_mark));
+    const TimeS last = std::max(safe, near_copy_mark.read_or_default(gateway.db()));
     if (last == 0) {
         return BackupGap{
             "never",

@@ -30,8 +30,8 @@ std::map<std::string, std::string> secrets_on_disk(Gateway& gateway) {
 }
 
 // Named by the content, because instances can have different settings.
-std::string archived_mark(Gateway& gateway, std::string_view secret) {
-    return "archived " + gateway.mac({"archived", sha256(secret).hex()});
+Mark<TimeS> archived_mark(Gateway& gateway, std::string_view secret) {
+    return Mark<TimeS>("archived").of(gateway.mac({"archived", sha256(secret).hex()}));
 }
 
 // Another user's pipe cannot be opened as /dev/stdin.
@@ -65,12 +65,12 @@ std::size_t check_secrets_archive(Gateway& gateway, const std::string& archive) 
     }
     for (const auto& [path, bytes] : secrets) {
         // The new archive replaces the old one, so a return to the file's old content warns again.
-        const std::string newest = "newest archived " + path;
-        if (const auto older = gateway.marked(newest)) {
-            gateway.mark(*older, "");
+        const Mark<std::string> newest("newest archived " + path);  // names an archived_mark()
+        if (const auto older = newest.read(gateway.db())) {
+            Mark<TimeS>(*older).clear(gateway.db());
         }
-        gateway.mark(newest, archived_mark(gateway, bytes));
-        gateway.mark(archived_mark(gateway, bytes), std::to_string(now()));
+        newest.write(gateway.db(), archived_mark(gateway, bytes).name());
+        archived_mark(gateway, bytes).write(gateway.db(), now());
     }
     return secrets.size();
 }
@@ -82,7 +82,7 @@ std::vector<std::string> unchecked_secrets(Gateway& gateway) {
     const auto secrets = secrets_on_disk(gateway);
     std::vector<std::string> unchecked;
     for (const auto& [path, bytes] : secrets) {
-        if (gateway.marked(archived_mark(gateway, bytes)).value_or("").empty()) {
+        if (!archived_mark(gateway, bytes).read(gateway.db())) {
             unchecked.push_back(path);
         }
     }

@@ -11,7 +11,7 @@ namespace {
 constexpr std::int64_t bonuses_a_round = 1'000;
 constexpr TimeS list_kept_s = TimeS{30} * 86'400;
 // The number of the last campaign that a restored database had.
-constexpr std::string_view restored_campaigns_mark = "campaigns.restored";
+const Mark<std::int64_t> restored_campaigns_mark{"campaigns.restored"};
 
 // `points` and `budget` are points, and days count from 1970. `ended` is `used_up` or `stopped`.
 // `outcomes` are a list's, as JSON. `campaign_accounts` has the lists that wait for approval, and
@@ -52,8 +52,7 @@ Grant check_in_grant(const std::string& account, Day day) {
 // A backup's campaign waits during a recovery, because a manager may have stopped it since.
 bool is_campaign_held(Gateway& gateway, const Row& campaign) {
     return recovery_hold(gateway) &&
-           campaign.integer("id") <=
-               parse_amount(gateway.marked(restored_campaigns_mark).value_or("")).value_or(0);
+           campaign.integer("id") <= restored_campaigns_mark.read_or_default(gateway.db());
 }
 
 // Pays unless no campaign runs on the day, or the grant is a repeat. REQUIRES: inside a
@@ -249,7 +248,7 @@ void add_campaign_recovery(Gateway& gateway) {
         std::bind_front(charge_adopted_grant, std::ref(gateway));
     const auto mark_restored = [&gateway](const LostPeriod&) {
         const auto last = gateway.db().one("SELECT MAX(id) AS id FROM campaigns");
-        gateway.mark(restored_campaigns_mark, std::to_string(last.value().integer("id")));
+        restored_campaigns_mark.write(gateway.db(), last.value().integer("id"));
     };
     const RecoverySteps steps{
         .name = "campaigns",

@@ -12,7 +12,7 @@ std::string tag_of_prize(Gateway& gateway, const std::string& month, const std::
 bool is_recounting(Gateway& gateway) {
     constexpr std::string_view due =
         "SELECT account FROM users WHERE review_at = 0 AND counted_to IS NULL LIMIT 1";
-    return gateway.marked(recount_mark).value_or(std::string(recount_done)) != recount_done ||
+    return recount_mark.read(gateway.db()).value_or(std::string(recount_done)) != recount_done ||
            gateway.db().one(due).has_value();
 }
 

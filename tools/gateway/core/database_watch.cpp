@@ -10,7 +10,8 @@
 namespace tanji::gateway {
 namespace {
 
-constexpr std::string_view restored_copy_mark = "backup.copy";
+// Writing it makes the first write counter, which an empty database lacks.
+const Mark<std::string> first_write_mark{"counted"};
 constexpr TimeS write_counters_kept_s = 7 * TimeS{86'400};
 
 struct CounterFile {
@@ -25,7 +26,7 @@ struct RestoreEvidence {
 };
 
 std::optional<RestoreEvidence> find_restore(Gateway& gateway) {
-    if (const auto copied = parse_int<TimeS>(gateway.marked(restored_copy_mark).value_or(""))) {
+    if (const auto copied = restored_copy_mark.read(gateway.db())) {
         return RestoreEvidence{*copied, tr("it is a restored backup")};
     }
     const auto loss = gateway.state<WriteCounters>().compare(gateway.db());
@@ -63,7 +64,7 @@ void load_write_counters(Gateway& gateway) {
         gateway.warn(tr("{} cannot be read, so a restore may go unnoticed", file.path.string()));
     }
     gateway.state<WriteCounters>().load(file.text);
-    const bool is_empty = !gateway.db().has_table("marks") || !gateway.marked("member");
+    const bool is_empty = !gateway.db().has_table("marks") || !member_mark.read(gateway.db());
     if (is_empty && is_careful(gateway) && !file.accepts_empty_database) {
         Message advice =
             tr("the database is missing or empty, but this gateway has run before. Check the "
@@ -85,7 +86,7 @@ void load_write_counters(Gateway& gateway) {
 
 void start_database_watch(Gateway& gateway) {
     WriteCounters::create_table(gateway.db());
-    if (!gateway.marked(restored_copy_mark).value_or("").empty()) {
+    if (restored_copy_mark.read(gateway.db())) {
         hold_copy_if_moved(gateway);
     }
     gateway.db().watch(
@@ -93,7 +94,7 @@ void start_database_watch(Gateway& gateway) {
         [&gateway] { detect_restore(gateway); }
     );
     detect_restore(gateway);
-    gateway.mark_if_absent("counted", "");  // the first counter, which an empty database lacks
+    first_write_mark.write_if_absent(gateway.db(), "");
 }
 
 void detect_restore(Gateway& gateway) {
@@ -103,7 +104,7 @@ void detect_restore(Gateway& gateway) {
     gateway.db().transaction([&] {
         gateway.db().lock("recovery");
         if (const auto found = find_restore(gateway)) {  // unless another thread was faster
-            gateway.mark(restored_copy_mark, "");
+            restored_copy_mark.clear(gateway.db());
             database_went_back(gateway, found->data_ends, found->text);
         }
     });

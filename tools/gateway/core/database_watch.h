@@ -10,6 +10,11 @@
 
 namespace tanji::gateway {
 
+// The database's owner. An empty database lacks it.
+inline const Mark<std::string> member_mark{"member"};
+// When this copy was made. Only a backup has it, until a gateway runs on it.
+inline const Mark<TimeS> restored_copy_mark{"backup.copy"};
+
 // REQUIRES: before the parts are added.
 void add_database_watch(Gateway& gateway, const std::filesystem::path& settings_file);
 // Lets the start create a new database, although the gateway has run before.

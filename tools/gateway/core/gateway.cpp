@@ -133,20 +133,20 @@ std::vector<Message> Gateway::start() {
         warn(*flaw);
     }
     db_->upgrade("core", core_schema());
-    if (const std::string owner = mark_if_absent("member", member()); owner != member()) {
+    if (const std::string owner = member_mark.write_if_absent(*db_, member()); owner != member()) {
         tools::fail(
             tools::Cause::usage,
             tr("the database belongs to {}, but the key to {}", owner, member())
         );
     }
     choose_secrets();
-    if (mark_if_absent("secret", mac({"check"})) != mac({"check"})) {
+    if (secret_mark.write_if_absent(*db_, mac({"check"})) != mac({"check"})) {
         tools::fail(
             tools::Cause::usage,
             tr("the database was made with another `secret`: restore that file")
         );
     }
-    since_ = parse_int<TimeS>(mark_if_absent("since", std::to_string(now()))).value_or(0);
+    since_ = since_mark.write_if_absent(*db_, now());
     for (const Part& part : core_->parts) {
         db_->upgrade(part.name, part.schema);
     }
@@ -172,7 +172,7 @@ std::vector<Message> Gateway::start() {
         warn(*suspension);
     }
     if (away_since_) {
-        mark("probe", std::to_string(now()));
+        note_alive(*this);
     }
     return core_->warnings;
 }
@@ -253,26 +253,6 @@ bool Gateway::has_api_key(std::string_view name, std::string_view scope) const {
     return std::ranges::any_of(core_->api_keys, [&](const auto& each) {
         return each.second.name == name && contains(each.second.scopes, scope);
     });
-}
-
-std::optional<std::string> Gateway::marked(std::string_view name) {
-    const auto row = db_->one("SELECT value FROM marks WHERE name = $1", {name});
-    return row ? std::optional(row->text("value")) : std::nullopt;
-}
-
-void Gateway::mark(std::string_view name, std::string_view value) {
-    db_->run(
-        "INSERT INTO marks (name, value) VALUES ($1, $2)"
-        " ON CONFLICT (name) DO UPDATE SET value = excluded.value",
-        {name, value}
-    );
-}
-
-std::string Gateway::mark_if_absent(std::string_view name, std::string_view value) {
-    db_->run(
-        "INSERT INTO marks (name, value) VALUES ($1, $2) ON CONFLICT DO NOTHING", {name, value}
-    );
-    return marked(name).value_or("");
 }
 
 bool Gateway::store_nonce(std::string_view id, TimeS expires) {

@@ -9,6 +9,7 @@
 #include "tools/gateway/core/agreed_client.h"
 #include "tools/gateway/core/database.h"
 #include "tools/gateway/core/fields.h"
+#include "tools/gateway/core/marks.h"
 #include "tools/gateway/core/node_client.h"
 #include "tools/gateway/core/outbox.h"
 
@@ -258,12 +259,6 @@ public:
     // Whether the settings have an API key with this name and scope.
     bool has_api_key(std::string_view name, std::string_view scope) const;
 
-    // Marks are a small key-value store that all instances share, for cursors and the times of
-    // last runs.
-    std::optional<std::string> marked(std::string_view name);
-    void mark(std::string_view name, std::string_view value);
-    // Sets a mark unless it has a value, and returns the value that it has now.
-    std::string mark_if_absent(std::string_view name, std::string_view value);
     // When this database was first used, in ledger time.
     TimeS since() const { return since_; }
     // When an instance last ran on this database, if that was over ten minutes before this start.

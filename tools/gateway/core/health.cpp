@@ -13,6 +13,22 @@
 namespace tanji::gateway {
 namespace {
 
+struct WriteProbe {
+    TimeS time = 0;
+    std::optional<std::string> filler = {};  // only a running gateway writes one
+
+    static std::optional<WriteProbe> parse(const std::string& text) {
+        const std::size_t space = text.find(' ');
+        const auto stored = parse_int<TimeS>(text.substr(0, space));
+        const auto rest = text.contains(' ') ? std::optional(text.substr(space + 1)) : std::nullopt;
+        return stored ? std::optional(WriteProbe{*stored, rest}) : std::nullopt;
+    }
+    static std::string print(const WriteProbe& probe) {
+        return std::to_string(probe.time) + (probe.filler ? ' ' + *probe.filler : "");
+    }
+};
+const Mark<WriteProbe, WriteProbe> probe_mark{"probe"};
+
 constexpr std::chrono::seconds probe_timeout{30};
 constexpr std::size_t large_probe_bytes = 128UZ * 1024;
 // Requests are served up to this difference, which covers a wrong time zone.
@@ -50,13 +66,18 @@ bool is_time_unknown(Gateway& gateway) {
 }
 
 std::optional<TimeS> last_probe(Gateway& gateway) {
-    const std::string probe = gateway.marked("probe").value_or("");
-    return parse_int<TimeS>(probe.substr(0, probe.find(' ')));
+    return probe_mark.read(gateway.db()).transform([](const WriteProbe& last) {
+        return last.time;
+    });
 }
 
 bool has_probed_since(Gateway& gateway, TimeS time) {
-    // A subcommand writes the mark too, but without the filler.
-    return gateway.marked("probe").value_or("").contains(' ') && last_probe(gateway) >= time;
+    const WriteProbe last = probe_mark.read_or_default(gateway.db());
+    return last.filler && last.time >= time;
+}
+
+void note_alive(Gateway& gateway) {
+    probe_mark.write(gateway.db(), WriteProbe{.time = now()});
 }
 
 void Health::check_database(Gateway& gateway) {
@@ -66,7 +87,7 @@ void Health::check_database(Gateway& gateway) {
     guard.unlock();
     const auto probe = [&](const std::string& filler) {
         gateway.db().unwatched_transaction([&] {
-            gateway.mark("probe", fmt::format("{} {}", now(), filler));
+            probe_mark.write(gateway.db(), WriteProbe{now(), filler});
         });
     };
     std::optional<Message> fault;

@@ -30,6 +30,8 @@ bool is_time_unknown(Gateway& gateway);
 std::optional<TimeS> last_probe(Gateway& gateway);
 // Whether a running gateway has written that probe since `time`.
 bool has_probed_since(Gateway& gateway, TimeS time);
+// Advances last_probe(), but not has_probed_since(), because a subcommand calls it too.
+void note_alive(Gateway& gateway);
 
 class Health {
 public:

@@ -38,12 +38,19 @@ struct JobIntervals {
     std::map<std::string, std::function<bool()>> has_work;  // of hastened jobs
 };
 
+const FlagMark checkpoint_due_mark{"checkpoint", "due", "done"};
+const Mark<std::string> daily_line_mark{"daily line"};  // its last date
+const Mark<Day> stale_rows_mark{"stale rows"};
+const Mark<TimeS> job_ran_mark{"ran"};      // by the name of a job with an interval
+const Mark<Day> job_done_mark{"daily"};     // by a daily job's part and name
+const Mark<Day> job_failed_mark{"failed"};  // likewise
+
 // Empties SQLite's write-ahead log after retention has deleted rows. While a reader, such as a
 // backup, uses the log, the mark stays `due`, and a later round tries again.
 void checkpoint_if_due(Gateway& gateway) try {
-    if (gateway.marked("checkpoint") == "due") {
+    if (checkpoint_due_mark.is_set(gateway.db())) {
         gateway.db().truncate_log();
-        gateway.mark("checkpoint", "done");
+        checkpoint_due_mark.set(gateway.db(), false);
     }
 } catch (const DatabaseError& error) {
     if (!error.is_transient) {
@@ -99,7 +106,7 @@ void every(Gateway& gateway, TimeS interval_s, const std::string& name, void (*j
     gateway.state<JobIntervals>().by_name[name] = interval_s;
     gateway.every_round(name, [&gateway, name, job] {
         job(gateway);
-        gateway.mark("ran " + name, std::to_string(now()));
+        job_ran_mark.of(name).write(gateway.db(), now());
     });
 }
 
@@ -116,10 +123,14 @@ Day Gateway::job_day() const {
     return day_of(now() - core_->daily_at.value_or(0));
 }
 
+void make_daily_jobs_due(Database& db) {
+    job_done_mark.clear_all(db, "% %");  // two words, unlike daily_line_mark
+}
+
 // Queues the daily chat line, with the gauges and the growth of the counters since the last one.
 void Gateway::queue_daily_line() {
     const std::string day = to_text(civil_from_day(job_day()));
-    if (marked("daily line") == day) {
+    if (daily_line_mark.read(*db_) == day) {
         return;
     }
     std::map<std::string, std::int64_t> gauges;
@@ -140,7 +151,7 @@ void Gateway::queue_daily_line() {
                     Message(fmt::format(" {}", number));
         }
         outbox_->queue_chat(day, line);
-        mark("daily line", day);
+        daily_line_mark.write(*db_, day);
         log(line.english);
     });
 }
@@ -151,7 +162,7 @@ void Gateway::add_jobs() {
     every_round("clock", [this] {
         outbox_->reset_future_times();
         if (const TimeS time = now(); since_ > time + clock_tolerance_ms / ms_per_s) {
-            mark("since", std::to_string(time));
+            since_mark.write(*db_, time);
             since_ = time;
         }
     });
@@ -161,11 +172,13 @@ void Gateway::add_jobs() {
         delete_alarm_causes_before(*db_, now() - seconds_in_day);
         delete_counters_before(today() - answers_kept_days);
         // It reads the whole file, and with daily_at = "always" this job runs twice a minute.
-        if (const std::string day = std::to_string(job_day()); marked("stale rows") != day) {
+        if (const Day day = job_day(); stale_rows_mark.read(*db_) != day) {
             db_->clear_stale_rows([this] { return is_stopping(); });
-            mark("stale rows", is_stopping_ ? "" : day);
+            if (!is_stopping_) {
+                stale_rows_mark.write(*db_, day);
+            }
         }
-        mark("checkpoint", "due");
+        checkpoint_due_mark.set(*db_);
         checkpoint_if_due(*this);
     });
     every_round("checkpoint", [this] { checkpoint_if_due(*this); });
@@ -182,7 +195,7 @@ void Gateway::add_jobs() {
 
 bool Gateway::is_due(const Job& job) {
     if (const auto& intervals = state<JobIntervals>().by_name; intervals.contains(job.name)) {
-        const TimeS last = parse_int<TimeS>(marked("ran " + job.name).value_or("")).value_or(0);
+        const TimeS last = job_ran_mark.of(job.name).read_or_default(*db_);
         return std::abs(now() - last) * (core_->is_always_daily ? 10 : 1) >= intervals.at(job.name);
     }
     if (!job.is_daily) {
@@ -196,8 +209,7 @@ bool Gateway::is_due(const Job& job) {
     // A job that is marked as done for a later day than this ran with a wrong clock, and is due.
     const Day latest = day_of(now() + clock_tolerance_ms / ms_per_s);
     const auto is_done = [&](const Job& each) {
-        const auto text = marked(fmt::format("daily {} {}", each.part, each.name));
-        const auto last = parse_int<Day>(text.value_or(""));
+        const auto last = job_done_mark.of(each.part + ' ' + each.name).read(*db_);
         return last && *last >= job_day() && *last <= latest;
     };
     if (!core_->daily_at || std::chrono::steady_clock::now() < job.paused_until || is_done(job)) {
@@ -206,8 +218,7 @@ bool Gateway::is_due(const Job& job) {
     // The daily line waits for the jobs on which it reports, unless they fail.
     return job.part != "core" || std::ranges::all_of(core_->jobs, [&](const Job& other) {
                return other.part == "core" || !other.is_daily || is_done(other) ||
-                      marked(fmt::format("failed {} {}", other.part, other.name)) ==
-                          std::to_string(job_day());
+                      job_failed_mark.of(other.part + ' ' + other.name).read(*db_) == job_day();
            });
 }
 
@@ -215,11 +226,11 @@ bool Gateway::is_due(const Job& job) {
 bool Gateway::run_job(Job& job, bool is_forced) {
     const ConfirmedTime confirmed_time;
     const std::string name = job.part + " " + job.name;
-    const std::string day = std::to_string(job_day());
+    const Day day = job_day();
     try {
         run_again_if_outdated(*this, job.run);
-        if (job.is_daily && !is_stopping_ && marked("daily " + name) != day) {
-            mark("daily " + name, day);
+        if (job.is_daily && !is_stopping_ && job_done_mark.of(name).read(*db_) != day) {
+            job_done_mark.of(name).write(*db_, day);
         }
         end_alarm(*this, "job_failed", name);
         job.failing_since.reset();
@@ -245,7 +256,7 @@ bool Gateway::run_job(Job& job, bool is_forced) {
                                       time - *job.failing_since, job_failure_grace
                                   );
         if (job.is_daily) {
-            mark("failed " + name, day);
+            job_failed_mark.of(name).write(*db_, day);
         }
         if (job.is_daily || time - *job.failing_since > job_failure_grace) {
             alarm("job_failed", name, why);

@@ -19,4 +19,7 @@ struct DailySentence {
     std::function<Message()> read;
 };
 
+// Also those that have run today.
+void make_daily_jobs_due(Database& db);
+
 }  // namespace tanji::gateway

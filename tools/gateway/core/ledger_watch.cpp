@@ -13,7 +13,6 @@ namespace {
 
 using HistoryKind = NodeHistory::Kind;
 
-constexpr std::string_view position_mark = "ledger.position";
 constexpr TimeS checkpoint_interval_s = 3'600;
 constexpr TimeS checkpoints_kept_s = 400 * TimeS{86'400};
 // A leaf can be this much older than a checkpoint that does not cover it.
@@ -67,8 +66,14 @@ LogPosition read_log_position(std::string_view text) {
     };
 }
 
+struct LogPositionFormat {
+    static constexpr auto parse = read_log_position;
+    static constexpr auto print = log_position_text;
+};
+const Mark<LogPosition, LogPositionFormat> position_mark{"ledger.position"};
+
 LogPosition known_position(Gateway& gateway) {
-    return read_log_position(gateway.marked(position_mark).value());
+    return position_mark.read(gateway.db()).value();
 }
 
 // Compare-and-swap, because instances check at the same time. REQUIRES: inside a transaction.
@@ -77,7 +82,7 @@ bool move_position(Gateway& gateway, const LogPosition& from, const LogPosition&
     if (known_position(gateway) != from) {
         return false;
     }
-    gateway.mark(position_mark, log_position_text(to));
+    position_mark.write(gateway.db(), to);
     return true;
 }
 
@@ -233,7 +238,7 @@ void choose_nodes(Gateway& gateway, LedgerWatch& watch, const Hash& ledger) {
         gateway.node().use(pool.names_trusted() ? ledger : gateway.node().ledger().ledger);
         pool.use(gateway.node().ledger().ledger, pool.urls());
     }
-    gateway.alarm("ledger_diverged", gateway.marked(position_mark).value(), text);
+    gateway.alarm("ledger_diverged", log_position_text(known_position(gateway)), text);
 }
 
 LogPosition last_common_checkpoint(Gateway& gateway, WatchedNode& node, const LogPosition& known) {
@@ -266,10 +271,10 @@ void start_ledger_watch(Gateway& gateway, std::optional<TimeS> last_alive) {
          " checkpoint TEXT NOT NULL)"}
     );
     NodeClient& client = gateway.node();
-    if (!gateway.marked(position_mark)) {
+    if (!position_mark.read(gateway.db())) {
         tools::Remote remote = client.anonymous();
         const Hash id = last_alive ? ledger_in_use(remote, *last_alive) : client.ledger().ledger;
-        gateway.mark_if_absent(position_mark, log_position_text({.ledger = id, .time = now()}));
+        position_mark.write_if_absent(gateway.db(), {.ledger = id, .time = now()});
     }
     for (const std::string& url : gateway.nodes().urls()) {
         const bool is_trusted = gateway.nodes().is_trusted(url);

@@ -3,6 +3,7 @@
 #include "ledger/base/text.h"
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/health.h"
+#include "tools/gateway/core/jobs.h"
 #include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/restored_copy.h"
 #include "tools/gateway/core/write_counters.h"
@@ -11,19 +12,46 @@
 #include <algorithm>
 #include <map>
 #include <mutex>
+#include <sstream>
 #include <utility>
 
 namespace tanji::gateway {
 namespace {
 
-// Each of these marks has two numbers, or is empty.
-constexpr std::string_view last_restore_mark = "recovery.restored";
-constexpr std::string_view open_restore_mark = "recovery.database";
-constexpr std::string_view open_rewind_mark = "recovery.ledger";
-constexpr std::string_view absence_mark = "recovery.absence";
+struct LostPeriodFormat {
+    static std::optional<LostPeriod> parse(const std::string& text) {
+        LostPeriod period;
+        std::istringstream times(text);
+        return times >> period.from >> period.until ? std::optional(period) : std::nullopt;
+    }
+    static std::string print(const LostPeriod& period) {
+        return fmt::format("{} {}", period.from, period.until);
+    }
+};
+using PeriodMark = Mark<LostPeriod, LostPeriodFormat>;
+
+struct LedgerCutFormat {
+    static std::optional<LedgerCut> parse(const std::string& text) {
+        const JsonValue cut = json_of(text);
+        if (cut.is_null()) {
+            return std::nullopt;
+        }
+        return LedgerCut{number_of(cut, "size"), required_number(cut, "time")};
+    }
+    static std::string print(const LedgerCut& cut) {
+        return json_object({{"size", cut.size}, {"time", cut.time}}).text();
+    }
+};
+
+// By part, the cut that it has yet to reconcile.
+const Mark<LedgerCut, LedgerCutFormat> cut_mark{"recovery.cut"};
+const PeriodMark last_restore_mark{"recovery.restored"};
+const PeriodMark open_restore_mark{"recovery.database"};
+const PeriodMark open_rewind_mark{"recovery.ledger"};
+const PeriodMark absence_mark{"recovery.absence"};
 // This one changes with each loss.
-constexpr std::string_view epoch_mark = "recovery.epoch";
-constexpr std::string_view watched_mark = "recovery.watched";
+const Mark<std::string> epoch_mark{"recovery.epoch"};
+const Mark<TimeS> watched_mark{"recovery.watched"};
 
 constexpr std::size_t losses_listed_max = 10'000;
 
@@ -41,37 +69,13 @@ struct RecoverySetup {
     std::map<std::string, RecoveryEpoch, std::less<>> reconciled_epochs;  // by part
 };
 
-std::optional<LostPeriod> marked_period(Gateway& gateway, std::string_view mark) {
-    const std::string text = gateway.marked(mark).value_or("");
-    const std::size_t space = text.find(' ');
-    if (space == std::string::npos) {
-        return std::nullopt;
-    }
-    return LostPeriod{
-        parse_int<TimeS>(text.substr(0, space)).value(),
-        parse_int<TimeS>(text.substr(space + 1)).value()
-    };
-}
-
 // Stores the period up to now. It includes the one that the mark has.
-LostPeriod extend_period(Gateway& gateway, std::string_view mark, TimeS from) {
-    const auto open = marked_period(gateway, mark);
+LostPeriod extend_period(Gateway& gateway, const PeriodMark& mark, TimeS from) {
+    const auto open = mark.read(gateway.db());
     const LostPeriod period{std::min(from, open ? open->from : now()), now()};
-    gateway.mark(mark, fmt::format("{} {}", period.from, period.until));
-    gateway.mark(epoch_mark, random_id());
+    mark.write(gateway.db(), period);
+    epoch_mark.write(gateway.db(), random_id());
     return period;
-}
-
-std::string cut_mark(std::string_view part) {
-    return fmt::format("recovery.cut {}", part);
-}
-
-std::optional<LedgerCut> pending_cut(Gateway& gateway, std::string_view part) {
-    const JsonValue cut = json_of(gateway.marked(cut_mark(part)).value_or(""));
-    if (cut.is_null()) {
-        return std::nullopt;
-    }
-    return LedgerCut{number_of(cut, "size"), required_number(cut, "time")};
 }
 
 void note_line(Gateway& gateway, std::string_view topic, bool is_found, const Message& line) {
@@ -90,7 +94,7 @@ void alarm_loss(Gateway& gateway, std::string_view kind, const Message& loss) {
 
 // The shared epoch, and the end of this instance's last absence.
 RecoveryEpoch current_epoch(Gateway& gateway) {
-    return {gateway.marked(epoch_mark).value_or(""), gateway.nodes().last_absence().until};
+    return {epoch_mark.read_or_default(gateway.db()), gateway.nodes().last_absence().until};
 }
 
 // A pass must not compare the database with a ledger that has gone back unnoticed.
@@ -147,7 +151,7 @@ void database_went_back(Gateway& gateway, TimeS data_ends, const Message& eviden
     gateway.db().transaction([&] {
         gateway.db().lock("recovery");
         const LostPeriod lost = extend_period(gateway, open_restore_mark, data_ends);
-        gateway.mark(last_restore_mark, gateway.marked(open_restore_mark).value());
+        last_restore_mark.write(gateway.db(), lost);
         for (const RecoverySteps& steps : gateway.state<RecoverySetup>().steps) {
             if (steps.on_restore) {
                 steps.on_restore(lost);
@@ -170,7 +174,7 @@ void found_lost_entry(Gateway& gateway, TimeS time) {
         if (time <= watched_since(gateway) || (known && time <= known->until)) {
             return;
         }
-        const auto absence = marked_period(gateway, absence_mark);
+        const auto absence = absence_mark.read(gateway.db());
         const bool was_away = absence && time <= absence->until;
         const TimeS data_ends = time < gateway.since() ? 0
                                 : was_away             ? std::min(absence->from, time)
@@ -200,12 +204,11 @@ void ledger_went_back(Gateway& gateway, const LedgerCut& cut) {
         const LostPeriod lost = extend_period(gateway, open_rewind_mark, cut.time);
         for (const RecoverySteps& steps : gateway.state<RecoverySetup>().steps) {
             if (steps.reconcile) {
-                const LedgerCut earlier = pending_cut(gateway, steps.name).value_or(cut);
-                const Json both = json_object(
-                    {{"size", std::min(cut.size, earlier.size)},
-                     {"time", std::min(cut.time, earlier.time)}}
-                );
-                gateway.mark(cut_mark(steps.name), both.text());
+                const LedgerCut earlier = cut_mark.of(steps.name).read(gateway.db()).value_or(cut);
+                const LedgerCut both{
+                    std::min(cut.size, earlier.size), std::min(cut.time, earlier.time)
+                };
+                cut_mark.of(steps.name).write(gateway.db(), both);
             }
             if (steps.on_rewind) {
                 steps.on_rewind(cut);
@@ -221,7 +224,7 @@ void ledger_went_back(Gateway& gateway, const LedgerCut& cut) {
 
 void note_absence(Gateway& gateway, TimeS since) {
     gateway.db().transaction([&] {
-        gateway.mark(absence_mark, fmt::format("{} {}", since, now()));
+        absence_mark.write(gateway.db(), LostPeriod{since, now()});
         if (const auto known = last_restore(gateway);
             known && known->until > since + unnoticed_absence_s) {
             return;  // its own alarm says more
@@ -243,11 +246,11 @@ bool is_careful(Gateway& gateway) {
 }
 
 std::optional<LostPeriod> last_restore(Gateway& gateway) {
-    return marked_period(gateway, last_restore_mark);
+    return last_restore_mark.read(gateway.db());
 }
 
 std::optional<LostPeriod> open_restore(Gateway& gateway) {
-    return marked_period(gateway, open_restore_mark);
+    return open_restore_mark.read(gateway.db());
 }
 
 std::optional<LostPeriod> recovery_hold(Gateway& gateway) {
@@ -255,12 +258,12 @@ std::optional<LostPeriod> recovery_hold(Gateway& gateway) {
 }
 
 std::optional<LostPeriod> open_rewind(Gateway& gateway) {
-    return marked_period(gateway, open_rewind_mark);
+    return open_rewind_mark.read(gateway.db());
 }
 
 std::optional<TimeS> recovery_open_since(Gateway& gateway) {
-    for (const std::string_view mark : {open_restore_mark, open_rewind_mark}) {
-        if (const auto open = marked_period(gateway, mark)) {
+    for (const PeriodMark& mark : {open_restore_mark, open_rewind_mark}) {
+        if (const auto open = mark.read(gateway.db())) {
             return open->until;
         }
     }
@@ -268,7 +271,7 @@ std::optional<TimeS> recovery_open_since(Gateway& gateway) {
 }
 
 TimeS watched_since(Gateway& gateway) {
-    return parse_int<TimeS>(gateway.marked(watched_mark).value_or("")).value_or(0);
+    return watched_mark.read_or_default(gateway.db());
 }
 
 void note_loss(Gateway& gateway, std::string_view topic, const Message& line) {
@@ -331,14 +334,14 @@ void reconcile(Gateway& gateway, std::string_view part) {
     for (bool is_current = false; !is_current; is_current = is_reconciled(gateway, part)) {
         need_known_ledger(gateway);
         const RecoveryEpoch epoch = current_epoch(gateway);
-        const std::optional<LedgerCut> cut = pending_cut(gateway, part);
+        const std::optional<LedgerCut> cut = cut_mark.of(std::string(part)).read(gateway.db());
         steps->reconcile(cut);
         need(!gateway.is_stopping(), 503, "stopping", tr("the gateway is stopping"));
         if (cut) {
             gateway.db().transaction([&] {
                 gateway.db().lock("recovery");
-                if (gateway.marked(epoch_mark) == epoch.first) {
-                    gateway.mark(cut_mark(part), "");
+                if (epoch_mark.read(gateway.db()) == epoch.first) {
+                    cut_mark.of(std::string(part)).clear(gateway.db());
                 }
             });
         }
@@ -381,7 +384,7 @@ void start_recovery(Gateway& gateway, std::optional<TimeS> last_alive) {
          "ALTER TABLE losses ADD COLUMN is_found BIGINT NOT NULL DEFAULT 0"}
     );
     gateway.state<RecoverySetup>().before_start = {last_alive.value_or(0), now()};
-    gateway.mark_if_absent(watched_mark, std::to_string(std::min(last_alive.value_or(0), now())));
+    watched_mark.write_if_absent(gateway.db(), std::min(last_alive.value_or(0), now()));
 }
 
 void publish_recovery(Gateway& gateway) {
@@ -435,7 +438,7 @@ void begin_recovery(Gateway& gateway) {
     if (confirm_copy(gateway) || gateway.state<RecoverySetup>().has_detected_restore) {
         return;  // the start has opened it, with a better date
     }
-    const auto absence = marked_period(gateway, absence_mark);
+    const auto absence = absence_mark.read(gateway.db());
     database_went_back(
         gateway,
         absence ? absence->from : now() - unnoticed_absence_s,
@@ -447,8 +450,8 @@ void finish_recovery(Gateway& gateway, const RecoveryStatus& seen) {
     gateway.db().transaction([&] {
         gateway.db().lock("recovery");
         need(
-            marked_period(gateway, open_restore_mark) == seen.of_database &&
-                marked_period(gateway, open_rewind_mark) == seen.of_ledger,
+            open_restore_mark.read(gateway.db()) == seen.of_database &&
+                open_rewind_mark.read(gateway.db()) == seen.of_ledger,
             409,
             "preview_changed",
             tr("the result would differ from that preview: look at the new one")
@@ -458,14 +461,11 @@ void finish_recovery(Gateway& gateway, const RecoveryStatus& seen) {
                 steps.on_finish();
             }
         }
-        gateway.mark(open_restore_mark, "");
-        gateway.mark(open_rewind_mark, "");
+        open_restore_mark.clear(gateway.db());
+        open_rewind_mark.clear(gateway.db());
         gateway.db().run("DELETE FROM losses");
         // What has waited is sent now, and not with tomorrow's jobs.
-        for (const Row& job :
-             gateway.db().all("SELECT name FROM marks WHERE name LIKE 'daily % %'")) {
-            gateway.mark(job.text("name"), "");
-        }
+        make_daily_jobs_due(gateway.db());
         gateway.outbox().queue_chat(random_id(), tr("an operator has finished the recovery"));
     });
 }

@@ -12,6 +12,9 @@
 
 namespace tanji::gateway {
 
+inline const Mark<std::string> secret_mark{"secret"};  // a MAC under the database's first secret
+inline const Mark<TimeS> since_mark{"since"};          // see Gateway::since()
+
 // For each server that fetch() calls.
 inline constexpr std::size_t server_calls_max = 64;
 inline constexpr std::size_t server_callers_max = 128;

@@ -9,10 +9,10 @@
 namespace tanji::gateway {
 namespace {
 
-// The digests of the places, newest first, each followed by a space.
-constexpr std::string_view places_mark = "places";
+// The digests of the places, newest first.
+const Mark<WordList> places_mark{"places"};
 constexpr std::size_t places_max = 64;
-constexpr std::string_view unconfirmed_copy_mark = "recovery.unconfirmed";
+const FlagMark unconfirmed_copy_mark{"recovery.unconfirmed"};
 
 struct RestoredCopy {
     std::filesystem::path settings_file;
@@ -24,7 +24,7 @@ struct RestoredCopy {
 std::string own_place(Gateway& gateway) {
     const std::string machine = tools::try_read_file("/etc/machine-id").value_or("");
     const std::string file = weakly_canonical(gateway.state<RestoredCopy>().settings_file);
-    return sha256(fmt::format("{}\n{}\n{}", machine, host_name(), file)).hex().substr(0, 16) + " ";
+    return sha256(fmt::format("{}\n{}\n{}", machine, host_name(), file)).hex().substr(0, 16);
 }
 
 }  // namespace
@@ -60,25 +60,26 @@ void note_own_place(Gateway& gateway) {
     const std::string own = own_place(gateway);
     Database& db = gateway.db();
     db.transaction([&] {
-        db.lock(places_mark);
-        if (const std::string all = gateway.marked(places_mark).value_or(""); !all.contains(own)) {
-            const std::size_t kept = db.is_postgresql() ? places_max : 1;
-            gateway.mark(places_mark, (own + all).substr(0, kept * own.size()));
+        db.lock(places_mark.name());
+        if (WordList all = places_mark.read_or_default(db); !contains(all, own)) {
+            all.insert(all.begin(), own);
+            all.resize(db.is_postgresql() ? std::min(all.size(), places_max) : 1);
+            places_mark.write(db, all);
         }
     });
 }
 
 void hold_copy_if_moved(Gateway& gateway) {
-    const auto places = gateway.marked(places_mark);
+    const auto places = places_mark.read(gateway.db());
     const bool is_careful = gateway.state<RestoredCopy>().is_careful;
-    if (is_careful && places && !places->contains(own_place(gateway))) {
-        gateway.mark(unconfirmed_copy_mark, "1");
+    if (is_careful && places && !contains(*places, own_place(gateway))) {
+        unconfirmed_copy_mark.set(gateway.db());
     }
 }
 
 bool is_unconfirmed_copy(Gateway& gateway) {
     auto& copy = gateway.state<RestoredCopy>();
-    if (copy.may_wait && (!copy.is_careful || gateway.marked(unconfirmed_copy_mark) != "1")) {
+    if (copy.may_wait && (!copy.is_careful || !unconfirmed_copy_mark.is_set(gateway.db()))) {
         copy.may_wait = false;
     }
     return copy.may_wait;
@@ -97,9 +98,9 @@ void need_real_gateway(Gateway& gateway) {
 }
 
 bool confirm_copy(Gateway& gateway) {
-    const bool has_waited = gateway.marked(unconfirmed_copy_mark) == "1";
+    const bool has_waited = unconfirmed_copy_mark.is_set(gateway.db());
     if (has_waited) {
-        gateway.mark(unconfirmed_copy_mark, "");
+        unconfirmed_copy_mark.set(gateway.db(), false);
     }
     return has_waited;
 }

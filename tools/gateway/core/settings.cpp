@@ -300,22 +300,23 @@ void Gateway::choose_secrets() {
             }
         };
     const auto& [secret, token_secret] = state<SecretFiles>();
-    const auto secret_mark = marked("secret");
+    const auto secret_check = secret_mark.read(*db_);
     choose(secret, core_->secret, secret.likeliest(), [&] {
-        return secret_mark == mac({"check"});
+        return secret_check == mac({"check"});
     });
     if (!token_secret) {
         core_->token_secret = mac({"tokens"});
         return;
     }
     // A database with only the first mark is from a release that signed with the literal value.
-    const auto token_mark = marked("token_secret");
-    const auto is_marked = [&] { return token_mark == token_mac({"check"}); };
+    const Mark<std::string> token_mark{"token_secret"};
+    const auto token_check = token_mark.read(*db_);
+    const auto is_marked = [&] { return token_check == token_mac({"check"}); };
     const Bytes& usual =
-        secret_mark && !token_mark ? token_secret->literal() : token_secret->likeliest();
+        secret_check && !token_check ? token_secret->literal() : token_secret->likeliest();
     choose(*token_secret, core_->token_secret, usual, is_marked);
     if (!is_marked()) {
-        mark("token_secret", token_mac({"check"}));
+        token_mark.write(*db_, token_mac({"check"}));
     }
 }
 

@@ -25,8 +25,8 @@ constexpr TimeS runs_between_comparisons = 5;  // a 0.4.0 node reads all batches
 constexpr std::size_t probed_grants_max = 100;
 constexpr std::ptrdiff_t alarm_ranges_max = 100;  // the command must fit into a chat message
 
-constexpr std::string_view grant_run_mark = "grants.run";
-constexpr std::string_view grant_list_mark = "grants.list";
+const Mark<TimeS> grant_run_mark{"grants.run"};
+const Mark<TimeS> grant_list_mark{"grants.list"};
 
 constexpr std::string_view grant_statement =
     "赠送方的网关按其业务系统的请求发放这些积分，未经人工检查。\n"
@@ -375,7 +375,7 @@ bool GrantRun::send(bool with_lists) try {
             throw Revoked{};
         }
         if (grants.back().integer("is_listed") == 1) {
-            gateway_.mark(grant_list_mark, std::to_string(now()));
+            grant_list_mark.write(gateway_.db(), now());
         }
     };
     const Completion completion{"grants.submitted", json_object({{"id", batch.id}})};
@@ -465,7 +465,7 @@ void add_grant_jobs(Gateway& gateway) {
                 {"grants_held", "grants_need_person", "grants_over_budget", "grants_refused"},
                 [&] { GrantRun(gateway, setup.terms(gateway, 0)).run(); }
             );
-            gateway.mark(grant_run_mark, std::to_string(now()));
+            grant_run_mark.write(gateway.db(), now());
         }
     });
 }

@@ -13,9 +13,9 @@ namespace tanji::gateway {
 namespace {
 
 constexpr TimeS grant_day_s = 86'400;
-constexpr std::string_view grant_comparison_mark = "grants.compared";
+const Mark<TimeS> grant_comparison_mark{"grants.compared"};
 // Retention may have deleted the rows of batches that were sent before this time.
-constexpr std::string_view grant_retention_mark = "grants.deleted";
+const Mark<TimeS> grant_retention_mark{"grants.deleted"};
 
 // --- Settling ---
 
@@ -134,7 +134,7 @@ private:
         };
         each_batch_since(gateway_, "provider=" + gateway_.member(), since, take);
         if (!gateway_.is_stopping()) {
-            gateway_.mark(grant_comparison_mark, std::to_string(began));
+            grant_comparison_mark.write(gateway_.db(), began);
         }
     }
 
@@ -382,7 +382,7 @@ void delete_old_grants(Gateway& gateway) {
     const Day days = gateway.state<GrantSetup>().terms(gateway)->kept_days + 1;
     const TimeS before = now() - days * grant_day_s;
     if (before > grant_time_marked(gateway, grant_retention_mark)) {
-        gateway.mark(grant_retention_mark, std::to_string(before));
+        grant_retention_mark.write(db, before);
     }
     delete_grant_batches_before(db, before);
     while (!gateway.is_stopping() && delete_page_of_grants(db, before)) {

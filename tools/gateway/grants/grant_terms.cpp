@@ -163,12 +163,12 @@ bool GrantSetup::is_own(const client::Batch& batch) const {
     return batch.id == batch_id(time, required_text(batch.header, "records_root"));
 }
 
-TimeS grant_time_marked(Gateway& gateway, std::string_view mark) {
-    const TimeS time = parse_amount(gateway.marked(mark).value_or("")).value_or(0);
+TimeS grant_time_marked(Gateway& gateway, const Mark<TimeS>& mark) {
+    const TimeS time = mark.read_or_default(gateway.db());
     return time > now() + clock_tolerance_ms / ms_per_s ? 0 : time;
 }
 
-bool has_elapsed(Gateway& gateway, std::string_view mark, TimeS seconds) {
+bool has_elapsed(Gateway& gateway, const Mark<TimeS>& mark, TimeS seconds) {
     return std::abs(now() - grant_time_marked(gateway, mark)) >= seconds;
 }
 

@@ -195,7 +195,7 @@ void check_grant_setup(Gateway& gateway, const std::filesystem::path& secret_fil
     GrantSetup& setup = gateway.state<GrantSetup>();
     setup.secret = tools::read_secret_file(secret_file).likeliest();
     const std::string check = setup.tag("gateway.check", "");
-    if (gateway.mark_if_absent("grants.secret", check) != check) {
+    if (Mark<std::string>("grants.secret").write_if_absent(gateway.db(), check) != check) {
         tools::fail(
             tools::Cause::usage,
             tr("the database was made with another `grants.secret`: restore that file")

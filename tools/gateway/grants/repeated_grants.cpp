@@ -8,22 +8,18 @@ namespace tanji::gateway {
 namespace {
 
 // Around the last loss of database or ledger, staff cannot tell which lists have survived.
-constexpr std::string_view doubt_from_mark = "grants.doubt_from";
-constexpr std::string_view doubt_until_mark = "grants.doubt_until";
+const Mark<TimeS> doubt_from_mark{"grants.doubt_from"};
+const Mark<TimeS> doubt_until_mark{"grants.doubt_until"};
 constexpr TimeS doubt_margin_s = 86'400;
 constexpr TimeS repeats_recognised_s = TimeS{deed_days_max} * 86'400;
 
-TimeS doubt_marked(Gateway& gateway, std::string_view mark) {
-    return parse_amount(gateway.marked(mark).value_or("")).value_or(0);
-}
-
 void doubt_lists_since(Gateway& gateway, TimeS lost_from) {
     TimeS from = std::max<TimeS>(lost_from - doubt_margin_s, 0);
-    if (from <= doubt_marked(gateway, doubt_until_mark)) {
-        from = std::min(from, doubt_marked(gateway, doubt_from_mark));
+    if (from <= doubt_until_mark.read_or_default(gateway.db())) {
+        from = std::min(from, doubt_from_mark.read_or_default(gateway.db()));
     }
-    gateway.mark(doubt_from_mark, std::to_string(from));
-    gateway.mark(doubt_until_mark, std::to_string(now() + doubt_margin_s));
+    doubt_from_mark.write(gateway.db(), from);
+    doubt_until_mark.write(gateway.db(), now() + doubt_margin_s);
 }
 
 std::vector<Row> grants_to(Database& db, const std::string& recipient, TimeS from, TimeS until) {
@@ -70,8 +66,8 @@ std::string list_recipient(Gateway& gateway, const std::string& account, std::st
 std::map<std::string, std::string> repeats_in_list(
     Gateway& gateway, std::string_view list, Amount points, const std::set<std::string>& accounts
 ) {
-    const TimeS from = doubt_marked(gateway, doubt_from_mark);
-    const TimeS until = doubt_marked(gateway, doubt_until_mark);
+    const TimeS from = doubt_from_mark.read_or_default(gateway.db());
+    const TimeS until = doubt_until_mark.read_or_default(gateway.db());
     std::map<std::string, std::string> repeats;
     if (until < now() - repeats_recognised_s) {
         return repeats;

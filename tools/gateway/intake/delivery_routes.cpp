@@ -344,7 +344,7 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
         db.transaction([&] {
             lock_facts(db);
             if (accepts && changed.front().rows > 0) {
-                gateway.mark(delivery_mark, std::to_string(now()));
+                delivery_mark.write(db, now());
                 end_alarm(gateway, "no_rides");
             }
             need_delivery_approval(gateway, call, changed, preview, result.lowered > 0);

@@ -63,9 +63,9 @@ bool is_in_ride_files(Gateway& gateway, const RideRules& rules, const std::strin
         .has_value();
 }
 
-// This mark lists the senders that wait for a held delivery, each followed by a space.
-std::string senders_mark(facts::DeliveryId id) {
-    return fmt::format("rides.senders {}", id);
+// The senders that wait for a held delivery.
+Mark<WordList> senders_mark(facts::DeliveryId id) {
+    return Mark<WordList>("rides.senders").of(std::to_string(id));
 }
 
 class FileDelivery {
@@ -181,10 +181,11 @@ private:
     }
 
     void add_sender() {
-        const std::string mark = senders_mark(delivery_.id);
-        const std::string others = is_repeated_ ? gateway_.marked(mark).value_or("unknown ") : "";
-        if (!others.contains(file_.sender)) {
-            gateway_.mark(mark, others + file_.sender + ' ');
+        const Mark<WordList> mark = senders_mark(delivery_.id);
+        WordList senders = is_repeated_ ? mark.read(db_).value_or(WordList{"unknown"}) : WordList();
+        if (!contains(senders, file_.sender)) {
+            senders.push_back(file_.sender);
+            mark.write(db_, senders);
         }
     }
 
@@ -242,7 +243,7 @@ private:
                 );
             }
             if (delivery_.rows > 0 && !file_.is_held) {
-                gateway_.mark(delivery_mark, std::to_string(now()));
+                delivery_mark.write(db_, now());
                 end_alarm(gateway_, "no_rides");
             }
         });
@@ -370,9 +371,9 @@ private:
     // After a change of columns.number, a new file's cancellations miss the rides of earlier files,
     // and its corrections count beside them. A mark keeps the columns of each map.
     void check_numbering() {
-        const std::string mark = "rides.numbering ";
+        const Mark<std::string> mark{"rides.numbering"};
         const std::string columns = fmt::format("{}", fmt::join(rules_.map->number, ","));
-        gateway_.mark(mark + delivery_.map, columns);
+        mark.of(delivery_.map).write(db_, columns);
         if (is_repeated_ || delivery_.replaces != 0 || !delivery_.first_day ||
             !delivery_.last_day) {
             return;
@@ -384,7 +385,7 @@ private:
             {delivery_.scene, delivery_.map, *delivery_.first_day, *delivery_.last_day}
         );
         std::erase_if(earlier, [&](const DeliveryRow& each) {
-            return gateway_.marked(mark + each.map).value_or(columns) == columns;
+            return mark.of(each.map).read(db_).value_or(columns) == columns;
         });
         if (!earlier.empty()) {
             alarm(
@@ -514,9 +515,9 @@ void apply_deferred_reports(Gateway& gateway, facts::DeliveryId id) {
 }
 
 bool remove_sender(Gateway& gateway, facts::DeliveryId id, const std::string& sender) {
-    std::string senders = gateway.marked(senders_mark(id)).value_or("");
-    if (const std::size_t at = senders.find(sender); at != std::string::npos) {
-        gateway.mark(senders_mark(id), senders.erase(at, sender.size() + 1));
+    WordList senders = senders_mark(id).read_or_default(gateway.db());
+    if (std::erase(senders, sender) > 0) {
+        senders_mark(id).write(gateway.db(), senders);
     }
     return senders.empty();
 }

@@ -14,7 +14,6 @@
 #include <climits>
 #include <csignal>
 #include <fstream>
-#include <sstream>
 #include <utility>
 
 #include <fcntl.h>
@@ -52,13 +51,13 @@ bool ends_with_line(const std::filesystem::path& file) {
 // Whether a text file may be truncated. Many programs write no final newline, so a missing one is
 // suspicious only if the previous file had one.
 bool seems_cut_off(Gateway& gateway, const std::filesystem::path& file, bool ends_line) {
-    constexpr std::string_view mark = "rides.ends_line";
+    const FlagMark mark{"rides.ends_line", "yes", "no"};
     const std::string ending = lowercase(file.extension().string());
     if (ending != ".csv" && ending != ".tsv" && ending != ".txt") {
         return false;
     }
-    const bool did_before = gateway.marked(mark) == "yes";
-    gateway.mark(mark, ends_line ? "yes" : "no");
+    const bool did_before = mark.is_set(gateway.db());
+    mark.set(gateway.db(), ends_line);
     return did_before && !ends_line;
 }
 
@@ -152,17 +151,21 @@ std::string text_of_version(const InboxEntry& entry) {
     return fmt::format("{} {}", time.time_since_epoch().count(), size);
 }
 
-std::string postponed_mark(Gateway& gateway, const InboxEntry& entry) {
-    return "rides.postponed " + gateway.mac({"postponed", entry.name, text_of_version(entry)});
+Mark<facts::Stamp> postponed_mark(Gateway& gateway, const InboxEntry& entry) {
+    return Mark<facts::Stamp>("rides.postponed")
+        .of(gateway.mac({"postponed", entry.name, text_of_version(entry)}));
 }
 
-std::string outage_mark(Gateway& gateway, const InboxEntry& entry) {
-    return "rides.outage " + gateway.mac({"outage", entry.name, text_of_version(entry)});
+Mark<TimeS> outage_mark(Gateway& gateway, const InboxEntry& entry) {
+    return Mark<TimeS>("rides.outage")
+        .of(gateway.mac({"outage", entry.name, text_of_version(entry)}));
 }
 
-std::string map_mark(const std::string& scene) {
-    return "rides.inbox_map " + scene;
-}
+const Mark<std::string> inbox_map_mark{"rides.inbox_map"};  // by scene, a digest of its map
+
+using FirstSeen = std::map<std::string, TimeS>;  // by a digest of a file's name and version
+
+const Mark<FirstSeen, PairsFormat<FirstSeen>> first_seen_mark{"rides.uploads"};
 
 }  // namespace
 
@@ -174,9 +177,7 @@ void note_files_of_outage(Gateway& gateway, const LostPeriod& lost) try {
             const auto changed = std::chrono::file_clock::to_sys(entry.version.first);
             const TimeS written = changed.time_since_epoch() / std::chrono::seconds(1);
             const bool is_kept_time = written < lost.from - tools::day_s;
-            gateway.mark(
-                outage_mark(gateway, entry), std::to_string(is_kept_time ? lost.until : written)
-            );
+            outage_mark(gateway, entry).write(gateway.db(), is_kept_time ? lost.until : written);
         }
     }
 } catch (const std::filesystem::filesystem_error& error) {
@@ -266,9 +267,7 @@ void RideInbox::postpone(const InboxEntry& entry, const Message& cause) {
     changed_maps_.clear();  // so that kept files are offered again
     gateway_.db().transaction([&] {
         lock_facts(gateway_.db());
-        gateway_.mark_if_absent(
-            postponed_mark(gateway_, entry), std::to_string(take_stamps(gateway_))
-        );
+        postponed_mark(gateway_, entry).write_if_absent(gateway_.db(), take_stamps(gateway_));
     });
     const Message text =
         tr("{} waits, and will be read again: {}", redacted_file_name(entry.name), cause);
@@ -302,7 +301,7 @@ bool RideInbox::waits_for_unloaded(const InboxEntry& entry, Reading& reading) {
         if (!setup_.unloaded().contains(scene.key) || !match_name(scene, entry.name)) {
             continue;
         }
-        gateway_.mark(map_mark(scene.key), "unloaded");
+        inbox_map_mark.of(scene.key).write(gateway_.db(), "unloaded");
         reading.is_kept = true;
         const table::PackedFile packed(entry.path);
         if (std::ranges::all_of(packed.members(), [&](const std::string& member) {
@@ -321,10 +320,10 @@ void RideInbox::read_ready(std::vector<InboxEntry> ready) {
     changed_maps_.clear();
     for (const RideRulesPtr& rules : all) {
         const std::string map = gateway_.mac({"inbox map", rules->map_text});
-        if (const auto before = gateway_.marked(map_mark(rules->scene.key)); !before) {
-            gateway_.mark(map_mark(rules->scene.key), map);
+        if (const auto before = inbox_map_mark.of(rules->scene.key).read(gateway_.db()); !before) {
+            inbox_map_mark.of(rules->scene.key).write(gateway_.db(), map);
         } else if (*before != map) {
-            changed_maps_[map_mark(rules->scene.key)] = map;
+            changed_maps_[rules->scene.key] = map;
         }
     }
     std::erase_if(ready, [&](const auto& entry) { return entry.kept_at && changed_maps_.empty(); });
@@ -339,7 +338,7 @@ void RideInbox::read_ready(std::vector<InboxEntry> ready) {
     for (const RideRulesPtr& rules : all) {
         if (const auto fault = scene_fault(gateway_, rules->scene.key)) {
             stopped_[rules->scene.key] = *fault;
-            changed_maps_.erase(map_mark(rules->scene.key));
+            changed_maps_.erase(rules->scene.key);
             failed_at_ = now();
         }
     }
@@ -350,8 +349,8 @@ void RideInbox::read_ready(std::vector<InboxEntry> ready) {
         );
     });
     const auto mark_maps = [&] {
-        for (const auto& [mark, map] : std::exchange(changed_maps_, {})) {
-            gateway_.mark(mark, map);
+        for (const auto& [scene, map] : std::exchange(changed_maps_, {})) {
+            inbox_map_mark.of(scene).write(gateway_.db(), map);
         }
     };
     for (const InboxEntry& entry : ready) {
@@ -429,10 +428,10 @@ void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
     if (reading.is_unfinished) {
         return;
     }
-    const std::string stamp = gateway_.marked(postponed_mark(gateway_, entry)).value_or("");
-    const std::string written = gateway_.marked(outage_mark(gateway_, entry)).value_or("");
+    const facts::Stamp stamp = postponed_mark(gateway_, entry).read_or_default(gateway_.db());
+    const TimeS written = outage_mark(gateway_, entry).read_or_default(gateway_.db());
     const auto file_for = [&](const RideRules& rules) -> std::optional<IncomingFile> {
-        if (entry.kept_at && !changed_maps_.contains(map_mark(rules.scene.key))) {
+        if (entry.kept_at && !changed_maps_.contains(rules.scene.key)) {
             reading.is_kept = true;
             return std::nullopt;
         }
@@ -443,8 +442,8 @@ void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
             .mismatch = mismatch.detail,
             .is_complete = [&entry] { return is_unchanged(entry); },
             .kept_at = entry.kept_at,
-            .stamp = parse_int<facts::Stamp>(stamp).value_or(0),
-            .written = parse_int<TimeS>(written).value_or(0),
+            .stamp = stamp,
+            .written = written,
         };
     };
     for (const FileResult& result : deliver_members(gateway_, packed, members, file_for)) {
@@ -521,19 +520,13 @@ void RideInbox::report_staying(const InboxEntry& entry, const std::error_code& e
 // Neither are sub-folders, unless a scene has patterns.
 void RideInbox::sweep() {
     using Kind = InboxEntry::Kind;
-    constexpr std::string_view mark = "rides.uploads";
     swept_at_ = now();
-    std::map<std::string, TimeS> seen;
-    const std::string before = gateway_.marked(mark).value_or("");
-    std::istringstream lines(before);
-    for (std::pair<std::string, TimeS> line; lines >> line.first >> line.second;) {
-        seen.insert(line);
-    }
-    std::string waiting;
+    const FirstSeen before = first_seen_mark.read_or_default(gateway_.db());
+    FirstSeen waiting;
     const auto age_of = [&](const InboxEntry& entry, const std::string& version) {
         const std::string key = gateway_.mac({"upload", entry.name, version});
-        const TimeS since = std::min(seen.try_emplace(key, now()).first->second, now());
-        waiting += fmt::format("{} {}\n", key, since);
+        const TimeS since = before.contains(key) ? std::min(before.at(key), now()) : now();
+        waiting[key] = since;
         return now() - since;
     };
     const bool has_patterns = setup_.settings.has_patterns();
@@ -589,7 +582,7 @@ void RideInbox::sweep() {
         end_alarms_before(gateway_, "file_stays", swept_at_);
     }
     if (waiting != before) {
-        gateway_.mark(mark, waiting);
+        first_seen_mark.write(gateway_.db(), waiting);
     }
 }
 

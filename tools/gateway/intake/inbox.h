@@ -58,8 +58,8 @@ private:
     RideSetup& setup_;
     std::map<std::filesystem::path, Watched> watched_;
     std::map<std::filesystem::path, int> evidence_uses_;  // by files that are not yet read
-    std::map<std::string, std::string> changed_maps_;     // marks to set once kept files are read
-    std::map<std::string, Message> stopped_;              // the scenes whose files wait, and why
+    std::map<std::string, std::string> changed_maps_;  // by scene; stored once kept files are read
+    std::map<std::string, Message> stopped_;           // the scenes whose files wait, and why
     std::deque<std::string> unchecked_;  // the latest files that were read without a checksum
     TimeS swept_at_ = 0;
     TimeS failed_at_ = 0;       // a file had to wait

@@ -320,7 +320,7 @@ Json take_rides(Gateway& gateway, Call& call) try {
         for (const auto& [result, rides_with_it] : counters) {
             count_result(gateway, result, rides_with_it);
         }
-        gateway.mark(delivery_mark, std::to_string(now()));
+        delivery_mark.write(db, now());
         end_alarm(gateway, "no_rides");
     });
     std::vector<Json> errors;

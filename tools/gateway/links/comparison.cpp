@@ -32,21 +32,17 @@ constexpr TimeS endings_grace_s = 120;       // for a restart of the peer
 constexpr TimeS endings_overlap_s = 86'400;  // for its clock
 
 // Set once an operator has accepted that this database replaces a lost one.
-constexpr std::string_view loss_confirmed_mark = "links.loss_confirmed";
+const FlagMark loss_confirmed_mark{"links.loss_confirmed"};
 
 // When the last complete comparison with the peer began. A restore takes this mark back too, and
 // finishing the recovery sets it to `compare_all`.
-std::string compared_mark(const std::string& peer) {
-    return "links.compared " + peer;
-}
-constexpr std::string_view compare_all = "0";
+const Mark<TimeS> compared_mark{"links.compared"};
+constexpr TimeS compare_all = 0;
 // The same after a succession, which confirms no loss.
-constexpr std::string_view compare_anew = "1";
+constexpr TimeS compare_anew = 1;
 
 // How many of the peer's live links the last comparison lacked, and has not ended.
-std::string lacking_mark(const std::string& peer) {
-    return "links.lacking " + peer;
-}
+const Mark<std::size_t> lacking_mark{"links.lacking"};
 
 // `pattern` has {0} in place of the side's table.
 std::string in_table(LinkSide side, std::string_view pattern) {
@@ -61,7 +57,7 @@ struct PeerReports {
 };
 
 bool has_reported(Gateway& gateway, const std::string& peer) {
-    if (gateway.marked(compared_mark(peer)) == compare_anew) {
+    if (compared_mark.of(peer).read(gateway.db()) == compare_anew) {
         return false;
     }
     auto& reports = gateway.state<PeerReports>();
@@ -223,7 +219,7 @@ public:
     LinkComparison(Gateway& gateway, std::string peer)
         : gateway_(gateway),
           peer_(std::move(peer)),
-          mark_(gateway.marked(compared_mark(peer_))),
+          mark_(compared_mark.of(peer_).read(gateway.db())),
           was_confirmed_(is_loss_confirmed()) {}
 
     // Returns whether the peer has reported all its links.
@@ -231,7 +227,7 @@ public:
         const bool is_complete =
             std::ranges::all_of(link_sides, [&](LinkSide side) { return compare(side); });
         if (is_complete || lacking_ > 0) {
-            gateway_.mark(lacking_mark(peer_), std::to_string(lacking_));
+            lacking_mark.of(peer_).write(gateway_.db(), lacking_);
         }
         if (is_complete) {
             finish();
@@ -244,7 +240,8 @@ private:
 
     // Whether a person has finished a recovery since the last complete comparison.
     bool is_loss_confirmed() const {
-        return gateway_.marked(compared_mark(peer_)) == compare_all && !recovery_hold(gateway_);
+        return compared_mark.of(peer_).read(gateway_.db()) == compare_all &&
+               !recovery_hold(gateway_);
     }
 
     // A peer that has lost its role must still report the endings of the links that it has.
@@ -256,8 +253,7 @@ private:
             )) {
             return true;
         }
-        const TimeS compared =
-            parse_int<TimeS>(mark_.value_or("")).value_or(watched_since(gateway_));
+        const TimeS compared = mark_.value_or(watched_since(gateway_));
         const TimeS from =
             std::clamp<TimeS>(compared - endings_overlap_s, 0, began_ - endings_repeat_s);
         for (Json after = json_object({{"changed", from}}); may_continue();) {
@@ -438,9 +434,9 @@ private:
         gateway_.db().transaction([&] {
             gateway_.db().lock("links compared");
             // Otherwise a recovery has begun or ended meanwhile.
-            if (gateway_.marked(compared_mark(peer_)) == mark_ &&
+            if (compared_mark.of(peer_).read(gateway_.db()) == mark_ &&
                 is_loss_confirmed() == was_confirmed_) {
-                gateway_.mark(compared_mark(peer_), std::to_string(began_));
+                compared_mark.of(peer_).write(gateway_.db(), began_);
             }
         });
         end_alarm(gateway_, "endings_unknown", peer_);
@@ -453,7 +449,7 @@ private:
 
     Gateway& gateway_;
     std::string peer_;
-    std::optional<std::string> mark_;  // its compared_mark() at the start
+    std::optional<TimeS> mark_;  // its compared_mark at the start
     bool was_confirmed_;
     TimeS began_ = now();
     Clock::time_point progressed_ = Clock::now();
@@ -481,7 +477,7 @@ void fetch_missing_endings(Gateway& gateway) {
             continue;
         }
         const bool is_overdue = take_expired_grace(gateway, peer);
-        const bool is_reset = gateway.marked(compared_mark(peer)) == compare_all;
+        const bool is_reset = compared_mark.of(peer).read(gateway.db()) == compare_all;
         if (!resumes && !is_overdue && !is_reset && has_reported(gateway, peer)) {
             continue;
         }
@@ -525,10 +521,10 @@ void confirm_lost_links(Gateway& gateway) {
     }
     gateway.db().lock("links compared");
     if (lost->from == 0) {
-        gateway.mark(loss_confirmed_mark, "1");
+        loss_confirmed_mark.set(gateway.db());
     }
     for (const std::string& peer : gateway.outbox().peers()) {
-        gateway.mark(compared_mark(peer), compare_all);
+        compared_mark.of(peer).write(gateway.db(), compare_all);
     }
 }
 
@@ -537,7 +533,7 @@ void report_lost_links(Gateway& gateway, RecoveryReport& report) {
     if (!lost || (!gateway.has("rides") && !gateway.has("wallet"))) {
         return;
     }
-    if (lost->from == 0 && !gateway.marked(loss_confirmed_mark)) {
+    if (lost->from == 0 && !loss_confirmed_mark.is_set(gateway.db())) {
         report.waiting.push_back(tr(
             "the ending of all earlier links between riders' cards and accounts, because this "
             "database is new and has none. If you have a backup, restore it instead of finishing"
@@ -545,10 +541,8 @@ void report_lost_links(Gateway& gateway, RecoveryReport& report) {
     }
     bool may_end_links = false;
     for (const std::string& peer : gateway.outbox().peers()) {
-        const TimeS compared =
-            parse_int<TimeS>(gateway.marked(compared_mark(peer)).value_or("")).value_or(0);
-        if (const std::string count = gateway.marked(lacking_mark(peer)).value_or("0");
-            count != "0") {
+        const TimeS compared = compared_mark.of(peer).read_or_default(gateway.db());
+        if (const auto count = lacking_mark.of(peer).read_or_default(gateway.db()); count != 0) {
             report.waiting.push_back(
                 tr("removing at least {} links between a rider's card and account, which this "
                    "database has lost for good. When you finish, the gateway of the member “{}” "
@@ -596,7 +590,7 @@ void report_lost_links(Gateway& gateway, RecoveryReport& report) {
 }  // namespace
 
 bool has_untold_losses(Gateway& gateway, const std::string& peer) {
-    return recovery_hold(gateway) || gateway.marked(compared_mark(peer)) == compare_all;
+    return recovery_hold(gateway) || compared_mark.of(peer).read(gateway.db()) == compare_all;
 }
 
 void compare_links_with(Gateway& gateway, const std::string& peer) {
@@ -606,8 +600,8 @@ void compare_links_with(Gateway& gateway, const std::string& peer) {
 void request_full_comparison(Gateway& gateway, const std::string& peer) {
     gateway.db().lock("links compared");
     // Without a mark, the first comparison is still due.
-    if (gateway.marked(compared_mark(peer)).value_or(std::string(compare_all)) != compare_all) {
-        gateway.mark(compared_mark(peer), compare_anew);
+    if (compared_mark.of(peer).read(gateway.db()).value_or(compare_all) != compare_all) {
+        compared_mark.of(peer).write(gateway.db(), compare_anew);
     }
 }
 

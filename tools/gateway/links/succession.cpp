@@ -93,10 +93,10 @@ Json take_succession(Gateway& gateway, const PeerCall& call) {
     in.finish();
     const bool is_successor = read_predecessors(gateway).contains(former);
     if (is_successor && have_moved) {
-        const std::string mark = fmt::format("links.succession {} {}", call.from, former);
+        const FlagMark mark(fmt::format("links.succession {} {}", call.from, former));
         gateway.db().transaction([&] {
-            if (!gateway.marked(mark)) {
-                gateway.mark(mark, "1");
+            if (!mark.is_set(gateway.db())) {
+                mark.set(gateway.db());
                 request_full_comparison(gateway, call.from);
             }
         });

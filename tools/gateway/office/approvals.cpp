@@ -13,17 +13,16 @@ struct ApprovalNeeded {
     NewCase fields;
 };
 
-constexpr std::string_view restored_cases_mark = "office.restored_cases";
+const Mark<std::int64_t> restored_cases_mark{"office.restored_cases"};
 
 // Requests up to this case wait, because a restore may have undone their approval or rejection.
 std::int64_t last_held_case(Gateway& gateway) {
-    const auto mark = recovery_hold(gateway) ? gateway.marked(restored_cases_mark) : std::nullopt;
-    return parse_int<std::int64_t>(mark.value_or("")).value_or(0);
+    return recovery_hold(gateway) ? restored_cases_mark.read_or_default(gateway.db()) : 0;
 }
 
 void hold_requests(Gateway& gateway, const LostPeriod& /*lost*/) {
     const auto last = gateway.db().one("SELECT MAX(id) AS id FROM cases");
-    gateway.mark(restored_cases_mark, std::to_string(last.value().integer("id")));
+    restored_cases_mark.write(gateway.db(), last.value().integer("id"));
 }
 
 void report_held_requests(Gateway& gateway, RecoveryReport& report) {

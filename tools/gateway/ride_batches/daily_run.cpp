@@ -443,8 +443,8 @@ bool RideRun::needs_new_plan(const Answer& refusal, const RideGroup& group) {
         return false;
     }
     const std::string& ref = evaluator_->documents(group.documents).methodology->ref;
-    if (!gateway_.marked(withdrawal_mark(ref))) {
-        gateway_.mark(withdrawal_mark(ref), "");
+    if (!withdrawal_mark(ref).is_set(gateway_.db())) {
+        withdrawal_mark(ref).set(gateway_.db());
         gateway_.state<RideSetup>().invalidate();
     }
     // A second refusal of that version is an alarm, once the rules are up to date.

@@ -16,7 +16,7 @@ namespace tanji::gateway {
 namespace {
 
 // Unknown batches from before this time were checked for a gateway's signature.
-constexpr std::string_view compared_rides_mark = "rides.compared";
+const Mark<TimeS> compared_rides_mark{"rides.compared"};
 
 bool was_issued(std::string_view state) {
     return state == "issued" || state == "revoked";
@@ -133,7 +133,9 @@ public:
                 }
             }
         }
-        compared_ = std::max({since_, watched_since(gateway) + 1, time_in(compared_rides_mark)});
+        compared_ =
+            std::max({since_, watched_since(gateway) + 1, compared_rides_mark.read_or_default(db_)}
+            );
     }
 
     void run() {
@@ -145,17 +147,13 @@ public:
             follow(batch);
             newest = std::max(newest, submitted_s(batch));
         }
-        gateway_.mark(compared_rides_mark, std::to_string(std::min(newest, now())));
-        if (const TimeS last_entry = time_in(lost_entry_mark); last_entry != 0) {
+        compared_rides_mark.write(db_, std::min(newest, now()));
+        if (const TimeS last_entry = lost_entry_mark.read_or_default(db_); last_entry != 0) {
             complete_holds(last_entry);
         }
     }
 
 private:
-    TimeS time_in(std::string_view mark) {
-        return parse_amount(gateway_.marked(mark).value_or("")).value_or(0);
-    }
-
     // What a batch may need. `row` is its row in `ride_batches`.
     bool may_be_lost(const client::Batch& batch, const std::optional<Row>& row) const {
         return !row && first_due_.contains(slug_of(batch.methodology)) &&
@@ -265,7 +263,7 @@ private:
                 next = review_page_of_holds(db_, after);
             });
         }
-        gateway_.mark(lost_entry_mark, "");
+        lost_entry_mark.clear(db_);
     }
 
     Gateway& gateway_;

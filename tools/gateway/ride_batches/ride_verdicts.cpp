@@ -279,8 +279,8 @@ void commit_lost_entry(
         found_lost_entry(gateway, time);
         lock_facts(db);
         doubt_rides(db, time, adopt());
-        const TimeS newest = parse_amount(gateway.marked(lost_entry_mark).value_or("")).value_or(0);
-        gateway.mark(lost_entry_mark, std::to_string(std::max(newest, time)));
+        const TimeS newest = lost_entry_mark.read_or_default(db);
+        lost_entry_mark.write(db, std::max(newest, time));
     });
 }
 

@@ -26,7 +26,7 @@ void commit_lost_entry(
     Gateway& gateway, TimeS time, const std::function<std::vector<LostChange>()>& adopt
 );
 // The time of the newest such entry, until a reconciliation has reviewed all holds.
-inline constexpr std::string_view lost_entry_mark = "rides.lost";
+inline const Mark<TimeS> lost_entry_mark{"rides.lost"};
 
 // A batch's `erased` or `released`. Empty if the node has pruned the records, and so omits the
 // list.

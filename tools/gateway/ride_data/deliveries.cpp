@@ -8,13 +8,15 @@
 namespace tanji::gateway {
 namespace {
 
+const Mark<facts::Stamp> next_stamp_mark{"rides.stamp"};
+const Mark<std::int64_t> next_delivery_mark{"rides.delivery"};
+
 // Adds to a mark that is at least `min`, and returns its value before.
 std::int64_t advance_mark(
-    Gateway& gateway, std::string_view name, std::int64_t min, std::int64_t step
+    Gateway& gateway, const Mark<std::int64_t>& mark, std::int64_t min, std::int64_t step
 ) {
-    const std::int64_t next =
-        std::max(min, parse_int<std::int64_t>(gateway.marked(name).value_or("")).value_or(0));
-    gateway.mark(name, std::to_string(next + step));
+    const std::int64_t next = std::max(min, mark.read_or_default(gateway.db()));
+    mark.write(gateway.db(), next + step);
     return next;
 }
 
@@ -65,11 +67,13 @@ void with_deliveries_locked(Database& db, const std::function<void()>& work) {
 }
 
 facts::Stamp take_stamps(Gateway& gateway, std::int64_t count) {
-    return advance_mark(gateway, "rides.stamp", clock_ms() * (stamps_per_s / ms_per_s), 2 * count);
+    return advance_mark(
+        gateway, next_stamp_mark, clock_ms() * (stamps_per_s / ms_per_s), 2 * count
+    );
 }
 
 void insert_delivery(Gateway& gateway, DeliveryRow& delivery) {
-    delivery.id = static_cast<facts::DeliveryId>(advance_mark(gateway, "rides.delivery", 1, 1));
+    delivery.id = static_cast<facts::DeliveryId>(advance_mark(gateway, next_delivery_mark, 1, 1));
     delivery.arrived = now();
     gateway.db().run(
         "INSERT INTO deliveries (id, scene, name, name_key, fingerprint, map, arrived, as_of,"

@@ -17,11 +17,11 @@ namespace {
 using facts::AccountDay;
 using facts::Fact;
 
-constexpr std::string_view facts_floor_mark = "rides.floor";
+const Mark<Day> facts_floor_mark{"rides.floor"};
 
 // The first day whose facts are still kept.
 Day facts_floor(Gateway& gateway) {
-    return parse_amount(gateway.marked(facts_floor_mark).value_or("")).value_or(0);
+    return facts_floor_mark.read_or_default(gateway.db());
 }
 
 std::pair<TimeS, std::size_t> key_of_fact(const Fact& fact) {
@@ -557,7 +557,7 @@ void delete_old_facts(Gateway& gateway, Day day) {
             db.transaction([&] {
                 lock_facts(db);
                 // The floor never falls, because a longer retention period restores no fact.
-                gateway.mark(facts_floor_mark, std::to_string(std::max(facts_floor(gateway), day)));
+                facts_floor_mark.write(db, std::max(facts_floor(gateway), day));
                 deleted = delete_page();
             });
         }

@@ -22,15 +22,15 @@ namespace {
 using facts::Fact;
 using Standing = facts::Statement::Standing;
 
-// Each has a stamp. The second is empty while a recovery is open.
-constexpr std::string_view repeats_began_mark = "rides.repeats_began";
-constexpr std::string_view repeats_ended_mark = "rides.repeats_ended";
+// The second is cleared while a recovery is open.
+const Mark<facts::Stamp> repeats_began_mark{"rides.repeats_began"};
+const Mark<facts::Stamp> repeats_ended_mark{"rides.repeats_ended"};
 
 // For so long after a link is resumed, the provider may be delivering its rides again.
 constexpr TimeS resumed_repeats_s = 7 * tools::day_s;
 
-std::string present_stamp_text() {
-    return std::to_string(clock_ms() * (stamps_per_s / ms_per_s));
+facts::Stamp present_stamp() {
+    return clock_ms() * (stamps_per_s / ms_per_s);
 }
 
 // The backup's statements are older than this.
@@ -41,29 +41,25 @@ facts::Stamp stamp_after(const LostValues& lost) {
 }  // namespace
 
 void begin_repeats(Gateway& gateway) {
-    if (gateway.marked(repeats_ended_mark) != "") {
-        gateway.mark(repeats_began_mark, present_stamp_text());
-        gateway.mark(repeats_ended_mark, "");
+    if (!repeats_ended_mark.is_cleared(gateway.db())) {
+        repeats_began_mark.write(gateway.db(), present_stamp());
+        repeats_ended_mark.clear(gateway.db());
     }
 }
 
 void end_repeats(Gateway& gateway) {
     if (open_restore(gateway)) {
-        gateway.mark(repeats_ended_mark, present_stamp_text());
+        repeats_ended_mark.write(gateway.db(), present_stamp());
     }
 }
 
 const FactPage::RepeatPeriod& FactPage::repeat_period() {
     if (!repeats_) {
         const TimeS detected = last_restore(gateway_).value_or(LostPeriod()).until;
-        const auto stamp_in = [&](std::string_view mark) {
-            return parse_amount(gateway_.marked(mark).value_or(""))
-                .value_or(detected * stamps_per_s);
-        };
         repeats_ = RepeatPeriod{
             .detected = detected,
-            .since = stamp_in(repeats_began_mark),
-            .until = stamp_in(repeats_ended_mark),
+            .since = repeats_began_mark.read(gateway_.db()).value_or(detected * stamps_per_s),
+            .until = repeats_ended_mark.read(gateway_.db()).value_or(detected * stamps_per_s),
             .is_open = open_restore(gateway_).has_value(),
         };
     }

@@ -7,13 +7,15 @@
 #include <algorithm>
 #include <ranges>
 #include <set>
-#include <sstream>
 #include <utility>
 
 namespace tanji::gateway {
 namespace {
 
-constexpr std::string_view held_periods_mark = "rides.held_periods";
+// The first and last time of each lost batch whose records are pruned.
+using HeldPeriods = std::vector<std::pair<TimeS, TimeS>>;
+
+const Mark<HeldPeriods, PairsFormat<HeldPeriods>> held_periods_mark{"rides.held_periods"};
 
 std::string lost_digest(const std::string& values) {
     return values.empty() ? "#revoked" : concealed(values);
@@ -154,16 +156,6 @@ std::set<std::string> find_duplicates(Gateway& gateway, std::span<const DueRide>
     return duplicates;
 }
 
-// The first and last time of each lost batch whose records are pruned.
-std::vector<std::pair<TimeS, TimeS>> held_periods(Gateway& gateway) {
-    std::vector<std::pair<TimeS, TimeS>> periods;
-    std::istringstream times(gateway.marked(held_periods_mark).value_or(""));
-    for (TimeS first = 0, last = 0; times >> first >> last;) {
-        periods.emplace_back(first, last);
-    }
-    return periods;
-}
-
 }  // namespace
 
 bool LostValues::has(const std::string& values) const {
@@ -208,15 +200,16 @@ void doubt_skipped_rides(Gateway& gateway, TimeS last_entry) {
 
 void hold_rides_between(Gateway& gateway, TimeS first, TimeS last) {
     if (is_careful(gateway)) {
-        const std::string earlier = gateway.marked(held_periods_mark).value_or("");
-        gateway.mark(held_periods_mark, fmt::format("{} {} {}", earlier, first, last));
+        HeldPeriods periods = held_periods_mark.read_or_default(gateway.db());
+        periods.emplace_back(first, last);
+        held_periods_mark.write(gateway.db(), periods);
         gateway.db().run("UPDATE ride_holds SET is_released = 0 WHERE is_released = 1");
     }
 }
 
 bool may_hold_rides(Gateway& gateway) {
     return recovery_hold(gateway) || has_ride_holds(gateway.db()) ||
-           gateway.marked(held_periods_mark);
+           held_periods_mark.read(gateway.db());
 }
 
 void review_ride_holds(
@@ -310,7 +303,7 @@ std::map<std::string, RideHold> held_rides(Gateway& gateway, std::span<const Due
         duplicates = find_duplicates(gateway, due);
     }
     const std::optional<LostPeriod> open = recovery_hold(gateway);
-    for (const auto& [first, last] : held_periods(gateway)) {
+    for (const auto& [first, last] : held_periods_mark.read_or_default(db)) {
         for (const DueRide& ride : due) {
             if (ride.wanted && ride.wanted != ride.counted && ride.ended >= first &&
                 ride.ended <= last) {

@@ -28,14 +28,12 @@ const tools::BuiltinMap* builtin_map_of(const SceneSettings& scene) {
 }
 
 // This mark has the text with which the scene's map last loaded.
-std::string valid_map_mark(const SceneSettings& scene) {
-    return fmt::format("rides.valid_map {} {}", scene.key, scene.map.filename().string());
+Mark<std::string> valid_map_mark(const SceneSettings& scene) {
+    return Mark<std::string>("rides.valid_map").of(scene.key).of(scene.map.filename().string());
 }
 
-// The same under any file name.
-std::string last_map_mark(const SceneSettings& scene) {
-    return "rides.last_map " + scene.key;
-}
+// The same by scene, under any file name.
+const Mark<std::string> last_map_mark{"rides.last_map"};
 
 void load_ride_map(
     Gateway& gateway, const SceneSettings& settings, tools::Remote& remote, RideRules& rules
@@ -82,7 +80,7 @@ void load_ride_map(
         return !each.covers(region) || !each.discounts_ppm.contains(rules.import.quality);
     });
     for (const ledger::Methodology& each : rules.versions) {
-        if (gateway.marked(withdrawal_mark(each.ref))) {
+        if (withdrawal_mark(each.ref).is_set(gateway.db())) {
             rules.withdrawn.insert(each.ref);
         }
     }
@@ -225,8 +223,8 @@ RideRulesPtr RideSetup::rules(Gateway& gateway, const std::string& scene) {
         held = load_ride_rules(gateway, of_scene, text);
         const RideRulesPtr before = std::exchange(last_valid_[scene], held);
         if (!before || before->map_text != text) {
-            gateway.mark(valid_map_mark(of_scene), text);
-            gateway.mark(last_map_mark(of_scene), text);
+            valid_map_mark(of_scene).write(gateway.db(), text);
+            last_map_mark.of(of_scene.key).write(gateway.db(), text);
         }
     }
     return held;
@@ -244,8 +242,8 @@ std::vector<RideRulesPtr> RideSetup::all_rules(Gateway& gateway) {
         }
         if (!last_valid_.contains(scene.key) && !unloaded_.contains(scene.key)) {
             const bool has_others = unloaded_.size() + 1 < settings.scenes.size();
-            auto text = gateway.marked(valid_map_mark(scene));
-            text = !text && has_others ? gateway.marked(last_map_mark(scene)) : text;
+            auto text = valid_map_mark(scene).read(gateway.db());
+            text = !text && has_others ? last_map_mark.of(scene.key).read(gateway.db()) : text;
             if (text) {
                 last_valid_[scene.key] = load_ride_rules(gateway, scene, *text);
             } else if (has_others) {
@@ -286,8 +284,8 @@ void RideSetup::invalidate() {
     rules_.clear();
 }
 
-std::string withdrawal_mark(const std::string& methodology) {
-    return "rides.withdrawn " + methodology;
+FlagMark withdrawal_mark(const std::string& methodology) {
+    return FlagMark("rides.withdrawn " + methodology, /*on=*/"", /*off=*/"0");
 }
 
 std::map<std::string, EarningPeriods> earning_periods(Gateway& gateway) {

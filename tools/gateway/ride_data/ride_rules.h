@@ -118,7 +118,7 @@ private:
 
 // Before rules 5, nodes do not list withdrawals. This mark records that the ledger has refused a
 // version, which then comes last.
-std::string withdrawal_mark(const std::string& methodology);
+FlagMark withdrawal_mark(const std::string& methodology);
 
 // By the keys of the scenes. REQUIRES: outside a transaction.
 std::map<std::string, EarningPeriods> earning_periods(Gateway& gateway);

@@ -81,9 +81,7 @@ LinkRides rides_of_link(Database& db, const std::string& link) {
             found.unsent_grams = ledger::sum_up(row.integer("micrograms")).grams;
         }
     }
-    if (const auto mark = db.one("SELECT value FROM marks WHERE name = $1", {delivery_mark})) {
-        found.last_delivery = parse_amount(mark->text("value")).value_or(0);
-    }
+    found.last_delivery = delivery_mark.read_or_default(db);
     return found;
 }
 

@@ -20,6 +20,7 @@
 
 #include "tools/gateway/core/batch_state.h"
 #include "tools/gateway/core/gateway.h"
+#include "tools/gateway/core/marks.h"
 
 #include <cstdint>
 #include <set>
@@ -47,8 +48,8 @@ RideState ride_state_of(const Row& row);
 // The schema steps of the part [rides], with the tables of ride_data and intake.
 std::vector<std::string_view> ride_schema();
 
-// The mark with the time at which rides last arrived.
-inline constexpr std::string_view delivery_mark = "rides.delivered";
+// When rides last arrived.
+inline const Mark<TimeS> delivery_mark{"rides.delivered"};
 
 using RecordIndexes = std::set<std::int64_t>;
 

@@ -143,7 +143,7 @@ void check_ride_supply(Gateway& gateway) {
     if (have_all_scenes_ended(gateway)) {
         return;
     }
-    const TimeS last = parse_amount(gateway.marked(delivery_mark).value_or("")).value_or(0);
+    const TimeS last = delivery_mark.read_or_default(gateway.db());
     const bool is_future = last > now() + clock_tolerance_ms / ms_per_s;
     if (now() - std::max(is_future ? 0 : last, gateway.since()) > tools::day_s) {
         gateway.alarm("no_rides", "", tr("no rides have arrived for more than 24 hours"));
@@ -180,14 +180,14 @@ void check_ride_supply(Gateway& gateway) {
 
 // Reports each delivery once, after later files have had two days to complete its meter days.
 void report_missing_readings(Gateway& gateway) {
-    constexpr std::string_view mark = "rides.readings_checked";
+    const Mark<TimeS> mark{"rides.readings_checked"};
     const TimeS until = now() - 2 * tools::day_s;
     const std::vector<DeliveryRow> found = find_deliveries(
         gateway.db(),
         "WHERE state = 'live' AND (arrived > $1 OR decided > $1) AND arrived <= $2 AND EXISTS"
         " (SELECT 1 FROM delivery_counts WHERE delivery = id AND outcome = 'readings_missing'"
         " AND n > 0) ORDER BY id",
-        {parse_amount(gateway.marked(mark).value_or("")).value_or(0), until}
+        {mark.read_or_default(gateway.db()), until}
     );
     if (!found.empty()) {
         const Message text =
@@ -197,7 +197,7 @@ void report_missing_readings(Gateway& gateway) {
                found.front().id);
         gateway.alarm("readings_missing", std::to_string(found.back().id), text);
     }
-    gateway.mark(mark, std::to_string(until));
+    mark.write(gateway.db(), until);
 }
 
 // REQUIRES: the verdicts were just followed.

@@ -14,7 +14,7 @@
 namespace tanji::gateway {
 namespace {
 
-constexpr std::string_view counted_mark = "rides.summary";
+const Mark<JsonValue> counted_mark{"rides.summary"};
 // A nightly file may be two hours late.
 constexpr TimeS provider_silence_s = TimeS{26} * 3'600;
 constexpr Day losses_reported_days = 30;
@@ -170,15 +170,16 @@ void count_for_summary(Gateway& gateway) {
         {"lost", lost},
         {"ended", have_all_scenes_ended(gateway)},
     });
-    gateway.mark(counted_mark, counted);
+    counted_mark.write(gateway.db(), counted);
 }
 
 Json summarise_rides(Gateway& gateway, std::vector<Json>& items) {
-    const JsonValue counted = json_of(gateway.marked(counted_mark).value_or(R"({"outcomes":{}})"));
+    const JsonValue counted =
+        counted_mark.read(gateway.db()).value_or(json_of(R"({"outcomes":{}})"));
     if (const JsonValue& rejects = member_of(counted, "rejects"); number_of(rejects, "count") > 0) {
         items.emplace_back(rejects);
     }
-    const TimeS last = parse_amount(gateway.marked(delivery_mark).value_or("")).value_or(0);
+    const TimeS last = delivery_mark.read_or_default(gateway.db());
     if (now() - std::max(last, gateway.since()) > provider_silence_s &&
         !flag_of(counted, "ended")) {
         items.push_back(TodayItem{"no_rides", gateway.member()}.add(last).json());

@@ -18,7 +18,7 @@ namespace tanji::gateway {
 namespace {
 
 // The log entry of the last sale that was counted.
-constexpr std::string_view sales_mark = "sales";
+const Mark<TreeSize> sales_mark{"sales"};
 constexpr std::size_t sale_reason_bytes = 64;
 constexpr std::size_t sale_invoice_bytes = 40;
 
@@ -227,9 +227,9 @@ Json reserve_at_counter(Gateway& gateway, Call& call) {
 void begin_sales(Gateway& gateway) {
     const std::uint64_t size = number_of(gateway.node().read("/v1/ledger"), "size");
     gateway.db().transaction([&] {
-        gateway.db().lock(sales_mark);
-        if (gateway.marked(sales_mark).value_or("").empty()) {
-            gateway.mark(sales_mark, std::to_string(size - 1));
+        gateway.db().lock(sales_mark.name());
+        if (!sales_mark.read(gateway.db())) {
+            sales_mark.write(gateway.db(), size - 1);
         }
     });
 }
@@ -250,26 +250,27 @@ void announce_sale(Gateway& gateway, const JsonValue& sale) {
 // Reads the ledger, so sales of the merchant's other tills count too.
 void follow_sales(Gateway& gateway) {
     reconcile_if_due(gateway, "shop");
-    std::string after = gateway.marked(sales_mark).value_or("");
-    if (after.empty()) {
+    std::optional<TreeSize> after = sales_mark.read(gateway.db());
+    if (!after) {
         return;
     }
     const auto read = std::bind_front(&NodeClient::read, &gateway.node());
-    tools::each_page(sales_after(gateway, after, 500), read, [&](const JsonValue::Array& sales) {
+    const std::string target = sales_after(gateway, std::to_string(*after), 500);
+    tools::each_page(target, read, [&](const JsonValue::Array& sales) {
         if (sales.empty()) {
             return !gateway.is_stopping();
         }
-        const std::string last = std::to_string(number_of(sales.back(), "leaf_index"));
+        const TreeSize last = number_of(sales.back(), "leaf_index");
         bool is_next_page = false;
         gateway.db().transaction([&] {
             // After a lost database session or a failover, the cursor may have moved.
-            gateway.db().lock(sales_mark);
-            is_next_page = gateway.marked(sales_mark) == after;
+            gateway.db().lock(sales_mark.name());
+            is_next_page = sales_mark.read(gateway.db()) == after;
             if (is_next_page) {
                 for (const JsonValue& sale : sales) {
                     announce_sale(gateway, sale);
                 }
-                gateway.mark(sales_mark, last);
+                sales_mark.write(gateway.db(), last);
             }
         });
         after = last;
@@ -279,8 +280,8 @@ void follow_sales(Gateway& gateway) {
 
 // New sales get the indexes of the lost leaves.
 void rewind_sales(Gateway& gateway, const std::optional<LedgerCut>& cut) {
-    if (cut && parse_int<TreeSize>(gateway.marked(sales_mark).value_or("")) >= cut->size) {
-        gateway.mark(sales_mark, std::to_string(std::max<TreeSize>(cut->size, 1) - 1));
+    if (cut && sales_mark.read(gateway.db()) >= cut->size) {
+        sales_mark.write(gateway.db(), std::max<TreeSize>(cut->size, 1) - 1);
     }
 }
 

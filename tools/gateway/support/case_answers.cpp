@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::size_t case_answer_bytes_max = 3'000;
 // While goodwill has to be checked after a rewind: the time of the oldest lost leaf.
-constexpr std::string_view lost_goodwill_mark = "goodwill.rewound";
+const Mark<TimeS> lost_goodwill_mark{"goodwill.rewound"};
 
 // How much goodwill needs no approval, in the programme's currency.
 struct GoodwillLimits {
@@ -208,19 +208,19 @@ void follow_goodwill(Gateway& gateway) {
 }
 
 TimeS lost_goodwill_since(Gateway& gateway) {
-    return parse_int<TimeS>(gateway.marked(lost_goodwill_mark).value_or("")).value_or(time_s_max);
+    return lost_goodwill_mark.read(gateway.db()).value_or(time_s_max);
 }
 
 // No clerk can answer a closed case again, so the gateway repeats its grant after a rewind. One
 // that the ledger still has, or that was revoked, is `known`.
 void repeat_lost_goodwill(Gateway& gateway) {
-    if (gateway.marked(lost_goodwill_mark).value_or("").empty()) {
+    if (!lost_goodwill_mark.read(gateway.db())) {
         return;
     }
     const GrantTermsPtr terms = need_grant_terms(gateway);
     Database& db = gateway.db();
     db.transaction([&] {
-        db.lock(lost_goodwill_mark);
+        db.lock(lost_goodwill_mark.name());
         need_reconciled(gateway, "grants");
         for (const Row& row : db.all(
                  "SELECT cases.*, points FROM cases JOIN messages ON case_id = cases.id"
@@ -237,17 +237,15 @@ void repeat_lost_goodwill(Gateway& gateway) {
             Amount room = grant.points;
             give_grant(gateway, *terms, grant, room);
         }
-        gateway.mark(lost_goodwill_mark, "");
+        lost_goodwill_mark.clear(db);
     });
 }
 
 void add_goodwill_job(Gateway& gateway) {
     const auto on_rewind = [&gateway](const LedgerCut& cut) {
-        gateway.db().lock(lost_goodwill_mark);
+        gateway.db().lock(lost_goodwill_mark.name());
         const TimeS since = std::max<TimeS>(cut.time - clock_tolerance_ms / ms_per_s, 0);
-        gateway.mark(
-            lost_goodwill_mark, std::to_string(std::min(since, lost_goodwill_since(gateway)))
-        );
+        lost_goodwill_mark.write(gateway.db(), std::min(since, lost_goodwill_since(gateway)));
     };
     add_recovery_steps(gateway, {.name = "goodwill", .on_rewind = on_rewind});
     gateway.every_round("goodwill", [&gateway] {

@@ -20,14 +20,13 @@ constexpr TimeS chat_only_interval_s = 3'600;
 
 // {state, since, reported, body} of a peer, `/ledger`, `/months` or `/deadlines`. Null before its
 // first job. `since` is when the state began, and `reported` when the body came.
-JsonValue stored_source(Gateway& gateway, const std::string& name) {
-    return json_of(gateway.marked("today " + name).value_or(""));
-}
+const Mark<JsonValue> source_mark{"today"};
+const Mark<JsonValue> peer_stops_mark{"today stops"};
 
 void store_source(
     Gateway& gateway, const std::string& name, std::string_view state, const Json& body
 ) {
-    const JsonValue old = stored_source(gateway, name);
+    const JsonValue old = source_mark.of(name).read_or_default(gateway.db());
     const bool is_silent = state == "silent";
     const Json source = json_object({
         {"state", state},
@@ -35,7 +34,7 @@ void store_source(
         {"reported", is_silent ? Json(number_of(old, "reported")) : Json(now())},
         {"body", is_silent ? Json(member_of(old, "body")) : body},
     });
-    gateway.mark("today " + name, source);
+    source_mark.of(name).write(gateway.db(), source);
 }
 
 void store_from_node(Gateway& gateway, const std::string& name, const std::function<Json()>& read) {
@@ -59,8 +58,8 @@ void ask_for_summary(Gateway& gateway, const std::string& peer) {
                                                                            : "silent";
     store_source(gateway, peer, state, summary);
     if (state != "silent") {
-        gateway.mark(
-            "today stops " + peer, summary ? Json(member_of(answer.json, "stops")) : nullptr
+        peer_stops_mark.of(peer).write(
+            gateway.db(), summary ? Json(member_of(answer.json, "stops")) : nullptr
         );
     }
 }
@@ -77,7 +76,7 @@ void ask_for_summaries(Gateway& gateway) {
 void store_ledger_items(Gateway& gateway) {
     StopsByMember stops{{gateway.member(), json_of(gateway.state<SummaryParts>().stops())}};
     for (const std::string& peer : gateway.outbox().peers()) {
-        stops.emplace(peer, stored_source(gateway, "stops " + peer));
+        stops.emplace(peer, peer_stops_mark.of(peer).read_or_default(gateway.db()));
     }
     store_from_node(gateway, "/ledger", [&] { return read_ledger_items(gateway, stops); });
 }
@@ -147,7 +146,7 @@ public:
         add_items(member_of(ledger_, "body"));
         JsonValue first_silent = ledger_;
         for (const char* const name : {"/months", "/deadlines"}) {
-            const JsonValue source = stored_source(gateway, name);
+            const JsonValue source = source_mark.of(name).read_or_default(gateway.db());
             add_items(member_of(source, "body"));
             if (first_silent.text_in("state") != "silent") {
                 first_silent = source;
@@ -244,7 +243,7 @@ private:
         add_member(self, json_of(own));
         for (const std::string& peer : gateway_.outbox().peers()) {
             if (peer != self && !contains(removed_, peer)) {
-                add_member(peer, stored_source(gateway_, peer));
+                add_member(peer, source_mark.of(peer).read_or_default(gateway_.db()));
             }
         }
         for (const std::string& provider : providers_) {
@@ -289,7 +288,7 @@ private:
 
     Gateway& gateway_;
     Staff staff_;
-    JsonValue ledger_ = stored_source(gateway_, "/ledger");
+    JsonValue ledger_ = source_mark.of("/ledger").read_or_default(gateway_.db());
     std::vector<std::string> providers_ = words_of(member_of(ledger_, "body"), "providers");
     std::vector<std::string> removed_ = words_of(member_of(ledger_, "body"), "removed");
     std::string yesterday_ = to_text(civil_from_day(today() - 1));

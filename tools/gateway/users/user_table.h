@@ -8,6 +8,7 @@
 
 #include "ledger/base/time.h"
 #include "tools/gateway/core/database.h"
+#include "tools/gateway/core/marks.h"
 #include "tools/lib/client/replies.h"
 
 #include <cstdint>
@@ -48,7 +49,7 @@ void replace_first_login(Database& db, const std::string& account, const std::st
 
 // After pruned notices or a rewind, all accounts are recounted in order. This mark has the last one
 // so far.
-inline constexpr std::string_view recount_mark = "recounted";
+inline const Mark<std::string> recount_mark{"recounted"};
 inline constexpr std::string_view recount_done = "z";  // beyond every account
 
 void request_user_review(Database& db, const std::string& account);

@@ -11,7 +11,7 @@
 namespace tanji::gateway {
 namespace {
 
-constexpr std::string_view verdicts_reconciled_mark = "verdicts followed";
+const Mark<TimeS> verdicts_reconciled_mark{"verdicts followed"};
 constexpr std::string_view verdict_row_query = "SELECT * FROM verdict_batches WHERE id = $1";
 
 bool is_of_providers(const JsonValue& batch, const std::vector<std::string>& providers) {
@@ -81,7 +81,7 @@ public:
             }
         }
         if (!gateway_.is_stopping()) {
-            gateway_.mark(verdicts_reconciled_mark, std::to_string(began));
+            verdicts_reconciled_mark.write(gateway_.db(), began);
         }
     }
 
@@ -132,7 +132,7 @@ private:
     void rewind_verdict(
         const client::Batch& batch, const std::string& provider, const std::optional<Row>& row
     ) {
-        const auto listed = parse_int<TreeSize>(gateway_.marked(verdicts_listed_mark).value_or(""));
+        const auto listed = verdicts_listed_mark.read(gateway_.db());
         const TreeSize seen = std::min(listed.value_or(0), cut_.value().size);
         const bool was_by_people =
             row ? row->is_null("month") : std::cmp_less(batch.leaves.at(0), seen);
@@ -205,7 +205,7 @@ void report_held_verdicts(
 }  // namespace
 
 TimeS verdicts_reconciled_at(Gateway& gateway) {
-    return parse_int<TimeS>(gateway.marked(verdicts_reconciled_mark).value_or("")).value_or(0);
+    return verdicts_reconciled_mark.read_or_default(gateway.db());
 }
 
 void settle_verdict(

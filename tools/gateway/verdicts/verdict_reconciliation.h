@@ -9,7 +9,7 @@
 namespace tanji::gateway {
 
 // The ledger's size at the last daily run. Each batch that waited then has got a row.
-inline constexpr std::string_view verdicts_listed_mark = "verdicts listed";
+inline const Mark<TreeSize> verdicts_listed_mark{"verdicts listed"};
 // When the last complete reconciliation began.
 TimeS verdicts_reconciled_at(Gateway& gateway);
 

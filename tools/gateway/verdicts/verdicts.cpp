@@ -574,8 +574,8 @@ private:
 void attest_waiting(Gateway& gateway, const VerdictSettings& settings) {
     reconcile_if_due(gateway, "verdicts");
     std::map<std::string, std::vector<client::Batch>> waiting;  // by provider
-    const std::string size =
-        std::to_string(required_number(gateway.node().read("/v1/ledger"), "size"));
+    const auto size =
+        static_cast<TreeSize>(required_number(gateway.node().read("/v1/ledger"), "size"));
     gateway.node().each("/v1/activities?state=submitted", [&](const JsonValue& each) {
         if (!is_grant(each)) {
             waiting[required_text(each, "provider")].push_back(
@@ -584,7 +584,7 @@ void attest_waiting(Gateway& gateway, const VerdictSettings& settings) {
         }
     });
     // A batch can wait days for people, and a reconciliation lists months of batches.
-    const bool has_grown = gateway.marked(verdicts_listed_mark) != size;
+    const bool has_grown = verdicts_listed_mark.read(gateway.db()) != size;
     if ((has_grown && !waiting.empty()) || day_of(verdicts_reconciled_at(gateway)) != today()) {
         reconcile(gateway, "verdicts");
     }
@@ -598,7 +598,7 @@ void attest_waiting(Gateway& gateway, const VerdictSettings& settings) {
         runs.emplace_back(gateway, settings, provider).prepare(batches);
     }
     if (has_grown) {
-        gateway.mark(verdicts_listed_mark, size);
+        verdicts_listed_mark.write(gateway.db(), size);
     }
     // A restored database may lack a sample's stop, and the records that were wrong in it.
     if (!recovery_hold(gateway)) {

@@ -28,8 +28,10 @@ constexpr std::int64_t reviews_a_round = 1'000;
 constexpr TimeS review_pause_seconds = 60;
 constexpr TimeS unreadable_pause_seconds = 6 * 3'600;
 
+const Mark<std::string> notice_cursor_mark{"notices"};
+
 std::string recounted_up_to(Gateway& gateway) {
-    return gateway.marked(recount_mark).value_or(std::string(recount_done));
+    return recount_mark.read(gateway.db()).value_or(std::string(recount_done));
 }
 
 // A correction of a month that was erased lowers the total that was kept.
@@ -219,7 +221,7 @@ std::string notices_from_now(Gateway& gateway) {
 // so another instance may have taken over. REQUIRES: inside a transaction.
 void hold_notice_cursor(Gateway& gateway, const std::string& after) {
     gateway.db().lock("notices");
-    const bool is_unmoved = gateway.marked("notices").value_or("now") == after;
+    const bool is_unmoved = notice_cursor_mark.read(gateway.db()).value_or("now") == after;
     need(is_unmoved, 503, "job_overtaken", tr("another instance has taken over the job"));
 }
 
@@ -234,18 +236,21 @@ void rewind_notices(Gateway& gateway, const std::optional<LedgerCut>& cut) {
     append_u32(position, 0);
     gateway.db().transaction([&] {
         gateway.db().lock("notices");
-        const Bytes cursor = from_base64url(gateway.marked("notices").value_or("")).value_or("");
+        const Bytes cursor =
+            from_base64url(notice_cursor_mark.read_or_default(gateway.db())).value_or("");
         if (cursor.size() >= position.size() && read_u64(cursor) >= cut->size) {
-            gateway.mark("notices", to_base64url(position + cursor.substr(position.size())));
+            notice_cursor_mark.write(
+                gateway.db(), to_base64url(position + cursor.substr(position.size()))
+            );
         }
-        gateway.mark(recount_mark, "0");
+        recount_mark.write(gateway.db(), "0");
     });
 }
 
 void follow_notices(Gateway& gateway) {
     reconcile_if_due(gateway, "wallet");
     for (bool is_caught_up = false; !is_caught_up && !gateway.is_stopping();) {
-        const std::string after = gateway.marked("notices").value_or("now");
+        const std::string after = notice_cursor_mark.read(gateway.db()).value_or("now");
         const Answer page = gateway.node().get(
             "/v1/notices?include=earned,erased&limit=500&after=" + tools::query_value(after)
         );
@@ -259,8 +264,8 @@ void follow_notices(Gateway& gateway) {
             );
             gateway.db().transaction([&] {
                 hold_notice_cursor(gateway, after);
-                gateway.mark("notices", next);
-                gateway.mark(recount_mark, "0");
+                notice_cursor_mark.write(gateway.db(), next);
+                recount_mark.write(gateway.db(), "0");
             });
             return;
         }
@@ -275,7 +280,7 @@ void follow_notices(Gateway& gateway) {
                 for (const JsonValue& notice : required_list(page.json, "notices")) {
                     apply_notice(gateway, notice, recounted);
                 }
-                gateway.mark("notices", next);
+                notice_cursor_mark.write(gateway.db(), next);
             });
         }
     }
@@ -388,7 +393,7 @@ void store_recount(
 // the node does not show the account, the recount stays due.
 void review_user(Gateway& gateway, const User& user, bool recounts) {
     Database& db = gateway.db();
-    const std::string cursor = gateway.marked("notices").value_or("now");
+    const std::string cursor = notice_cursor_mark.read(db).value_or("now");
     const bool was_doubtful = is_doubtful_account(db, user.account);
     const auto view = read_account(gateway, user.account);
     const Recount recount = recounts && view ? read_recount(gateway, *view) : Recount{};
@@ -454,7 +459,7 @@ void review_users(Gateway& gateway) {
         review_user(gateway, user_of_row(row), true);
     }
     const bool is_full = std::ssize(page) == reviews_a_round;
-    gateway.mark(recount_mark, is_full ? page.back().text("account") : recount_done);
+    recount_mark.write(db, is_full ? page.back().text("account") : recount_done);
 }
 
 }  // namespace
@@ -463,8 +468,8 @@ void add_notice_jobs(Gateway& gateway) {
     // The cursor is set before the first user can sign up, so that none of their notices is missed.
     gateway.on_start([&gateway] {
         gateway.db().exclusively("first notice", true, [&] {
-            if (!gateway.marked("notices")) {
-                gateway.mark("notices", notices_from_now(gateway));
+            if (!notice_cursor_mark.read(gateway.db())) {
+                notice_cursor_mark.write(gateway.db(), notices_from_now(gateway));
             }
         });
     });

@@ -18,6 +18,8 @@
 namespace tanji::gateway {
 namespace {
 
+const Mark<JsonValue> deciles_mark{"deciles"};
+
 constexpr std::int64_t groups_of_user_max = 5;
 constexpr std::size_t group_name_bytes_max = 120;
 // Both spare WeChat's quota of text checks.
@@ -44,11 +46,11 @@ void compute_deciles(Gateway& gateway) {
         );
         deciles.push_back(row ? row->integer("grams") : 0);
     }
-    gateway.mark("deciles", json_object({{month, deciles}}));
+    deciles_mark.write(db, json_object({{month, deciles}}));
 }
 
 Json rank_of(Gateway& gateway, const std::string& month, std::int64_t grams) {
-    const JsonValue marked = json_of(gateway.marked("deciles").value_or(""));
+    const JsonValue marked = deciles_mark.read_or_default(gateway.db());
     const JsonValue::Array& deciles = list_of(marked, month);
     const auto is_below = [grams](const JsonValue& decile) {
         return std::cmp_less(*decile.integer(), grams);

@@ -18,6 +18,8 @@
 namespace tanji::gateway {
 namespace {
 
+const Mark<std::int64_t> user_count_mark{"users"};
+
 constexpr TimeS recovery_login_seconds = 600;
 constexpr TimeS cosigned_seconds_max = 900;
 constexpr TimeS claim_seconds = 7 * 86'400;
@@ -274,7 +276,7 @@ void limit_recoveries(Gateway& gateway, std::string_view counter, const CosignRe
     if (!count_attempt(gateway, counter, request.account)) {
         return;
     }
-    const Amount users = parse_amount(gateway.marked("users").value_or("0")).value_or(0);
+    const Amount users = user_count_mark.read_or_default(gateway.db());
     gateway.limit(
         counter_for(request.session, counter),
         1,
@@ -540,7 +542,7 @@ void add_signup(Gateway& gateway, FieldReader& in) {
     gateway.daily("users", [&gateway] {
         gateway.db().run("DELETE FROM claims WHERE expires<$1 AND login IS NULL", {now()});
         const auto users = gateway.db().one("SELECT COUNT(*) AS n FROM users");
-        gateway.mark("users", std::to_string(users->integer("n")));
+        user_count_mark.write(gateway.db(), users->integer("n"));
     });
 }
 
