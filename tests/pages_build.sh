@@ -14,7 +14,8 @@ trap 'rm -rf "$folder"' EXIT INT TERM
 cd api/pages
 failed=
 npm run --silent lint || failed=lint
-for name in translations reasons draws inventories bills tables declared_files key_text lists trusted weeks forecast; do
+for name in translations reasons draws inventories bills tables declared_files key_text lists trusted weeks forecast \
+    offer_pauses; do
     node "test/$name.mjs" "$folder" || failed="$failed $name"
 done
 node build.mjs "$folder/dist"

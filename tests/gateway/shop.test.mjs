@@ -234,6 +234,13 @@ describe('shop', () => {
     await shop.ok(`/v1/offers/${offer.split('.')[1]}`, { restock: 4 });
     assert.equal(await stockOf(offer), 5);
 
+    const tomorrow = Math.floor(Date.now() / 1000) + 86_400;
+    await change({ opens_at: tomorrow - 1, closes_at: tomorrow });
+    for (const closes_at of [tomorrow + 3600, tomorrow - 3600]) {
+      await change({ closes_at });
+      assert.equal((await terms()).opens_at, closes_at * 1000 - 1, 'a pause moves with the end');
+    }
+
     assert.deepEqual(pointers(await change({ close: true, price: 1 })), ['/close']);
     assert.equal(refusal(await change({})), '400 fields_invalid');
     assert.equal((await change({ close: true })).body.state, 'closed');

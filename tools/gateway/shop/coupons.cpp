@@ -11,6 +11,7 @@
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/shop/shop.h"
 #include "tools/lib/base/format.h"
+#include "tools/lib/client/offer_pause.h"
 
 #include <algorithm>
 #include <map>
@@ -21,7 +22,6 @@ namespace {
 
 // How long after a loss the gateway looks for its effects. The ledger keeps sales for longer.
 constexpr TimeS coupon_recovery_s = TimeS{30} * 86'400;
-constexpr TimeMs coupon_pause_mark_ms = 998;
 
 struct CouponOffer {
     JsonValue published;  // as the node showed it before its reservations were listed
@@ -253,7 +253,8 @@ void update_coupon_pause(Gateway& gateway, const std::string& id, const JsonValu
             .has_value();
     const auto is_due = [&](const client::Offer& offer) {
         if (has_codes || !suits_coupons(offer)) {
-            return is_paused_for_coupons(offer.terms) && !recovery_hold(gateway);
+            return pause_of(offer.terms, clock_ms()) == client::Pause::for_codes &&
+                   !recovery_hold(gateway);
         }
         return flag_of(published, "open") && offer.terms.opens_at <= clock_ms() &&
                required_amount(member_of(published, "stock"), "remaining") > 0;
@@ -266,10 +267,10 @@ void update_coupon_pause(Gateway& gateway, const std::string& id, const JsonValu
     db.exclusively("offers", true, [&] {
         const client::Offer offer = read_offer(gateway, id);
         client::OfferRevise revise{.offer = id, .terms = offer.terms, .pickup = offer.pickup};
-        if (is_paused_for_coupons(offer.terms)) {
+        if (pause_of(offer.terms, clock_ms()) == client::Pause::for_codes) {
             revise.terms.opens_at = offer_opening_now();
         } else {
-            pause_for_coupons(revise.terms);
+            apply_pause(revise.terms, client::Pause::for_codes);
         }
         const std::string name = "coupon pause " + id;
         if (is_due(offer) && try_coupon_command(gateway, name, revise.draft())) {
@@ -608,17 +609,6 @@ std::int64_t delete_unsold_coupons(
         );
     });
     return deleted;
-}
-
-void pause_for_coupons(client::OfferTerms& terms) {
-    const TimeS last_second = (terms.closes_at / ms_per_s) - 1;
-    terms.opens_at = (last_second * ms_per_s) + coupon_pause_mark_ms;
-}
-
-bool is_paused_for_coupons(const client::OfferTerms& terms) {
-    const bool is_paused_by_till = terms.opens_at == terms.closes_at - 1;
-    return terms.opens_at > clock_ms() && terms.opens_at % ms_per_s == coupon_pause_mark_ms &&
-           !is_paused_by_till;
 }
 
 void add_coupon_job(Gateway& gateway) {

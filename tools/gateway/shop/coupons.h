@@ -44,11 +44,6 @@ std::int64_t delete_unsold_coupons(
     Gateway& gateway, const std::string& offer, const std::vector<SqlValues>& digests
 );
 
-// The ledger has no pause, so an offer without codes opens only just before its end. The
-// milliseconds of that time tell this pause from the merchant's own, also after a restore.
-void pause_for_coupons(client::OfferTerms& terms);
-bool is_paused_for_coupons(const client::OfferTerms& terms);
-
 void add_coupon_job(Gateway& gateway);
 
 }  // namespace tanji::gateway

@@ -5,6 +5,7 @@
 #include "ledger/carbon/points/offer.h"
 #include "tools/gateway/shop/coupons.h"
 #include "tools/gateway/shop/shop.h"
+#include "tools/lib/client/offer_pause.h"
 
 #include <algorithm>
 #include <array>
@@ -48,11 +49,11 @@ bool read_term_changes(FieldReader& in, const JsonValue& body, client::OfferRevi
     if (names(in, "price")) {
         terms.price = in.integer("price", 1, FieldReader::integer_max);
     }
-    if (names(in, "opens_at")) {
-        terms.opens_at = in.integer("opens_at", 0, offer_time_max) * ms_per_s;
-    }
     if (names(in, "closes_at")) {
-        terms.closes_at = in.integer("closes_at", 0, offer_time_max) * ms_per_s;
+        move_end(terms, in.integer("closes_at", 0, offer_time_max) * ms_per_s, clock_ms());
+    }
+    if (names(in, "opens_at")) {  // after the end, so that it overrides a pause
+        terms.opens_at = in.integer("opens_at", 0, offer_time_max) * ms_per_s;
     }
     for (const auto& [name, term, min, max] : term_ranges) {
         if (names(in, name)) {
@@ -165,9 +166,6 @@ Json change_own_offer(Gateway& gateway, Call& call) {
             client::OfferRevise revise{offer, current.terms, current.pickup};
             FieldReader again = call.fields();
             read_term_changes(again, call.body, revise);
-            if (is_paused_for_coupons(current.terms) && !again.has("opens_at")) {
-                pause_for_coupons(revise.terms);  // its end may have moved
-            }
             return revise.draft();
         });
     });

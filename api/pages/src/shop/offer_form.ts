@@ -78,7 +78,7 @@ export function termsIn(field: (name: string) => string, old: Terms): Terms {
   const closes_at = last === dayBefore(old.closes_at) ? old.closes_at : startOfDay(last) + dayMs;
   if (closes_at <= client.now())
     throw new Error(say('结束日期不能早于今天。', 'The end date is in the past.'));
-  const opens_at = openingFor(closes_at, old);
+  const opens_at = openingFor(closes_at, old, client.now());
   const hold_s_max = field('hold') === minutesOf(old) ? old.hold_s_max : Number(field('hold')) * 60;
   return {
     ...old,

@@ -2,7 +2,7 @@
 import type { Offer, ProgrammeView } from '../../../js/src/contract.js';
 import { client } from '../parts/client.js';
 import { Problems } from '../parts/marks.js';
-import { isPausedForCodes } from '../parts/offer_pause.js';
+import { isPausedForCodes, pausedOpening } from '../parts/offer_pause.js';
 import { fieldsOf, useWork } from '../parts/work.js';
 import { count, say, titleOf } from '../text.js';
 import { type View, html, useAll, useJson, useLast, useState } from '../view.js';
@@ -40,7 +40,7 @@ const isPausedByShop = (offer: Offer): boolean =>
 /** A pause lets the offer begin in its last moment. So its end stays as it was. */
 function pause(offer: Offer): Act {
   const isPaused = isPausedByShop(offer);
-  const opens_at = isPaused ? client.now() - 60_000 : offer.closes_at - 1;
+  const opens_at = isPaused ? client.now() - 60_000 : pausedOpening(offer.closes_at, 'by_shop');
   const says = isPaused
     ? [say(`${nameOf(offer)}恢复兑换。`, `${nameOf(offer)} is available again.`)]
     : [

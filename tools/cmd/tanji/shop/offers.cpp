@@ -9,6 +9,7 @@
 #include "tools/cmd/tanji/shop/pos.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/client/offer_pause.h"
 
 #include <algorithm>
 #include <array>
@@ -117,12 +118,7 @@ void fill_terms(InputErrors& errors, const OfferTerms& options, TermsDraft& draf
                                               : std::optional(read_limit(errors, options.limit));
     }
     if (!options.until.empty()) {
-        const TimeMs open_ms = draft.closes_at - draft.opens_at;
-        draft.closes_at = read_last_day(errors, options.until, draft.utc_offset_minutes);
-        // A pause moves with the end: the till's opens 1 ms before midnight, the gateway's 2 ms.
-        if (draft.opens_at > now_ms() && open_ms < 2 * tanji::ms_per_s) {
-            draft.opens_at = draft.closes_at - std::min<TimeMs>(open_ms, 2);
-        }
+        move_end(draft, read_last_day(errors, options.until, draft.utc_offset_minutes), now_ms());
     }
     if (!options.hold.empty()) {
         const auto hold = parse_duration(options.hold);
