@@ -198,6 +198,14 @@ describe('uploads', () => {
     assert.match(await via(saved(csvOf([ride(newCard(), 10_000)])), ['--yes'], 8), /nothing_counted/);
   });
 
+  test('--yes names all doubts about a file', async () => {
+    await metro.restart({ rides: { strict: true } });
+    const [ann, bo] = await riders(2);
+    const first = ann.trip(10);
+    const file = saved(`共3笔记录\n${csvOf([first, { ...bo.trip(10), number: first.number }])}`);
+    assert.match(await via(file, ['--yes', '-q'], 1), /count_differs: its rows differ .*; different\s+rides share/);
+  });
+
   test('--yes does not accept a file that a check holds, nor discard one that the inbox holds', async () => {
     await metro.restart({ rides: { strict: true } });
     const [ann] = await riders(1);

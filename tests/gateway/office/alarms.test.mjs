@@ -63,16 +63,20 @@ describe('alarms and their causes', () => {
     }
   });
 
-  test('the alarm of held files lasts until the last is decided, and that of a past event stays', async () => {
-    const [me] = await riders(1);
-    const held = [await upload(csvOf([me.trip(5)]), true), await upload(csvOf([me.trip(6)]), true)];
-    const faulty = await upload(csvOf([me.trip(7), { ...me.trip(8), start: 'noon' }]), false);
-    await metro.sql(`UPDATE deliveries SET arrived = ${Math.floor(daysAgo(1) / 1000)} WHERE id IN (${held})`);
-    for (const delivery of [faulty, ...held]) {
-      assert.ok(await alarmAfter('file_held', 'rides_check'));
-      await metro.ok(`/v1/deliveries/${delivery}/withdraw`, {});
-    }
-    await until(async () => !(await alarmAfter('file_held')));
+  test('staff see each doubt about a held file until they decide, and a past event after that', async (test) => {
+    const [ann, bo] = await riders(2);
+    const first = ann.trip(5);
+    const rows = [first, { ...bo.trip(6), number: first.number }, { ...ann.trip(8), start: 'noon' }];
+    const path = `/v1/deliveries/${await upload(`共4笔记录\n${csvOf(rows)}`, false)}`;
+    const { reason, doubts } = await metro.ok(path);
+    assert.deepEqual([reason, doubts], ['count_differs', ['count_differs', 'number_reused']]);
+    const previewed = await upload(csvOf([ann.trip(7, 3)]), true);
+    await metro.sql(`UPDATE deliveries SET arrived = ${Math.floor(daysAgo(1) / 1000)} WHERE id = ${previewed}`);
+    await city.advance(2);
+    for (const kind of [...doubts, 'file_held']) assert.ok(await alarmAfter(kind, 'rides_check'), kind);
+    if (!skip) assert.match(await textIn(await openOffice(test, data, '#/deliveries')), /stated count.*rides share a number/s);
+    for (const each of [path, `/v1/deliveries/${previewed}`]) await metro.ok(`${each}/withdraw`, {});
+    await until(async () => !(await alarmAfter('number_reused')));
     assert.ok(await alarmAfter('rows_invalid'));
   });
 

@@ -72,8 +72,8 @@ void end_alarm(Gateway& gateway, std::string_view kind, std::string_view cause) 
     }
 }
 
-void end_alarms_before(Gateway& gateway, std::string_view kind, TimeS time) {
-    gateway.db().run(
+void end_alarms_before(Database& db, std::string_view kind, TimeS time) {
+    db.run(
         "UPDATE alarm_causes SET times = 0 WHERE kind = $1 AND cause <> 'past' AND found < $2",
         {kind, time}
     );

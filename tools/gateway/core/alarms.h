@@ -26,7 +26,7 @@ bool note_alarm_cause(
 // Writes only if the cause exists, so a job may call it in every round.
 void end_alarm(Gateway& gateway, std::string_view kind, std::string_view cause = {});
 // Ends the conditions of this kind that no instance has found since `time`.
-void end_alarms_before(Gateway& gateway, std::string_view kind, TimeS time);
+void end_alarms_before(Database& db, std::string_view kind, TimeS time);
 // Runs `check`, and ends the conditions of these kinds that it has not raised again. A check that
 // throws or is interrupted ends none.
 void recheck_alarms(

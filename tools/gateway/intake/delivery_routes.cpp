@@ -24,7 +24,7 @@ bool may_be_lost_file(Gateway& gateway, const DeliveryRow& file) {
     constexpr TimeS repeats_s = 31 * TimeS{86'400};
     const auto restore = last_restore(gateway);
     return is_careful(gateway) && restore && now() < restore->until + repeats_s &&
-           file.state == "held" && (file.reason == "rides_shifted" || file.reason == "same_name");
+           file.state == "held" && (file.has(Doubt::rides_shifted) || file.has(Doubt::same_name));
 }
 
 constexpr std::size_t listed_max = 100;
@@ -282,7 +282,7 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
             tr("the delivery is incomplete, or would replace itself")
         );
         delivery.state = accepts ? "live" : "withdrawn";
-        if (is_newest || (accepts && delivery.reason == "exported_later" && !is_unchanged)) {
+        if (is_newest || (accepts && delivery.has(Doubt::exported_later) && !is_unchanged)) {
             db.transaction([&] {
                 lock_facts(db);
                 delivery.as_of = take_stamps(gateway);
@@ -418,7 +418,8 @@ Json delivery_json(Gateway& gateway, const DeliveryRow& delivery) {
         {"as_of", delivery.as_of / stamps_per_s},
         {"dated", delivery.is_dated},
         {"state", delivery.state},
-        {"reason", or_null(delivery.reason)},
+        {"reason", or_null(delivery.reason())},
+        {"doubts", json_array(delivery.doubts, tools::doubt_word)},
         {"replaces", unless_zero(delivery.replaces)},
         {"first_day", or_null(text_of_day(delivery.first_day))},
         {"last_day", or_null(text_of_day(delivery.last_day))},

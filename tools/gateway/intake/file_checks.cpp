@@ -1,7 +1,6 @@
 #include "tools/gateway/intake/file_checks.h"
 
 #include "tools/gateway/core/recovery.h"
-#include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/ride_data/fact_rows.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/rides/day_readings.h"
@@ -15,7 +14,7 @@ namespace {
 
 using facts::Fact;
 
-constexpr std::int64_t people_min = 20;
+constexpr std::int64_t people_losing_min = 20;
 constexpr std::int64_t expected_facts_min = 20;
 constexpr std::size_t sampled_days = 200;
 
@@ -76,8 +75,8 @@ bool have_same_hours(const Fact& a, const Fact& b) {
            std::ranges::find_first_of(of_a, of_b, &tools::DayReading::overlaps) != of_a.end();
 }
 
-// Finds a link's days that a delivery states again under another meter number. Two meters are real
-// if the delivery has both, or if both already count on one of its days or the day before.
+// Finds a link's days that a delivery states again under another meter number. Two meters are
+// distinct if the delivery has both, or if both already count on one of its days or the day before.
 class RenamedMeters {
 public:
     RenamedMeters(Database& db, const DeliveryRow& delivery) : db_(db), delivery_(delivery) {}
@@ -99,7 +98,7 @@ public:
         }
         std::optional<std::uint32_t> first;
         for (const auto& [pair, line] : suspects_) {
-            first = real_.contains(pair) ? first : std::min(first.value_or(line), line);
+            first = distinct_meters_.contains(pair) ? first : std::min(first.value_or(line), line);
         }
         return first;
     }
@@ -122,9 +121,10 @@ private:
         const Pair pair{a.link, a.number, b.number};
         const bool is_respelled = plain_meter_number(a) == plain_meter_number(b);
         const auto line = line_of(a);
-        if ((counts(a) && counts(b)) || (line && line_of(b) && !is_respelled)) {
-            real_.insert(pair);
-        } else if (line && (counts(b) || line_of(b)) && (is_respelled || have_same_hours(a, b))) {
+        if ((is_in_force(a) && is_in_force(b)) || (line && line_of(b) && !is_respelled)) {
+            distinct_meters_.insert(pair);
+        } else if (line && (is_in_force(b) || line_of(b)) &&
+                   (is_respelled || have_same_hours(a, b))) {
             suspects_.try_emplace(pair, *line);
         }
     }
@@ -135,7 +135,7 @@ private:
         return own != fact.statements.end() ? std::optional(own->line) : std::nullopt;
     }
 
-    bool counts(const Fact& fact) const {
+    bool is_in_force(const Fact& fact) const {
         return std::ranges::any_of(fact.statements, [&](const facts::Statement& each) {
             return each.standing != facts::Statement::Standing::waiting &&
                    each.delivery != delivery_.replaces;
@@ -144,42 +144,13 @@ private:
 
     Database& db_;
     const DeliveryRow& delivery_;
-    std::set<Pair> real_;
+    std::set<Pair> distinct_meters_;
     std::map<Pair, std::uint32_t> suspects_;
 };
 
-std::optional<Suspicion> find_mass_reduction(
-    Gateway& gateway,
-    const FileIntake::Totals& totals,
-    const DeliveryRow& delivery,
-    std::span<const RidePair> pairs
-) {
-    if (delivery.replaces == 0 && std::ssize(totals.revisited) < people_min) {
-        return std::nullopt;
-    }
-    const Preview preview = preview_deliveries(
-        gateway,
-        states_if_taken(delivery),
-        delivery.replaces != 0 ? nullptr : &totals.revisited,
-        pairs
-    );
-    if (delivery.replaces != 0 && preview.loses_rides() && is_careful(gateway)) {
-        return Suspicion{"takes_back", preview.loss_text()};
-    }
-    if (preview.people_taken_from < people_min || 10 * preview.taken_back < totals.tagged) {
-        return std::nullopt;
-    }
-    return Suspicion{
-        "takes_back",
-        tr("it lowers or revokes {} rides of {} people",
-           preview.taken_back,
-           preview.people_taken_from)
-    };
-}
-
 }  // namespace
 
-std::optional<Suspicion> find_reason_to_hold(
+FileFindings examine_file(
     Gateway& gateway,
     const IncomingFile& file,
     FileIntake& intake,
@@ -187,71 +158,104 @@ std::optional<Suspicion> find_reason_to_hold(
     const std::optional<DeliveryRow>& namesake,
     std::span<const RidePair> pairs
 ) {
-    const std::optional<std::uint64_t> stated = intake.summary().stated_rows;
-    if (stated && *stated != intake.summary().data_rows) {
-        return Suspicion{
-            "count_differs",
-            tr("it states {} rows, but has {}", *stated, intake.summary().data_rows)
-        };
-    }
-    if (!file.mismatch.empty()) {
-        return Suspicion{"count_differs", file.mismatch};
-    }
-    if (delivery.is_dated &&
-        delivery.as_of / stamps_per_s > now() + clock_tolerance_ms / ms_per_s) {
-        return Suspicion{"exported_later", tr("its export time lies in the future")};
-    }
     Database& db = gateway.db();
-    if (namesake && is_shifted(db, *namesake, delivery)) {
-        return Suspicion{
-            "rides_shifted",
+    RideSetup& setup = gateway.state<RideSetup>();
+    const FileIntake::Totals& totals = intake.totals();
+    const std::int64_t late = totals.late.count("too_late");
+    FileFindings found{
+        .rows = intake.summary().data_rows,
+        .stated_rows = intake.summary().stated_rows,
+        .mismatch = file.mismatch,
+        .export_lead_s = delivery.is_dated ? (delivery.as_of / stamps_per_s) - now() : 0,
+        .rides = totals.tagged,
+        .late_rides = late,
+        .is_last_day_late = late > 0 && delivery.last_day <= today() - report_within_days(gateway),
+        .ignores_mode = intake.summary().ignores_mode,
+        .namesake = namesake ? namesake->id : 0,
+        .is_namesake_shifted = namesake && is_shifted(db, *namesake, delivery),
+        .rows_only_in_namesake = namesake ? count_facts(db, namesake->id) - totals.shared : 0,
+        .has_dated_name = has_date_in_name(file.name),
+        .is_replacement = delivery.replaces != 0,
+        .is_careful = is_careful(gateway),
+    };
+    // `tanji import --via --yes` refuses an upload with a doubt. Older scripts rely on it taking
+    // these files, unless `strict` is on.
+    if (!file.is_held || setup.settings.is_strict) {
+        found.reused_numbers = totals.reused;
+    }
+    if (setup.rules(gateway, delivery.scene)->is_of_meters()) {
+        found.renamed_meter_line = RenamedMeters(db, delivery).first_line();
+    }
+    // A preview is costly, and a file that replaces none can lower only the days that it revisits.
+    if (found.is_replacement || std::ssize(totals.revisited) >= people_losing_min) {
+        const auto* days = found.is_replacement ? nullptr : &totals.revisited;
+        found.changes = preview_deliveries(gateway, states_if_taken(delivery), days, pairs);
+    }
+    return found;
+}
+
+std::vector<Suspicion> find_doubts(const FileFindings& file) {
+    std::vector<Suspicion> found;
+    const auto add = [&](Doubt doubt, const Message& detail) { found.push_back({doubt, detail}); };
+    if (file.stated_rows && *file.stated_rows != file.rows) {
+        add(Doubt::count_differs,
+            tr("it states {} rows, but has {}", *file.stated_rows, file.rows));
+    } else if (!file.mismatch.empty()) {
+        add(Doubt::count_differs, file.mismatch);
+    }
+    if (file.export_lead_s > clock_tolerance_ms / ms_per_s) {
+        add(Doubt::exported_later, doubt_text(Doubt::exported_later));
+    }
+    if (file.is_namesake_shifted) {
+        add(Doubt::rides_shifted,
             tr("it has the name of delivery {} and most of its rides, moved by whole hours. If it "
                "corrects that delivery, it must replace it",
-               namesake->id)
-        };
+               file.namesake));
     }
-    // `tanji import --via --yes` refuses an upload that has a reason, so that needs `strict`.
-    if (intake.totals().reused.count > 0 &&
-        (!file.is_held || gateway.state<RideSetup>().settings.is_strict)) {
-        return Suspicion{"number_reused", reused_numbers_text(intake.totals().reused)};
+    if (file.reused_numbers.count > 0) {
+        add(Doubt::number_reused, reused_numbers_text(file.reused_numbers));
     }
-    const bool has_meters =
-        gateway.state<RideSetup>().rules(gateway, delivery.scene)->is_of_meters();
-    if (const auto line = has_meters ? RenamedMeters(db, delivery).first_line() : std::nullopt) {
-        return Suspicion{
-            "meter_renamed",
+    if (file.renamed_meter_line) {
+        add(Doubt::meter_renamed,
             tr("line {} has a known day under another meter number. Unless that is a second meter, "
                "the day would be paid twice",
-               *line)
-        };
+               *file.renamed_meter_line));
     }
-    const std::int64_t lacking =
-        namesake ? count_facts(db, namesake->id) - intake.totals().shared : 0;
-    if (lacking > 0 && has_date_in_name(file.name)) {
-        return Suspicion{
-            "same_name",
+    // A name without a date may be that of every day's export. A shift already explains the rows.
+    if (file.rows_only_in_namesake > 0 && file.has_dated_name && !file.is_namesake_shifted) {
+        add(Doubt::same_name,
             tr("it has the name of delivery {}, but lacks {} of its rows. If it corrects that "
                "delivery, it must replace it",
-               namesake->id,
-               lacking)
-        };
+               file.namesake,
+               file.rows_only_in_namesake));
     }
-    const std::int64_t late = intake.totals().late.count("too_late");
-    const bool is_old = 2 * late > intake.totals().tagged ||
-                        (late > 0 && delivery.last_day <= today() - report_within_days(gateway));
-    if (delivery.replaces == 0 && is_old && is_careful(gateway)) {
-        return Suspicion{
-            "rides_late",
+    const bool is_old = 2 * file.late_rides > file.rides || file.is_last_day_late;
+    if (is_old && !file.is_replacement && file.is_careful) {
+        add(Doubt::rides_late,
             tr("{} of its rides are past the reporting deadline. If it repairs the times of an "
                "earlier delivery, it must replace it",
-               late)
-        };
+               file.late_rides));
     }
-    auto reduction = find_mass_reduction(gateway, intake.totals(), delivery, pairs);
-    if (!reduction && intake.summary().ignores_mode) {
-        return Suspicion{"mode_ignored", ignored_mode_text()};
+    const std::int64_t lowered = file.changes.taken_back;
+    const std::int64_t people = file.changes.people_taken_from;
+    if (file.is_replacement && file.changes.loses_rides() && file.is_careful) {
+        add(Doubt::takes_back, file.changes.loss_text());
+    } else if (people >= people_losing_min && 10 * lowered >= file.rides) {
+        add(Doubt::takes_back, tr("it lowers or revokes {} rides of {} people", lowered, people));
     }
-    return reduction;
+    if (file.ignores_mode) {
+        add(Doubt::mode_ignored, ignored_mode_text());
+    }
+    return found;
+}
+
+// A new map is the remedy for shared numbers, which also make a file take other people's rides
+// back. The new reading is checked for both again.
+std::vector<Doubt> doubts_after_new_map(std::vector<Doubt> doubts) {
+    if (std::erase(doubts, Doubt::number_reused) > 0) {
+        std::erase(doubts, Doubt::takes_back);
+    }
+    return doubts;
 }
 
 Message ignored_mode_text() {

@@ -157,12 +157,12 @@ private:
             if (earlier && earlier->state != "withdrawn") {
                 delivery_.replaces = earlier->id;
                 delivery_.as_of = delivery_.is_dated ? delivery_.as_of : earlier->as_of;
-                // The new map may make the numbers unique, and they are checked again.
-                const bool stays_held =
-                    earlier->state == "held" && earlier->reason != "number_reused";
-                earlier_hold_reason_ = stays_held ? earlier->reason : "";
+                if (earlier->state == "held") {
+                    earlier_doubts_ = doubts_after_new_map(earlier->doubts);
+                    stays_held_ = earlier->is_held_on_request || !earlier_doubts_.empty();
+                }
             } else if (earlier && file_.kept_at) {
-                earlier_hold_reason_ = "asked";  // a new map alone revives no withdrawn file
+                stays_held_ = true;  // a new map alone revives no withdrawn file
             } else if (!is_inherited_) {
                 namesake_ = find_delivery(
                     db_, "WHERE name_key = $1 AND state = 'live' ORDER BY id DESC", {fresh.name_key}
@@ -189,23 +189,32 @@ private:
         }
     }
 
+    void choose_state(const std::vector<Suspicion>& suspicions) {
+        const bool is_strict = gateway_.state<RideSetup>().settings.is_strict;
+        const bool is_asked = file_.is_held || needs_manager();
+        const bool is_held = is_asked || stays_held_ || (!suspicions.empty() && is_strict);
+        delivery_.state = is_held ? "held" : "live";
+        std::ranges::transform(suspicions, std::back_inserter(delivery_.doubts), &Suspicion::doubt);
+        // An earlier doubt alone would make `tanji import --via --yes` refuse a repaired upload.
+        for (const Doubt doubt : earlier_doubts_) {
+            if (!delivery_.has(doubt) && (!is_asked || !suspicions.empty())) {
+                delivery_.doubts.push_back(doubt);
+            }
+        }
+        delivery_.is_held_on_request = is_held && delivery_.doubts.empty();
+    }
+
     void activate_or_hold() {
-        std::optional<Suspicion> suspicion;
+        std::vector<Suspicion> suspicions;
         std::vector<RidePair> pairs;
         if (!is_repeated_) {
             pairs = find_ride_pairs(gateway_, states_if_taken(delivery_));
             const DeliveryRow stored = find_delivery(db_, "WHERE id = $1", {delivery_.id}).value();
             delivery_.first_day = stored.first_day;
             delivery_.last_day = stored.last_day;
-            suspicion = find_reason_to_hold(gateway_, file_, intake_, delivery_, namesake_, pairs);
-            const bool is_strict = gateway_.state<RideSetup>().settings.is_strict;
-            const bool is_asked = file_.is_held || needs_manager();
-            const bool is_held =
-                is_asked || !earlier_hold_reason_.empty() || (suspicion && is_strict);
-            delivery_.state = is_held ? "held" : "live";
-            delivery_.reason = suspicion  ? suspicion->reason
-                               : is_asked ? "asked"
-                                          : earlier_hold_reason_;
+            suspicions =
+                find_doubts(examine_file(gateway_, file_, intake_, delivery_, namesake_, pairs));
+            choose_state(suspicions);
         }
         const bool is_live = delivery_.state == "live";
         db_.transaction([&] {
@@ -233,16 +242,17 @@ private:
                 replaced->state = "withdrawn";
                 update_delivery(db_, *replaced, true);
             }
-            if (suspicion && !file_.is_held) {
-                alarm(
-                    suspicion->reason,
-                    suspicion->detail + Message(". ", "。") +
-                        (is_live ? tr("It was taken as delivery {}, because rides.strict is off",
-                                      delivery_.id)
-                                 : how_to_decide(delivery_.id))
-                );
+            if (file_.is_held) {
+                return;  // its sender sees the doubts in the preview
             }
-            if (delivery_.rows > 0 && !file_.is_held) {
+            const Message outcome =
+                is_live
+                    ? tr("It was taken as delivery {}, because rides.strict is off", delivery_.id)
+                    : how_to_decide(delivery_.id);
+            for (const auto& [doubt, detail] : suspicions) {
+                alarm(doubt_word(doubt), detail + Message(". ", "。") + outcome, !is_live);
+            }
+            if (delivery_.rows > 0) {
                 delivery_mark.write(db_, now());
                 end_alarm(gateway_, "no_rides");
             }
@@ -326,11 +336,11 @@ private:
             for (const auto& [kind, text] : intake_.summary().caveats) {
                 alarm(kind, text);
             }
-            if (intake_.summary().ignores_mode && delivery_.reason != "mode_ignored") {
-                alarm("mode_ignored", ignored_mode_text());
+            if (intake_.summary().ignores_mode && !delivery_.has(Doubt::mode_ignored)) {
+                alarm(doubt_word(Doubt::mode_ignored), ignored_mode_text());
             }
-            if (totals.reused.count > 0 && delivery_.reason != "number_reused") {
-                alarm("number_reused", reused_numbers_text(totals.reused));
+            if (totals.reused.count > 0 && !delivery_.has(Doubt::number_reused)) {
+                alarm(doubt_word(Doubt::number_reused), reused_numbers_text(totals.reused));
             }
             check_numbering();
             if (!intake_.summary().ignored_ratio.empty()) {
@@ -389,7 +399,7 @@ private:
         });
         if (!earlier.empty()) {
             alarm(
-                "number_reused",
+                doubt_word(Doubt::number_reused),
                 tr("{} files of the same days were read with another columns.number, first "
                    "delivery {}. Deliver them again: until then, their rides cannot be cancelled, "
                    "and a corrected one can count twice",
@@ -420,6 +430,8 @@ private:
         }
     }
 
+    // Only an alarm whose cause a table shows `can_end`: any other would seem to have ended at
+    // once.
     void alarm(std::string_view kind, const Message& detail, bool can_end = false) {
         const Message text = with_subject(redacted_file_name(file_.name), detail);
         if (file_.is_held) {
@@ -427,8 +439,7 @@ private:
                 json_object({{"alarm", kind}, {"en", text.english}, {"zh", text.in("zh")}})
             );
         } else {
-            const bool is_condition = can_end || delivery_.state == "held";
-            gateway_.alarm(kind, is_condition ? subject_ : past_event(subject_), text);
+            gateway_.alarm(kind, can_end ? subject_ : past_event(subject_), text);
         }
     }
 
@@ -441,7 +452,8 @@ private:
     std::vector<Json> deferred_;  // see apply_deferred_reports()
     DeliveryRow delivery_;
     std::optional<DeliveryRow> namesake_;
-    std::string earlier_hold_reason_;  // why an earlier reading of the same rows was held
+    std::vector<Doubt> earlier_doubts_;  // of a held reading of the same rows
+    bool stays_held_ = false;
     bool is_repeated_ = false;
     // In the live delivery, rows of newly linked cards would count at once. So it is a replacement.
     bool is_held_repeat_ = false;
@@ -527,11 +539,17 @@ void remind_of_held_files(Gateway& gateway) {
     for (const DeliveryRow& held : find_deliveries(
              gateway.db(), "WHERE state = 'held' AND arrived < $1 ORDER BY id", {now() - quiet_s}
          )) {
-        gateway.alarm(
-            held.reason == "asked" ? "file_held" : held.reason,
-            std::to_string(held.id),
-            with_subject('"' + held.name + '"', how_to_decide(held.id))
-        );
+        const auto remind = [&](std::string_view kind, const Message& text) {
+            gateway.alarm(kind, std::to_string(held.id), with_subject('"' + held.name + '"', text));
+        };
+        if (held.doubts.empty()) {
+            remind("file_held", how_to_decide(held.id));
+        }
+        for (const Doubt doubt : held.doubts) {
+            remind(
+                doubt_word(doubt), doubt_text(doubt) + Message(". ", "。") + how_to_decide(held.id)
+            );
+        }
     }
 }
 

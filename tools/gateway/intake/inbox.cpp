@@ -579,7 +579,7 @@ void RideInbox::sweep() {
         report_staying(entry, error);
     }
     if (std::ranges::none_of(watched_, [](const auto& each) { return each.second.is_read; })) {
-        end_alarms_before(gateway_, "file_stays", swept_at_);
+        end_alarms_before(gateway_.db(), "file_stays", swept_at_);
     }
     if (waiting != before) {
         first_seen_mark.write(gateway_.db(), waiting);

@@ -308,7 +308,7 @@ Json take_rides(Gateway& gateway, Call& call) try {
         }
         if (std::ranges::any_of(rows, &OfferedRow::reuses_number)) {
             gateway.alarm(
-                "number_reused",
+                doubt_word(Doubt::number_reused),
                 past_event(""),
                 tr("a request had the number of a ride with another card, and only "
                    "one of them can count. Add the vehicle or terminal to `number`, and report "

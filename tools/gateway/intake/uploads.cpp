@@ -195,7 +195,7 @@ Json discard_upload(Gateway& gateway, Call& call, const fs::path& file) {
             // the place of a withdrawn one.
             if (!held || held->state != "held" ||
                 !remove_sender(gateway, held->id, file.filename()) ||
-                (flag_of(entry, "repeated") && held->reason != "asked") ||
+                (flag_of(entry, "repeated") && !held->is_held_on_request) ||
                 find_delivery(db, "WHERE id = $1 AND state = 'withdrawn'", {held->replaces})) {
                 return;
             }

@@ -2,12 +2,14 @@
 
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/office/cases.h"
+#include "tools/lib/rides/doubt.h"
 
 namespace tanji::gateway {
 namespace {
 
-// These are found again and again while they last, maybe by only one instance. Each has ended after
-// so many minutes without a finding.
+// Perhaps only one instance sees these conditions, so no instance can say that one is over. But
+// each is raised again and again while it lasts, and so has ended after this many minutes of
+// silence.
 std::optional<TimeS> quiet_minutes_of_alarm(const std::string& kind) {
     static const std::map<std::string, TimeS> minutes{
         {"clock_ahead", 3},
@@ -30,7 +32,7 @@ std::optional<TimeS> quiet_minutes_of_alarm(const std::string& kind) {
 }
 
 // Whether the alarm asks for a decision on batches, files or rows, and none is left.
-bool is_alarm_decided(Database& db, const std::string& kind) {
+bool has_nothing_left_to_decide(Database& db, const std::string& kind) {
     if (kind.starts_with("verdict_") && kind != "verdict_missing") {
         return !db.one(
             "SELECT id FROM verdict_batches WHERE state IN ('left', 'checked', 'stopped')"
@@ -44,36 +46,26 @@ bool is_alarm_decided(Database& db, const std::string& kind) {
             " WHERE reason IN ('distance_unknown', 'factor_missing', 'scene_unknown') LIMIT 1"
         );
     }
-    static const std::vector<std::string> holds{
-        "asked",
-        "count_differs",
-        "exported_later",
-        "mode_ignored",
-        "number_reused",
-        "rides_late",
-        "rides_shifted",
-        "meter_renamed",
-        "same_name",
-        "takes_back"
-    };
-    const std::string reason = kind == "file_held" ? "asked" : kind;
-    return contains(holds, reason) &&
-           !db.one(
-               "SELECT id FROM deliveries WHERE state = 'held' AND reason = $1 LIMIT 1", {reason}
-           );
+    if (kind == "file_held" || tools::parse_doubt(kind)) {
+        const std::string_view word = kind == "file_held" ? tools::held_on_request : kind;
+        return !db.one(
+            "SELECT id FROM deliveries WHERE state = 'held'"
+            " AND (reason = $1 OR (' ' || doubts || ' ') LIKE $2) LIMIT 1",
+            {word, fmt::format("% {} %", word)}
+        );
+    }
+    return false;
 }
 
 }  // namespace
 
-void close_ended_alarms(Gateway& gateway) {
-    Database& db = gateway.db();
-    const TimeS began = now();
+void close_ended_alarms(Database& db, TimeS time) {
     for (const Row& row : db.all("SELECT DISTINCT kind FROM alarm_causes WHERE times > 0")) {
         const std::string& kind = row.text("kind");
         if (const auto minutes = quiet_minutes_of_alarm(kind)) {
-            end_alarms_before(gateway, kind, began - *minutes * 60);
-        } else if (is_alarm_decided(db, kind)) {
-            end_alarms_before(gateway, kind, began);
+            end_alarms_before(db, kind, time - *minutes * 60);
+        } else if (has_nothing_left_to_decide(db, kind)) {
+            end_alarms_before(db, kind, time);
         }
     }
     db.transaction([&] {

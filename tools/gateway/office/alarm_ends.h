@@ -3,10 +3,13 @@
 
 #pragma once
 
-#include "tools/gateway/core/gateway.h"
+#include "ledger/base/time.h"
+#include "tools/gateway/core/database.h"
 
 namespace tanji::gateway {
 
-void close_ended_alarms(Gateway& gateway);
+// `time` is the present. A cause found from then on stays, because the tables may have been read
+// before it arose.
+void close_ended_alarms(Database& db, TimeS time);
 
 }  // namespace tanji::gateway

@@ -178,7 +178,7 @@ void add_case_routes(Gateway& gateway) {
     route("GET /v1/cases/{case}?after", show_case);
     route("POST /v1/cases/{case}/notes", note_case);
     route("POST /v1/cases/{case}/close", dismiss_case);
-    every(gateway, 60, "alarms", close_ended_alarms);
+    every(gateway, 60, "alarms", [](Gateway& own) { close_ended_alarms(own.db(), now()); });
 }
 
 }  // namespace tanji::gateway

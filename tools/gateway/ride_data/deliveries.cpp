@@ -4,6 +4,10 @@
 #include "tools/gateway/ride_data/due_days.h"
 
 #include <algorithm>
+#include <ranges>
+#include <sstream>
+
+#include <fmt/ranges.h>
 
 namespace tanji::gateway {
 namespace {
@@ -20,7 +24,28 @@ std::int64_t advance_mark(
     return next;
 }
 
+// Releases up to 0.6.0 store only the first doubt, as `reason`.
+std::vector<Doubt> stored_doubts(const Row& row) {
+    std::vector<Doubt> doubts;
+    std::istringstream words(row.text(row.is_null("doubts") ? "reason" : "doubts"));
+    for (std::string word; words >> word;) {
+        if (const auto doubt = tools::parse_doubt(word)) {
+            doubts.push_back(*doubt);
+        }
+    }
+    return doubts;
+}
+
 }  // namespace
+
+bool DeliveryRow::has(Doubt doubt) const {
+    return std::ranges::count(doubts, doubt) > 0;
+}
+
+std::string DeliveryRow::reason() const {
+    const std::string_view without_doubt = is_held_on_request ? tools::held_on_request : "";
+    return std::string(doubts.empty() ? without_doubt : doubt_word(doubts.front()));
+}
 
 std::vector<DeliveryRow> find_deliveries(
     Database& db, std::string_view clauses, const SqlValues& values
@@ -42,7 +67,8 @@ std::vector<DeliveryRow> find_deliveries(
             .is_dated = row.integer("is_dated") != 0,
             .written = row.integer("written"),
             .state = row.text("state"),
-            .reason = row.text("reason"),
+            .doubts = stored_doubts(row),
+            .is_held_on_request = row.text("reason") == tools::held_on_request,
             .replaces = static_cast<facts::DeliveryId>(row.integer("replaces")),
             .rows = row.integer("row_count"),
             .first_day = day("first_day"),
@@ -93,18 +119,20 @@ void insert_delivery(Gateway& gateway, DeliveryRow& delivery) {
 }
 
 void update_delivery(Database& db, const DeliveryRow& delivery, bool marks_due) {
+    const auto doubts = std::views::transform(delivery.doubts, tools::doubt_word);
     db.run(
         "UPDATE deliveries SET as_of = $2, is_dated = $3, state = $4, reason = $5, replaces = $6,"
-        " row_count = $7, decided_by = $8, decided = $9 WHERE id = $1",
+        " row_count = $7, decided_by = $8, decided = $9, doubts = $10 WHERE id = $1",
         {delivery.id,
          delivery.as_of,
          delivery.is_dated,
          delivery.state,
-         delivery.reason,
+         delivery.reason(),
          delivery.replaces,
          delivery.rows,
          delivery.decided_by,
-         delivery.decided}
+         delivery.decided,
+         fmt::format("{}", fmt::join(doubts, " "))}
     );
     if (marks_due) {
         mark_days_of_delivery_due(db, delivery.id);

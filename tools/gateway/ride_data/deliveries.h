@@ -14,6 +14,7 @@
 
 #include "tools/gateway/core/gateway.h"
 #include "tools/lib/facts/derive.h"
+#include "tools/lib/rides/doubt.h"
 
 #include <cstdint>
 #include <map>
@@ -23,6 +24,8 @@
 #include <string_view>
 
 namespace tanji::gateway {
+
+using tools::Doubt;
 
 struct DeliveryRow {
     facts::DeliveryId id = 0;
@@ -36,13 +39,18 @@ struct DeliveryRow {
     bool is_dated = false;
     TimeS written = 0;  // see IncomingFile
     std::string state = {};
-    std::string reason = {};  // why it was held, or would have been
+    std::vector<Doubt> doubts = {};   // why it was held, or would have been
+    bool is_held_on_request = false;  // it was held without any doubt
     facts::DeliveryId replaces = 0;
     std::int64_t rows = 0;
     std::optional<Day> first_day = {};  // of its facts
     std::optional<Day> last_day = {};
     std::string decided_by = {};  // the name of an API key
     TimeS decided = 0;
+
+    bool has(Doubt doubt) const;
+    // The word of its first doubt, tools::held_on_request, or empty.
+    std::string reason() const;
 };
 
 // The deliveries that the rest of a SELECT statement finds, such as `WHERE id = $1`.

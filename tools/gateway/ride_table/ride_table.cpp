@@ -143,6 +143,7 @@ ALTER TABLE ride_holds ADD COLUMN lost_at BIGINT;
 ALTER TABLE ride_holds ADD COLUMN shape TEXT;
 CREATE INDEX ride_holds_contested ON ride_holds (tag) WHERE is_contested = 1;
 CREATE INDEX ride_holds_by_shape ON ride_holds (shape) WHERE shape IS NOT NULL)",
+        "ALTER TABLE deliveries ADD COLUMN doubts TEXT",
     };
 }
 

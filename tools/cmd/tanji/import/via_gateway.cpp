@@ -1,9 +1,11 @@
 #include "tools/cmd/tanji/import/via_gateway.h"
 
+#include "ledger/base/json_fields.h"
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/file_digest.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
+#include "tools/lib/rides/doubt.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -55,8 +57,9 @@ public:
             }
             Failure failure = reply ? problem_of({reply->status, {}, reply->body}) : reply.error();
             failures = failure.code == "upload_busy" ? 0 : failures + 1;
-            // Only a probe has no key.
-            if (failures > (failure.cause == Exit::unavailable && !api_key_.empty() ? 3 : 0)) {
+            // A call without a key only asks whether a gateway is there, so it must fail fast.
+            const bool may_retry = failure.cause == Exit::unavailable && !api_key_.empty();
+            if (failures > (may_retry ? 3 : 0)) {
                 throw std::move(failure);
             }
         }
@@ -68,19 +71,18 @@ private:
     std::string api_key_;
 };
 
-Message named_doubt(const std::string& code) {
-    return code == "count_differs"    ? tr("its rows differ from the count that it states")
-           : code == "exported_later" ? tr("its export time lies in the future")
-           : code == "meter_renamed"  ? tr("it has known days under another meter number")
-           : code == "rides_shifted"  ? tr("it moves the rides of its namesake by whole hours")
-           : code == "mode_ignored"   ? tr("it names other modes of travel")
-           : code == "number_reused"  ? tr("different rides share a number: add the vehicle or "
-                                           "terminal to columns.number in the map")
-           : code == "rides_late"     ? tr("most of its rides are past the reporting deadline")
-           : code == "same_name"      ? tr("it lacks rows of an earlier file of that name")
-           : code == "takes_back"     ? tr("it lowers or revokes many rides")
-           : code == "withdrawn"      ? tr("these rows were withdrawn before")
-                                      : Message(code);
+// `first` is the delivery's reason, or its state. An older gateway lists no further doubts.
+Message all_doubts_text(const JsonValue& delivery, const std::string& first) {
+    const auto text_for = [](const std::string& word) {
+        return parse_doubt(word).transform(doubt_text).value_or(Message(word));
+    };
+    Message text = first == "withdrawn" ? tr("these rows were withdrawn before") : text_for(first);
+    for (const JsonValue& each : list_of(delivery, "doubts")) {
+        if (each.string() != nullptr && *each.string() != first) {
+            text += Message("; ", "；") + text_for(*each.string());
+        }
+    }
+    return text;
 }
 
 class ViaImport {
@@ -169,9 +171,10 @@ private:
         show_preview(preview);
         const std::string state = delivery.text_in("state");
         const std::string doubt = state == "held" ? delivery.text_in("reason") : state;
-        const bool has_doubt = doubt != "asked" && doubt != "live";
+        const bool has_doubt = doubt != held_on_request && doubt != "live";
+        const Message doubts = all_doubts_text(delivery, doubt);
         if (has_doubt) {
-            show(tr("warning: {}", named_doubt(doubt)));
+            show(tr("warning: {}", doubts));
         }
         if (options_.dry_run || (state == "live" && !options_.replaces)) {
             count_rows(delivery);
@@ -179,7 +182,7 @@ private:
         }
         if (has_doubt && !tool_.is_interactive()) {
             const Message advice = tr("To accept it, run this at a terminal without --yes");
-            fail(Exit::refused, named_doubt(doubt) + Message(". ", "。") + advice, doubt);
+            fail(Exit::refused, doubts + Message(". ", "。") + advice, doubt);
         }
         tool_.out.flush();
         if (!tool_.confirm(tr("Accept delivery {}?", id))) {

@@ -8,7 +8,7 @@ import { aliasView, requestView } from './preview.js';
 import { type Rejects, refusedRides, rejectsView } from './rejects.js';
 import { Sample } from './sample.js';
 import { type Receipt, Upload } from './upload.js';
-import { type Delivery, type Group, holdText, nameOfFile, rowsIn } from './words.js';
+import { type Delivery, type Group, holdTexts, nameOfFile, rowsIn } from './words.js';
 import { type Column, type OfficeContext, Form, Pager, pagedTable, tag } from '../parts.js';
 import type { RequestKind } from '../requests.js';
 import { sayRides } from '../wording.js';
@@ -79,7 +79,10 @@ function heldView(held: Paged<Delivery>, open: (opened: OpenedDelivery) => void)
     <h2>${say('等待处理的文件', 'Files that wait for you')}</h2>
     ${held.value?.data.map(
       (file) => html`<div class="note reject">
-        <div><b>${nameOfFile(file)}</b><small>${holdText(file)}</small></div>
+        <div>
+          <b>${nameOfFile(file)}</b>
+          ${holdTexts(file).map((text) => html`<small>${text}</small>`)}
+        </div>
         <button class="small" onClick=${() => open({ file })}>${say('预览', 'Preview')}</button>
       </div>`,
     )}

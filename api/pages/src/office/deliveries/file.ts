@@ -6,7 +6,15 @@ import { type View, html, useState } from '../../view.js';
 import { get, getPages, isPendingApproval, post, useGet, useLoaded } from '../api.js';
 import { type Preview, previewView } from './preview.js';
 import { type Receipt, Upload } from './upload.js';
-import { type Delivery, fileText, groupOf, holdText, nameOfFile, outcomeText } from './words.js';
+import {
+  type Delivery,
+  doubtsOf,
+  fileText,
+  groupOf,
+  holdTexts,
+  nameOfFile,
+  outcomeText,
+} from './words.js';
 import { Dialog, Failure, Form, chips, facts, whenLoaded } from '../parts.js';
 import { reportsOnlyRides, sayRides } from '../wording.js';
 
@@ -119,7 +127,8 @@ function Decision({
  */
 function defaultReplaced({ file, replaced }: OpenedDelivery, live: Delivery[]): number {
   const isNamesake = ({ name }: Delivery): boolean =>
-    name === file.name && ['rides_shifted', 'same_name'].includes(file.reason ?? '');
+    name === file.name &&
+    doubtsOf(file).some((doubt) => ['rides_shifted', 'same_name'].includes(doubt));
   return replaced?.delivery ?? file.replaces ?? live.find(isNamesake)?.delivery ?? 0;
 }
 
@@ -197,7 +206,7 @@ function notesOf({ file, receipt }: OpenedDelivery): string[] {
     isRepeated &&
       say('这些内容此前已送达，就是这个文件。', 'The same rows arrived before, as this file.'),
     receipt?.detail && say(receipt.detail_zh ?? receipt.detail, receipt.detail),
-    file.state === 'held' && holdText(file),
+    ...(file.state === 'held' ? holdTexts(file) : []),
   ].filter((note): note is string => Boolean(note));
 }
 

@@ -12,6 +12,8 @@ export interface Delivery extends FileName {
   scene: string;
   state: 'reading' | 'held' | 'live' | 'withdrawn';
   reason: string | null;
+  /** Absent while an older instance answers. */
+  doubts?: string[];
   replaces: number | null;
   first_day: string | null;
   last_day: string | null;
@@ -94,8 +96,11 @@ export function outcomeText(outcome: string): string {
 export const rowsIn = ({ balance }: Delivery, group: Group): number =>
   Object.entries(balance).reduce((sum, [name, n]) => sum + (groupOf(name) === group ? n : 0), 0);
 
-/** Why a file was held, and what to do. */
-export function holdText({ reason }: Delivery): string {
+export const doubtsOf = ({ doubts, reason }: Delivery): string[] =>
+  doubts ?? (reason && reason !== 'asked' ? [reason] : []);
+
+/** Each reason why a file was held, and what to do. */
+export function holdTexts(file: Delivery): string[] {
   const texts: Record<string, string | undefined> = {
     count_differs: say(
       '文件注明的行数或校验值与内容不符，可能不完整。请上传完整的文件。',
@@ -134,7 +139,6 @@ export function holdText({ reason }: Delivery): string {
       'Its export time lies in the future. Check the clock of the exporting system.',
     ),
   };
-  return (
-    texts[reason ?? ''] ?? say('已上传，采纳后才计入。', 'It counts once somebody accepts it.')
-  );
+  const all = doubtsOf(file).map((doubt) => texts[doubt] ?? doubt);
+  return all.length ? all : [say('已上传，采纳后才计入。', 'It counts once somebody accepts it.')];
 }
