@@ -1,12 +1,13 @@
-// Any one clock, of a node or of the gateway, is wrong by a year in either direction. Nothing is deleted or expires,
-// the alarm names the machine, and all goes on when the clock is right again.
+// Any one clock, of a node or of the gateway, is a year ahead. Nothing is deleted or expires,
+// the alarm names the machine, and all goes on when the clock is right again. The unit tests ClockVotes have the
+// other cases of the vote.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { hostname } from 'node:os';
 import { afterEach, test } from 'node:test';
 import { env } from '../machine.mjs';
 import { DAY, advance, alarms, folder, forgetAlarms, freshCard, hire, metro, night, now, ok, person, report, ride, until } from '../recovery/world.mjs';
-import { alarmed, nodes, others, refusal, trusted, trusting } from './nodes.mjs';
+import { alarmed, nodes, refusal, trusted, trusting } from './nodes.mjs';
 
 const rider = await person();
 const clerk = await hire(metro, 'clerk');
@@ -41,45 +42,38 @@ afterEach(async () => {
   forgetAlarms();
 });
 
-for (const days of [400, -400]) {
-  test(`another member's node, ${days} days off, is avoided`, async () => {
-    setDate(others[0], days);
-    await alarmed('metro', `the clock of the node ${others[0].url} is wrong by 57`);
-    assert.deepEqual(ok(await retention()).failed, []);
-    await assertNothingLost();
-  });
+const days = 400;
 
-  test(`the trusted node, ${days} days off, is avoided too`, async () => {
-    setDate(trusted, days);
-    await alarmed('metro', `the clock of the node ${trusted.url} is wrong by 57`);
-    ok(await retention());
-    ok(await clerk.call('/v1/link-tickets', { card: freshCard() }));
-    await assertNothingLost();
-  });
+test(`the trusted node, ${days} days ahead, is avoided`, async () => {
+  setDate(trusted, days);
+  await alarmed('metro', `the clock of the node ${trusted.url} is wrong by 57`);
+  ok(await retention());
+  ok(await clerk.call('/v1/link-tickets', { card: freshCard() }));
+  await assertNothingLost();
+});
 
-  test(`the gateway's own clock, ${days} days off, pauses jobs but no requests`, async () => {
-    const [right, wrong] = [env.TANJI_TEST_CLOCK, `${folder}/wrong-clock`];
-    fs.writeFileSync(wrong, new BigInt64Array([fs.readFileSync(right).readBigInt64LE() + BigInt(days * DAY) * 1_000_000n]));
-    env.TANJI_TEST_CLOCK = wrong;
-    await metro.restart().then(backUp).finally(() => (env.TANJI_TEST_CLOCK = right));
-    assert.ok(fs.existsSync(firstCopy));
-    await alarmed('metro', `the clock of ${hostname()} is 57`);
-    assert.equal(refusal(await retention()), '503 clock_wrong');
-    ok(await rider.link(freshCard()).then(async (linked) => rider.ask(`/v1/me/links/${ok(linked).id}/end`, {})));
-    await assertNothingLost();
-    await metro.restart();
-  });
+test(`the gateway's own clock, ${days} days ahead, pauses jobs but no requests`, async () => {
+  const [right, wrong] = [env.TANJI_TEST_CLOCK, `${folder}/wrong-clock`];
+  fs.writeFileSync(wrong, new BigInt64Array([fs.readFileSync(right).readBigInt64LE() + BigInt(days * DAY) * 1_000_000n]));
+  env.TANJI_TEST_CLOCK = wrong;
+  await metro.restart().then(backUp).finally(() => (env.TANJI_TEST_CLOCK = right));
+  assert.ok(fs.existsSync(firstCopy));
+  await alarmed('metro', `the clock of ${hostname()} is 57`);
+  assert.equal(refusal(await retention()), '503 clock_wrong');
+  ok(await rider.link(freshCard()).then(async (linked) => rider.ask(`/v1/me/links/${ok(linked).id}/end`, {})));
+  await assertNothingLost();
+  await metro.restart();
+});
 
-  test(`a sole node, ${days} days off, pauses jobs`, async () => {
-    await metro.restart({ nodes: [trusted.url] });
-    setDate(trusted, days);
-    await until(async () => refusal(await metro.call('/readyz')) === '503 clock_wrong');
-    assert.equal(refusal(await retention()), '503 clock_wrong');
-    await assertNothingLost();
-    trusted.reset();
-    await metro.restart(trusting(trusted));
-  });
-}
+test(`a sole node, ${days} days ahead, pauses jobs`, async () => {
+  await metro.restart({ nodes: [trusted.url] });
+  setDate(trusted, days);
+  await until(async () => refusal(await metro.call('/readyz')) === '503 clock_wrong');
+  assert.equal(refusal(await retention()), '503 clock_wrong');
+  await assertNothingLost();
+  trusted.reset();
+  await metro.restart(trusting(trusted));
+});
 
 test('the ride that waited is paid', async () => {
   await advance(1000);

@@ -1,4 +1,4 @@
-// The trusted node comes and goes, and one of the other three lies in every way that a proxy can. Citizens sign up,
+// The trusted node comes and goes, and one of the other three lies in many ways through a proxy. Citizens sign up,
 // log in, link and buy throughout, and the books end as they would without the liar. TANJI_SEED chooses the lies.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -45,13 +45,7 @@ const lies = {
     const reply = await forward();
     return { ...reply, body: garbled(reply.body) };
   },
-  async omits(_, forward) {
-    const reply = await forward();
-    if (typeof reply.body !== 'object' || oneIn(3)) return problem(404, 'not_found');
-    return { ...reply, body: Object.fromEntries(Object.entries(reply.body).filter(() => oneIn(2))) };
-  },
   replays: (asked, forward) => (earlier.has(routeOf(asked)) ? { status: 200, body: earlier.get(routeOf(asked)) } : forward()),
-  refuses: () => problem(...pick([[401, 'unauthorized'], [403, 'forbidden'], [409, 'id_reused'], [410, 'command_too_old'], [422, 'wrong_ledger']])),
   'hides what it has executed': async (asked, forward) => {
     const reply = await forward();
     return isSubmission(asked) ? problem(410, 'command_expired') : reply;

@@ -12,44 +12,6 @@ namespace {
 constexpr std::chrono::milliseconds agreement_pause{700};
 constexpr std::chrono::milliseconds slow_answer{500};
 
-JsonValue with_only(const JsonValue& object, AgreedClient::FieldNames fields) {
-    JsonValue::Object kept;
-    for (const std::string_view field : fields) {
-        const std::size_t dot = field.find('.');
-        const std::string_view name = field.substr(0, dot);
-        if (const JsonValue* value = object.find(name)) {
-            const bool is_part = dot != std::string_view::npos && value->object() != nullptr;
-            kept.push_back(
-                {std::string(name),
-                 is_part ? with_only(*value, std::array{field.substr(dot + 1)}) : *value}
-            );
-        }
-    }
-    return {std::move(kept)};
-}
-
-// Refusals agree on their codes. One node could still add any explanation.
-Answer common_answer(std::vector<Answer> answers) {
-    if (answers.front().is_proven || answers.front().ok()) {
-        return std::move(answers.front());
-    }
-    JsonValue::Object common = *answers.front().json.object();
-    std::erase_if(common, [&](const JsonMember& member) {
-        return std::ranges::any_of(answers, [&](const Answer& each) {
-            return to_canonical_text(member_of(each.json, member.name)) !=
-                   to_canonical_text(member.value);
-        });
-    });
-    JsonValue refusal{std::move(common)};
-    for (const auto& [name, usual] : {std::pair("detail", "code"), {"detail_zh", "detail"}}) {
-        if (refusal.find(name) == nullptr) {
-            JsonValue text = member_of(refusal, usual);
-            std::get<JsonValue::Object>(refusal.value).push_back({name, std::move(text)});
-        }
-    }
-    return answer_from(answers.front().status, std::move(refusal));
-}
-
 // Under its own id, a node could submit the command with another signature. The ledger would refuse
 // that, and so use up the id.
 std::string unsigned_twin(std::string_view body) {
@@ -65,9 +27,9 @@ std::string unsigned_twin(std::string_view body) {
 }  // namespace
 
 // Successes agree if their texts are equal.
-Answer AgreedClient::decide(const Ask& ask, bool trusts_one) {
+Answer AgreedClient::decide(const Ask& ask, bool one_suffices) {
     const bool has_fallback = pool_.has_fallback();
-    const auto ask_briefly = [&](const std::string& url) {
+    const auto ask_or_demote = [&](const std::string& url) {
         const auto deadline = std::chrono::steady_clock::now() + slow_answer;
         Answer answer = ask(url, false);
         // A recorded refusal follows a dry run that has passed, so the node may have caused it.
@@ -80,7 +42,7 @@ Answer AgreedClient::decide(const Ask& ask, bool trusts_one) {
     Answer undecided;
     for (int attempt = 0; attempt < agreement_attempts_max; ++attempt) {
         NodePool::Urls voters = pool_.trusted_urls();
-        if (trusts_one) {
+        if (one_suffices) {
             for (const std::string& url : std::exchange(voters, {})) {
                 Answer answer = ask(url, !has_fallback);
                 if (!answer.is_undecided()) {
@@ -90,12 +52,12 @@ Answer AgreedClient::decide(const Ask& ask, bool trusts_one) {
             }
         }
         std::ranges::copy(pool_.other_urls(), std::back_inserter(voters));
-        Poll poll = poll_nodes(voters, pool_.quorum(), ask_briefly, &Answer::text);
+        Poll poll = poll_nodes(voters, pool_.quorum(), ask_or_demote, &Answer::text);
         if (!poll.agreeing.empty()) {
-            std::ranges::for_each(poll.others, std::bind_front(&NodePool::demote, &pool_));
+            std::ranges::for_each(poll.outvoted, std::bind_front(&NodePool::demote, &pool_));
             return common_answer(std::move(poll.agreeing));
         }
-        if ((trusts_one && !has_fallback) || pool_.suspension()) {
+        if ((one_suffices && !has_fallback) || pool_.suspension()) {
             break;
         }
         std::this_thread::sleep_for(agreement_pause);
@@ -103,7 +65,7 @@ Answer AgreedClient::decide(const Ask& ask, bool trusts_one) {
     return undecided;
 }
 
-Answer AgreedClient::read(std::string_view target, FieldNames fields, bool trusts_one) {
+Answer AgreedClient::read(std::string_view target, FieldNames fields, bool one_suffices) {
     const NodePool::Request request = node_.getting(target, {});
     std::optional<JsonValue> as_of;
     const auto ask = [&](const std::string& url, bool may_wait) {
@@ -114,9 +76,9 @@ Answer AgreedClient::read(std::string_view target, FieldNames fields, bool trust
         if (const JsonValue* time = answer.json.find("as_of"); time && pool_.is_trusted(url)) {
             as_of = *time;
         }
-        return answer_from(answer.status, with_only(answer.json, fields));
+        return answer_from(answer.status, select_fields(answer.json, fields));
     };
-    Answer answer = decide(ask, trusts_one);
+    Answer answer = decide(ask, one_suffices);
     if (answer.ok()) {
         // A key that was added or revoked a moment ago has a time that this clock may not have
         // reached.

@@ -39,8 +39,9 @@ public:
 private:
     using Ask = std::function<Answer(const std::string& url, bool may_wait)>;
 
-    Answer decide(const Ask& ask, bool trusts_one = true);
-    Answer read(std::string_view target, FieldNames fields, bool trusts_one);
+    // With `one_suffices`, a trusted node decides alone. Otherwise it has one vote.
+    Answer decide(const Ask& ask, bool one_suffices = true);
+    Answer read(std::string_view target, FieldNames fields, bool one_suffices);
 
     NodePool& pool_;
     NodeClient& node_;

@@ -44,7 +44,7 @@ TimeMs outvoted_clock_lead_ms(const std::string& node);
 
 // Sends a request to that node, and learns its time from the reply. Without one, the node has no
 // vote, unless no node answers.
-tools::Caught<tools::Reply> learning_time(
+tools::Caught<tools::Reply> send_and_read_clock(
     const std::string& node, bool is_trusted, const std::function<tools::Reply()>& send
 );
 

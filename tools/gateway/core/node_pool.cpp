@@ -133,7 +133,7 @@ Answer NodePool::ask(const std::string& url, const Request& request, bool may_wa
     guard.unlock();
 
     const auto send = [&] {
-        return learning_time(url, node.is_trusted, [&] { return request(remote); });
+        return send_and_read_clock(url, node.is_trusted, [&] { return request(remote); });
     };
     auto reply = send();
     if (reply && reply->status == 401 && node.is_trusted) {
@@ -182,7 +182,7 @@ void NodePool::probe(const std::string& url, std::chrono::milliseconds interval)
     }
     node.probed_at = time;
     guard.unlock();
-    auto reply = learning_time(url, node.is_trusted, [&] {
+    auto reply = send_and_read_clock(url, node.is_trusted, [&] {
         return tools::Remote(options_for(url, false)).get("/v1/commands/" + random_id());
     });
     if (reply) {
