@@ -19,8 +19,8 @@ import {
 } from './api.js';
 import { ChangePassword, Enrol, Login } from './login.js';
 import { withLanguage } from './node_link.js';
-import { type OfficeContext, rolesText, staffName, whenLoaded } from './parts.js';
-import { type Section, sections } from './sections.js';
+import { type OfficeContext, type Section, rolesText, staffName, whenLoaded } from './parts.js';
+import { sections } from './sections.js';
 import { chooseWording } from './wording.js';
 import { languageButton, useEvents } from '../parts/window.js';
 import { Entrance, Workplace, brand, menuLink, officeName } from '../parts/workplace.js';

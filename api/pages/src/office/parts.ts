@@ -13,7 +13,6 @@ import {
   type Staff,
   isPendingApproval,
 } from './api.js';
-import type { Section } from './sections.js';
 
 /** The props of every screen: the route, the gateway, and the person who is logged in. */
 export interface OfficeContext extends Place {
@@ -25,6 +24,26 @@ export interface OfficeContext extends Place {
   memberName: (member: string) => string;
   /** All sections, for links between them. A screen cannot import `sections.ts`, which imports the screens. */
   sections: Section[];
+}
+
+export interface Section {
+  /** The section's name in the URL, as in `#/cases`. */
+  name: string;
+  title: string;
+  /** SVG path data for a 24 × 24 view box. */
+  icon: string;
+  roles: Role[];
+  /** The section is offered only if the gateway runs one of these parts. */
+  parts?: string[];
+  Screen: (context: OfficeContext) => View;
+}
+
+export interface RequestKind {
+  title: string;
+  /** Renders the preview that the gateway gives for a request of this kind. */
+  preview: (preview: never, context: OfficeContext) => View;
+  /** Renders the result of the approved request, if the manager needs it, such as an invitation link. */
+  result?: (result: never, context: OfficeContext) => View;
 }
 
 export const roleNames = (): Record<Role, string> => ({

@@ -1,23 +1,14 @@
 // The requests that a manager approves, by kind: their titles, and their previews in words.
 import { say } from '../text.js';
-import type { View } from '../view.js';
 import { campaignRequests } from './budget/budget.js';
 import { deliveryRequests } from './deliveries/deliveries.js';
 import { goodwillRequests } from './cases/goodwill.js';
 import { rebindingRequests } from './support/rebinding.js';
-import type { OfficeContext } from './parts.js';
+import type { RequestKind } from './parts.js';
 import { invitationLink, staffPreview } from './staff/staff.js';
 import { stationPreview } from './deliveries/stations.js';
 import { cardRequests } from './support/cards.js';
 import { privacyRequests } from './support/privacy.js';
-
-export interface RequestKind {
-  title: string;
-  /** Renders the preview that the gateway gives for a request of this kind. */
-  preview: (preview: never, context: OfficeContext) => View;
-  /** Renders the result of the approved request, if the manager needs it, such as an invitation link. */
-  result?: (result: never, context: OfficeContext) => View;
-}
 
 export const requestKinds = (): Record<string, RequestKind | undefined> => ({
   ...deliveryRequests(),

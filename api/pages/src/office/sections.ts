@@ -1,28 +1,14 @@
 // The office's sections. The gateway's parts and the person's roles select those that are shown.
 import { say } from '../text.js';
-import type { View } from '../view.js';
-import type { Role } from './api.js';
 import { Budget } from './budget/budget.js';
 import { Cases } from './cases/cases.js';
 import { Coupons } from './coupons/coupons.js';
 import { Decisions } from './decisions/decisions.js';
 import { Deliveries } from './deliveries/deliveries.js';
-import type { OfficeContext } from './parts.js';
+import type { Section } from './parts.js';
 import { StaffAndAudit } from './staff/staff.js';
 import { Support } from './support/support.js';
 import { Today } from './today/today.js';
-
-export interface Section {
-  /** The section's name in the URL, as in `#/cases`. */
-  name: string;
-  title: string;
-  /** SVG path data for a 24 × 24 view box. */
-  icon: string;
-  roles: Role[];
-  /** The section is offered only if the gateway runs one of these parts. */
-  parts?: string[];
-  Screen: (context: OfficeContext) => View;
-}
 
 export const sections = (): Section[] => [
   {

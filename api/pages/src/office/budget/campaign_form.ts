@@ -5,8 +5,7 @@ import { type View, html, useState } from '../../view.js';
 import { localTime, startOfDay } from '../../zone.js';
 import { post } from '../api.js';
 import { ListField, type ListColumn } from './campaign_list.js';
-import { Dialog, Form, chips, facts, field, textOf } from '../parts.js';
-import type { RequestKind } from '../requests.js';
+import { type RequestKind, Dialog, Form, chips, facts, field, textOf } from '../parts.js';
 import { sayRides } from '../wording.js';
 
 export type Trigger = 'sign-up' | 'check-in' | 'list' | 'prize';

@@ -13,9 +13,26 @@ import {
   historyEntry,
   sourceNames,
   stateTag,
-  titleOfCase,
 } from './words.js';
 import { type OfficeContext, Pager, chips, staffName, whenLoaded } from '../parts.js';
+import { alarmAdvice } from './alarms.js';
+import { requestKinds } from '../requests.js';
+import { sayRides } from '../wording.js';
+
+const complaintTitles = (): Record<string, string | undefined> => ({
+  no_points: sayRides('行程没有积分', 'A ride has no points'),
+  wrong_points: sayRides('行程积分不对', 'A ride has wrong points'),
+  not_mine: sayRides('这不是我的行程', 'This is not my ride'),
+  no_goods: say('商户没有给货', 'The shop gave nothing'),
+  code_invalid: say('券码无法使用', 'A coupon code does not work'),
+  rebind: say('申请换绑登录', 'Request for a new login'),
+});
+
+function titleOfCase({ source, kind }: Case): string {
+  if (source === 'alarm') return alarmAdvice(kind)[0];
+  const title = source === 'request' ? requestKinds()[kind]?.title : complaintTitles()[kind];
+  return title ?? say('其他问题', 'Something else');
+}
 
 function sourcesOf({ may, about }: OfficeContext): Source[] {
   const has = (part: string): boolean => about.parts.includes(part);

@@ -4,8 +4,7 @@ import { count, say } from '../../text.js';
 import { type View, html, useState } from '../../view.js';
 import { isPendingApproval, post } from '../api.js';
 import type { CaseProps, PointValue } from './words.js';
-import { Form, facts } from '../parts.js';
-import type { RequestKind } from '../requests.js';
+import { type RequestKind, Form, facts } from '../parts.js';
 
 const worth = (points: number, { micro_per_point, currency }: PointValue): string =>
   centsText(BigInt(points) * BigInt(micro_per_point), currency);

@@ -1,13 +1,10 @@
-// A case as the gateway has it, and its title, state and history in words.
+// A case as the gateway has it, and its state and history in words.
 import type { Page } from '../../node.js';
 import { count, dayName, say, time } from '../../text.js';
 import { type View, html } from '../../view.js';
 import { startOfDay } from '../../zone.js';
 import type { Staff } from '../api.js';
-import { alarmAdvice } from './alarms.js';
 import { type OfficeContext, staffName, tag } from '../parts.js';
-import { requestKinds } from '../requests.js';
-import { sayRides } from '../wording.js';
 
 export type Source = 'citizen' | 'peer' | 'alarm' | 'request';
 
@@ -79,21 +76,6 @@ export const sourceNames = (): Record<Source, string> => ({
   alarm: say('异常', 'Alarms'),
   request: say('复核', 'Approvals'),
 });
-
-const complaintTitles = (): Record<string, string | undefined> => ({
-  no_points: sayRides('行程没有积分', 'A ride has no points'),
-  wrong_points: sayRides('行程积分不对', 'A ride has wrong points'),
-  not_mine: sayRides('这不是我的行程', 'This is not my ride'),
-  no_goods: say('商户没有给货', 'The shop gave nothing'),
-  code_invalid: say('券码无法使用', 'A coupon code does not work'),
-  rebind: say('申请换绑登录', 'Request for a new login'),
-});
-
-export function titleOfCase({ source, kind }: Case): string {
-  if (source === 'alarm') return alarmAdvice(kind)[0];
-  const title = source === 'request' ? requestKinds()[kind]?.title : complaintTitles()[kind];
-  return title ?? say('其他问题', 'Something else');
-}
 
 const outcomeNames = (): Record<string, string | undefined> => ({
   answered: say('已答复', 'Answered'),

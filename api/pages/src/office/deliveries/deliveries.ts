@@ -9,8 +9,15 @@ import { type Rejects, refusedRides, rejectsView } from './rejects.js';
 import { Sample } from './sample.js';
 import { type Receipt, Upload } from './upload.js';
 import { type Delivery, type Group, holdTexts, nameOfFile, rowsIn } from './words.js';
-import { type Column, type OfficeContext, Form, Pager, pagedTable, tag } from '../parts.js';
-import type { RequestKind } from '../requests.js';
+import {
+  type Column,
+  type OfficeContext,
+  type RequestKind,
+  Form,
+  Pager,
+  pagedTable,
+  tag,
+} from '../parts.js';
 import { sayRides } from '../wording.js';
 
 export const deliveryRequests = (): Record<string, RequestKind> => ({

@@ -5,9 +5,16 @@ import { count, say, time } from '../../text.js';
 import { type View, html, useState } from '../../view.js';
 import { localTime, startOfDay } from '../../zone.js';
 import { type GatewayInfo, type PendingApproval, isPendingApproval, post } from '../api.js';
-import { type OfficeContext, Form, chips, facts, field, textOf } from '../parts.js';
+import {
+  type OfficeContext,
+  type RequestKind,
+  Form,
+  chips,
+  facts,
+  field,
+  textOf,
+} from '../parts.js';
 import { NotEarning } from './earning.js';
-import type { RequestKind } from '../requests.js';
 import { sayRides } from '../wording.js';
 
 type Task = 'change' | 'link' | 'unlink';

@@ -3,8 +3,15 @@ import { count, say } from '../../text.js';
 import { type View, html, useState } from '../../view.js';
 import { isPendingApproval, post, useGet } from '../api.js';
 import { withLanguage } from '../node_link.js';
-import { type OfficeContext, Action, Dialog, facts, textOf, whenLoaded } from '../parts.js';
-import type { RequestKind } from '../requests.js';
+import {
+  type OfficeContext,
+  type RequestKind,
+  Action,
+  Dialog,
+  facts,
+  textOf,
+  whenLoaded,
+} from '../parts.js';
 import { type PersonLink, endingIn } from './days.js';
 
 interface Props {

@@ -2,8 +2,7 @@
 import { say } from '../../text.js';
 import { type View, html } from '../../view.js';
 import { post, useGet } from '../api.js';
-import { Form, facts, textOf, whenLoaded } from '../parts.js';
-import type { RequestKind } from '../requests.js';
+import { type RequestKind, Form, facts, textOf, whenLoaded } from '../parts.js';
 
 interface RebindingState {
   state: string;
