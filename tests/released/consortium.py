@@ -5,7 +5,7 @@
 make.py records them with the programs of a release. This script continues each with today's programs, on the day
 of the recording, because approvals and stored responses expire. The signed founding document names its ports, so
 they are fixed, and lie below those of other tests. Since 0.4.0 the gateways have offices: see office.py. Since 0.5.0
-there are meters, restores and backups: see restores.py.
+there are meters, restores and backups: see restores.py. Since 0.6.0 there are two apps and a stale pin: see apps.py.
 """
 
 import contextlib
@@ -25,12 +25,14 @@ import urllib.error
 import urllib.request
 
 from answers import missing
+from apps import Apps, add_partner, change_voters
 from office import Office
 from programs import STORIES, Release, ask, free_ports, pack, unpack, until
 from restores import Restores
+from story import start
 
 # Give each release other ports below 11000, so that its check can run beside the others and the unit tests.
-PORTS = {"city": 10700, "metro": 10720, "certco": 10740, "grid": 10760}  # a gateway listens ten ports higher
+PORTS = {"city": 10800, "metro": 10820, "certco": 10840, "grid": 10860}  # a gateway listens ten ports higher
 DATABASE_PORT = free_ports(1)
 CHINA = datetime.timezone(datetime.timedelta(hours=8))
 GRAMS_OF_A_RIDE = 560
@@ -140,12 +142,10 @@ class Consortium(Release):
     @contextlib.contextmanager
     def running(self):
         self.start("start", "-c", "city/node.toml", "--set", "drain.delay_s=0")
-        with open(self.folder / "node.log", "ab") as log:
-            gateways = [subprocess.Popen([self.programs / "tanji-gateway", "run", "-c", f"{each}/gateway/gateway.toml"],
-                                         cwd=self.folder, env=self.environment, stderr=log) for each in self.ports]
+        gateways = [start([self.programs / "tanji-gateway", "run", "-c", f"{each}/gateway/gateway.toml"],
+                          self.folder / "node.log", cwd=self.folder, env=self.environment) for each in self.ports]
 
         def are_ready():
-            assert all(each.poll() is None for each in gateways), (self.folder / "node.log").read_text()[-2000:]
             return all(ask(f"http://127.0.0.1:{port + 10}/readyz")[0] == 200 for port in self.ports.values())
 
         try:
@@ -248,6 +248,7 @@ class Consortium(Release):
         code = self.reserve()
         sale = self.sell("order-1", code)
         Restores(self).record_before_the_loss()
+        Apps(self).record()
         Office(self).record()
         return {"code": code, "sale": sale,
                 "users": [self.call("city", f"/v1/users/{user}") for user in ("li", "wang")]}
@@ -265,6 +266,8 @@ class Consortium(Release):
         assert self.sell("order-2", self.reserve())["state"] == "confirmed"
         if "grid" in self.ports:
             Restores(self).check()
+        if (self.folder / "apps.json").exists():
+            Apps(self).check(GRAMS_OF_A_RIDE)
 
     def continue_from_backups(self):
         if "grid" in self.ports:
@@ -296,6 +299,8 @@ def record_a_day(programs, target, database):
     with unpacked(programs, target / "founding.tar.xz") as consortium:
         folder = consortium.folder
         consortium.finish_founding()
+        change_voters(consortium)
+        add_partner(consortium)
         for member in PORTS:
             setting = f'database = "{database_url(member)}"\n' if database == "postgresql" else ""
             consortium.change_settings(
