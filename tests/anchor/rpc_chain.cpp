@@ -146,7 +146,7 @@ SmallTrie accounts_of(const ledger::ChainAddress& contract, const Hash& storage_
         to_rlp(std::uint64_t{1}) + to_rlp(std::uint64_t{0}) + to_rlp(storage_root.view()) +
         to_rlp(ledger::contract_code_hash().view())
     );
-    return SmallTrie({{Bytes(contract.view()), account}});
+    return SmallTrie(std::map<Bytes, Bytes>{{Bytes(contract.view()), account}});
 }
 
 std::string address_in(const JsonValue& object, std::string_view member) {

@@ -146,7 +146,7 @@ TEST(Timestamp, NoFlippedByteChangesWhatIsProven) {
         Anchor changed = anchor;
         changed.proof[at] = static_cast<char>(changed.proof[at] ^ (1 << (at % 8)));
         const auto result = prove_timestamp(changed, authority.root_pem());
-        refused += result ? 0 : 1;
+        refused += result ? 0U : 1U;
         EXPECT_TRUE(!result || *result == *proven) << at;
     }
     EXPECT_GT(refused, anchor.proof.size() * 9 / 10);
