@@ -208,6 +208,29 @@ describe('logins', () => {
     for (const [user, account] of [[robber, null], [finder, null], [owner, kept.account]]) assert.equal(await accountOf(byOpenId(user)), account);
   });
 
+  test('a lost phone keeps no first login of an account that had none', async () => {
+    /** Two phones of an account whose login the gateway lacks, as after a succession. */
+    async function inherited() {
+      const [kept, lost] = [await signedUp(byWeChat(fresh())), await newPhone()];
+      await kept.wallet.addPhone(await lost.wallet.join(kept.account));
+      await lost.wallet.adopt(kept.account);
+      await wallet.sql(`UPDATE users SET login=NULL WHERE account='${kept.account}'`);
+      return { kept, lost, holder: fresh(), finder: fresh() };
+    }
+    const bind = (me, openid) => codeOf(me.login(byWeChat(openid)).then(() => me.login()));
+    const recover = async (openid, options) => codeOf((await loggedIn(byWeChat(openid))).recover(options));
+    const [early, late, honest] = [await inherited(), await inherited(), await inherited()];
+    assert.equal(await bind(early.lost, early.finder), 'ok');
+    for (const { kept, lost } of [early, late]) await kept.wallet.removePhone(lost.wallet.keyId);
+    assert.equal(await recover(early.finder, { lost: true }), 'login_not_fresh');
+    assert.deepEqual([await bind(late.lost, late.finder), await bind(late.kept, late.holder)], ['change_open', 'ok']);
+    assert.deepEqual([await bind(honest.kept, honest.holder), await recover(honest.holder)], ['ok', 'ok']);
+    await city.advance(86_400 + 120);
+    assert.equal(await accountOf(byWeChat(early.finder)), null);
+    assert.equal(await bind(early.kept, early.holder), 'ok');
+    for (const { kept, holder } of [early, late, honest]) assert.equal(await accountOf(byWeChat(holder)), kept.account);
+  });
+
   test('the report of a lost phone removes the login that its finder added', async () => {
     const [openid, finder] = [fresh(), fresh()];
     const lost = await signedUp(byWeChat(openid));

@@ -2,9 +2,12 @@
 // `users`. Its keys add at most one more of each way to `other_logins`. A key may be stolen, so an
 // added login has no more rights than that key: it recovers nothing, and ends with the key.
 //
-// That table also has the keyed hash of WeChat's unionid, as a "union login" that opens no session.
-// It is the same under all AppIDs of one Open Platform account. It belongs to the first login if
-// that is WeChat's, and otherwise to the added one.
+// After a succession or a restore, an account has no first login, and any key can bind one. If it
+// has several keys, the others can end that login by removing the key.
+//
+// `other_logins` also has the keyed hash of WeChat's unionid, as a "union login" that opens no
+// session. It is the same under all AppIDs of one Open Platform account. It belongs to the first
+// login if that is WeChat's, and otherwise to the added one.
 
 #include "tools/gateway/users/user_table.h"
 #include "tools/gateway/users/users.h"
@@ -21,6 +24,12 @@ std::string way_of_login(const std::string& login) {
 // As "WAY ISSUER".
 std::string issuer_of_login(const std::string& login) {
     return login.substr(0, login.find(' ', login.find(' ') + 1));
+}
+
+bool is_lasting_key(const client::AccountView& view, const std::string& key) {
+    return std::ranges::any_of(view.keys.value(), [&](const client::AccountView::Key& each) {
+        return each.public_key == key && !each.until;
+    });
 }
 
 bool began_with_wechat(const User& user) {
@@ -167,11 +176,40 @@ bool bind_login(
     return true;
 }
 
+void note_key_of_first_login(
+    Database& db, const client::AccountView& view, const std::string& key
+) {
+    need(
+        !view.change || (view.change->kind != "disputed" && is_lasting_key(view, key)),
+        409,
+        "change_open",
+        tr("You cannot add a login while your account is frozen, or a change of it is pending")
+    );
+    if (view.keys.value().size() > 1) {
+        set_login_key(db, view.account, key, view.as_of);
+    }
+}
+
+// A recovery ends all keys, and so leaves the login that asked for it.
+bool is_login_key_removed(const User& user, const client::AccountView& view) {
+    const auto is_older_and_stays = [&](const client::AccountView::Key& each) {
+        return each.from && *each.from <= user.login_bound && !each.until;
+    };
+    return !user.login_key.empty() && !is_lasting_key(view, user.login_key) &&
+           std::ranges::any_of(view.keys.value(), is_older_and_stays);
+}
+
 void drop_logins_of_ended_keys(
     Gateway& gateway, const User& user, const std::optional<client::AccountView>& view
 ) {
     if (!view && is_doubtful_account(gateway.db(), user.account)) {
         return;  // it may be opened again with the same key
+    }
+    // The user is read again, because the holder may have bound their own login meanwhile.
+    if (view && is_login_key_removed(user, *view) && !view->has_valid_key(user.login_key) &&
+        user_of_account(gateway, user.account).value_or(user).login == user.login) {
+        drop_first_login(gateway.db(), user.account);
+        drop_other_logins(gateway.db(), user.account);  // so that one of them can become the first
     }
     for (const Row& row : added_logins_of(gateway, user)) {
         if (!view || !view->has_valid_key(row.text("adder"))) {

@@ -65,7 +65,8 @@ bool change_login(Gateway& gateway, const std::string& login, const std::string&
         return false;
     }
     drop_other_logins(gateway.db(), account);
-    replace_first_login(gateway.db(), account, login);
+    drop_first_login(gateway.db(), account);
+    set_first_login(gateway.db(), account, login);
     const Message text = tr("Your account has a new login. Its earlier logins no longer work");
     notify_of_rebinding(gateway, before, "done", now(), text);
     return true;

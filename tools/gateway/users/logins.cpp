@@ -532,6 +532,10 @@ Session key_login(Gateway& gateway, FieldReader& in) {
         if (replaces) {
             replace_login_by_key(gateway, other.login, account, key);
         }
+        if (!other.login.empty() && !user_of_login(gateway, other.login) &&
+            need_user(user_of_account(gateway, account)).login.empty()) {
+            note_key_of_first_login(gateway.db(), view, key);
+        }
         need(
             other.login.empty() || bind_login(gateway, other, account, may_add ? key : ""),
             409,
@@ -555,7 +559,7 @@ Json log_in(Gateway& gateway, const Call& call) {
                                         : Session{.login = "demo - " + random_id(), .account = {}};
     session.began = credential_time();
     auto user = way == "key" ? std::nullopt : recognise_login(gateway, session);
-    if (user && user->login != session.login) {  // its key may have ended without a notice
+    if (user && user->rests_on_key(session.login)) {  // its key may have ended without a notice
         const auto view = read_account(gateway, user->account);
         gateway.db().transaction([&] { drop_logins_of_ended_keys(gateway, *user, view); });
         user = user_of_login(gateway, session.login);

@@ -81,7 +81,7 @@ void check_token(Gateway& gateway, const Call& call) {
     }
     const auto user = session.key.empty() ? user_of_login(gateway, session.login)
                                           : user_of_account(gateway, session.account);
-    if (!user || (session.key.empty() && session.login == user->login)) {
+    if (!user || (session.key.empty() && !user->rests_on_key(session.login))) {
         return;
     }
     const auto view = account_if_readable(gateway, *user);

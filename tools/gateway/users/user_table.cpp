@@ -48,6 +48,17 @@ void replace_first_login(Database& db, const std::string& account, const std::st
     db.run("UPDATE users SET login=$2 WHERE account=$1", {account, login});
 }
 
+void set_login_key(Database& db, const std::string& account, const std::string& key, TimeMs time) {
+    db.run(
+        "UPDATE users SET login_key=$2, login_bound=$3 WHERE account=$1 AND login IS NULL",
+        {account, key, time}
+    );
+}
+
+void drop_first_login(Database& db, const std::string& account) {
+    db.run("UPDATE users SET login=NULL, login_key=NULL WHERE account=$1", {account});
+}
+
 void request_user_review(Database& db, const std::string& account) {
     db.run("UPDATE users SET review_at=0 WHERE account=$1", {account});
 }

@@ -44,6 +44,10 @@ void clear_guardian(Database& db, const std::string& account);
 // Returns false if the user already has one, or is unknown.
 bool set_first_login(Database& db, const std::string& account, const std::string& login);
 void replace_first_login(Database& db, const std::string& account, const std::string& login);
+// Sets User::login_key, unless the user already has a first login.
+void set_login_key(Database& db, const std::string& account, const std::string& key, TimeMs time);
+// Also forgets that key.
+void drop_first_login(Database& db, const std::string& account);
 
 // --- Reviews, in which a job reads the account from the node (wallet/notices.cpp) ---
 

@@ -22,6 +22,8 @@ User user_of_row(const Row& row) {
         .login = row.text("login"),
         .is_child = !row.is_null("guardian"),
         .is_closing = !row.is_null("closes_at"),
+        .login_key = row.text("login_key"),
+        .login_bound = row.integer("login_bound"),
     };
 }
 

@@ -22,6 +22,13 @@ struct User {
     std::string login;  // the first one, as "WAY ISSUER SUBJECT"; or empty
     bool is_child = false;
     bool is_closing = false;
+    // The key that bound the first login, and the ledger's time then. Only if the account had other
+    // keys.
+    std::string login_key = {};
+    TimeMs login_bound = 0;
+
+    // Whether this login of the user can end with a key.
+    bool rests_on_key(const std::string& own) const { return own != login || !login_key.empty(); }
 };
 
 // The user of the request's token. Throws 401 `token_invalid` or 404 `account_unknown`.
@@ -85,7 +92,12 @@ std::optional<User> recognise_login(Gateway& gateway, const Session& session);
 bool bind_login(
     Gateway& gateway, const Session& session, const std::string& account, const std::string& adder
 );
-// Removes the added logins whose key is no longer valid in `view`, which read_account() returned.
+// Call it before `key` binds an account's first login. Throws 409 `change_open` if that key is
+// ending or disputed. REQUIRES: inside the same transaction.
+void note_key_of_first_login(Database& db, const client::AccountView& view, const std::string& key);
+// Whether the user's `login_key` has ended or is ending, while a key from before that login stays.
+bool is_login_key_removed(const User& user, const client::AccountView& view);
+// Removes the logins whose key is no longer valid in `view`, which read_account() returned.
 // REQUIRES: inside a transaction.
 void drop_logins_of_ended_keys(
     Gateway& gateway, const User& user, const std::optional<client::AccountView>& view

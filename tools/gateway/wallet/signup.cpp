@@ -306,8 +306,11 @@ void freeze_lost(Gateway& gateway, const CosignRequest& request) {
 Submission recovery_submission(Gateway& gateway, const CosignRequest& request) {
     const auto user = user_of_login(gateway, request.session.login);
     need_signable(user && user->account == request.account);
+    // A recovery would supersede the removal of a lost phone, whose finder may own this login.
+    const auto view = user->login_key.empty() ? std::nullopt : read_account(gateway, user->account);
+    const bool is_ending = view && is_login_key_removed(*user, *view);
     need(
-        request.session.is_fresh && request.session.login == user->login,
+        request.session.is_fresh && request.session.login == user->login && !is_ending,
         403,
         "login_not_fresh",
         tr("This login cannot recover an account. Use another login, or contact the operator")

@@ -68,6 +68,12 @@ CREATE TABLE board_steps (month TEXT, step BIGINT, people BIGINT NOT NULL,
 // `passed` or `refused` by WeChat's text check, and NULL before it.
 constexpr std::string_view group_name_verdicts = "ALTER TABLE user_groups ADD COLUMN verdict TEXT";
 
+// See User::login_key.
+constexpr std::string_view first_login_keys = R"(
+ALTER TABLE users ADD COLUMN login_key TEXT;
+ALTER TABLE users ADD COLUMN login_bound BIGINT
+)";
+
 constexpr std::string_view wallet_example = R"([wallet]
 policy = "privacy-policy.txt"
 # providers = { metro = "https://app.metro.example/link" }
@@ -152,7 +158,8 @@ Part wallet_part() {
              doubtful_account_table,
              pooling_times,
              board_tables,
-             group_name_verdicts},
+             group_name_verdicts,
+             first_login_keys},
         .example = wallet_example,
         .files =
             [](const JsonValue*) {
