@@ -119,12 +119,13 @@ std::string city_of(std::string_view region) {
 }
 
 std::string_view slug_of(std::string_view ref) {
-    assert(is_ref(ref));
-    return ref.substr(0, ref.find('@'));
+    return ref.substr(0, is_ref(ref) ? ref.find('@') : 0);
 }
 
 int version_of(std::string_view ref) {
-    assert(is_ref(ref));
+    if (!is_ref(ref)) {
+        return 0;
+    }
     int version = 0;
     for (const char digit : ref.substr(ref.find('@') + 1)) {
         version = 10 * version + (digit - '0');

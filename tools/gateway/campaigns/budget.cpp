@@ -93,6 +93,7 @@ Json costs_of_rides(NodeClient& node, const JsonValue& books, TimeMs until) {
     std::vector<Json> costs;
     for (const JsonValue& book : list_of(books, "sponsors")) {
         const std::string sponsor = text_of(book, "sponsor");
+        need_valid_field(!list_of(book, "months").empty(), "months");
         const Amount value =
             amount_of(member_of(list_of(book, "months").back(), "awarded"), "value");
         const Amount rides = value > 0 ? count_sponsored_rides(node, programme, sponsor, until) : 0;

@@ -12,9 +12,7 @@ namespace {
 
 // `value` is null or empty if the field is missing or has another type.
 decltype(auto) present(const auto& value, std::string_view name) {
-    if (!value) {
-        tools::fail(tools::Cause::unavailable, tr("the node's reply has no valid field {}", name));
-    }
+    need_valid_field(static_cast<bool>(value), name);
     return *value;
 }
 
@@ -55,6 +53,12 @@ std::string delivery_failure(const Answer& answer) {
         }
     }
     return text;
+}
+
+void need_valid_field(bool is_valid, std::string_view name) {
+    if (!is_valid) {
+        tools::fail(tools::Cause::unavailable, tr("the node's reply has no valid field {}", name));
+    }
 }
 
 const JsonValue& required_field(const JsonValue& object, std::string_view name) {

@@ -39,6 +39,8 @@ std::string required_text(const JsonValue& object, std::string_view name);
 std::int64_t required_number(const JsonValue& object, std::string_view name);
 Amount required_amount(const JsonValue& object, std::string_view name);
 const JsonValue::Array& required_list(const JsonValue& object, std::string_view name);
+// Throws the same Failure for a value that no honest node sends.
+void need_valid_field(bool is_valid, std::string_view name);
 
 // One record of a batch, with the ledger's result.
 struct BatchRecord {

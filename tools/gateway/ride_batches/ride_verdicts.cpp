@@ -1,5 +1,6 @@
 #include "tools/gateway/ride_batches/ride_verdicts.h"
 
+#include "ledger/log/batch.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/ride_data/fact_page.h"
@@ -16,8 +17,11 @@ namespace {
 RecordIndexes records_in_ranges(const JsonValue::Array& ranges) {
     RecordIndexes named;
     for (const JsonValue& range : ranges) {
-        const JsonValue::Array& ends = *range.array();
-        for (std::uint64_t n = *ends.at(0).integer(); n <= *ends.at(1).integer(); ++n) {
+        need_valid_field(range.array() != nullptr && range.array()->size() == 2, "records");
+        const std::uint64_t* first = range.array()->front().integer();
+        const std::uint64_t* last = range.array()->back().integer();
+        need_valid_field(first && last && *last < ledger::batch_records_max, "records");
+        for (std::uint64_t n = *first; n <= *last; ++n) {
             named.insert(static_cast<std::int64_t>(n));
         }
     }

@@ -3,6 +3,7 @@
 #include "ledger/base/json_fields.h"
 #include "ledger/carbon/activities/batch_records.h"
 #include "ledger/carbon/methodology/catalogue.h"
+#include "tools/gateway/core/answer.h"
 #include "tools/gateway/core/node_client.h"
 #include "tools/lib/client/documents.h"
 
@@ -51,7 +52,7 @@ std::vector<ledger::FactorSet> accepted_factor_sets(
     for (const JsonValue& each : remote.get_list("/v1/factors")) {
         const auto superseded = static_cast<TimeMs>(number_of(each, "superseded"));
         if (superseded == 0 || time <= superseded + ledger::factor_grace_ms) {
-            sets.push_back(tools::load_factors(&remote, text_of(each, "ref")));
+            sets.push_back(tools::load_factors(&remote, tools::listed_ref(each)));
         }
     }
     std::erase_if(sets, [&](const auto& each) { return !has_factors_for(each, methodology); });
@@ -82,11 +83,13 @@ EarningPeriods::EarningPeriods(tools::Remote& remote, const std::string& program
             periods_.push_back(
                 {start, required_amount(rate, "points"), required_amount(rate, "grams")}
             );
+            need_valid_field(periods_.back().grams > 0, "grams");
         }
         if (start <= since) {
             return;
         }
     }
+    need_valid_field(!periods_.empty(), "version");
 }
 
 const EarningPeriods::Period* EarningPeriods::period_of(TimeS end) const {

@@ -106,7 +106,7 @@ void add_old_factors(Gateway& gateway, std::vector<Json>& items) {
     std::vector<ledger::FactorSet> sets;
     for (const JsonValue& each : remote.get_list("/v1/factors")) {
         if (number_of(each, "superseded") == 0) {
-            sets.push_back(tools::load_factors(&remote, each.text_in("ref")));
+            sets.push_back(tools::load_factors(&remote, tools::listed_ref(each)));
         }
     }
     const Date date = civil_from_day(today());
@@ -115,7 +115,7 @@ void add_old_factors(Gateway& gateway, std::vector<Json>& items) {
         if (withdrawn > 0 && withdrawn <= clock_ms()) {
             continue;
         }
-        const auto methodology = tools::load_methodology(&remote, each.text_in("ref"));
+        const auto methodology = tools::load_methodology(&remote, tools::listed_ref(each));
         if (!methodology.is_valid_on(date)) {
             continue;
         }
@@ -148,9 +148,9 @@ Json read_deadline_items(Gateway& gateway) {
             deadline.kind == "rejects" || deadline.kind == "sample") {
             continue;  // each has an item of its own, with its date
         }
-        TodayItem item{
-            "deadline", *deadline.who.begin(), {deadline.who.begin(), deadline.who.end()}
-        };
+        // A node can list no member that could act.
+        const std::string member = deadline.who.empty() ? gateway.member() : *deadline.who.begin();
+        TodayItem item{"deadline", member, {deadline.who.begin(), deadline.who.end()}};
         item.add(0, deadline.kind, std::ssize(group)).add_due(deadline.due / ms_per_s);
         items.push_back(worded_item(item, deadline.title(), deadline.advice()));
     }

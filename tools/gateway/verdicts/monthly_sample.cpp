@@ -44,6 +44,7 @@ std::vector<Amount> weights_of_batch(Gateway& gateway, const std::string& batch)
         weights.push_back(tools::drawable_micrograms(
             text_of(result, "outcome"), parse_signed(text_of(result, "ug")).value_or(0)
         ));
+        need_valid_field(weights.back() >= 0, "ug");
     });
     return weights;
 }
@@ -58,6 +59,7 @@ Json draw_records(Gateway& gateway, const Hash& seed, const std::vector<Row>& ba
     std::vector<Amount> sums;
     sums.reserve(batches.size());
     for (const Row& batch : batches) {
+        need_valid_field(batch.integer("ug") >= 0, "ug");
         sums.push_back(batch.integer("ug"));
     }
     std::map<std::string, std::vector<Amount>> weights;

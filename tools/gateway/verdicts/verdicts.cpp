@@ -60,7 +60,7 @@ bool deviates(const DayFigures& day, const DayFigures& usual, bool is_complete) 
 }
 
 std::int64_t grams_a_person(const DayFigures& day) {
-    return static_cast<std::int64_t>(day.ug / day.people / ug_in_gram);
+    return static_cast<std::int64_t>(day.ug / std::max<Int128>(day.people, 1) / ug_in_gram);
 }
 
 // One run for one provider. Its public functions are called in their order.

@@ -259,7 +259,7 @@ private:
         for (const JsonValue& each : remote_.get_list("/v1/factors")) {
             if (const TimeMs end = time_in(each, "superseded") + ledger::factor_grace_ms;
                 end > now_) {
-                sets.emplace_back(load_factors(&remote_, text_of(each, "ref")), end);
+                sets.emplace_back(load_factors(&remote_, listed_ref(each)), end);
             }
         }
         const auto is_continued = [&](const ledger::FactorRow& row, TimeMs end) {

@@ -35,7 +35,7 @@ std::vector<std::string> current_factors(const JsonValue::Array& listed) {
     for (const JsonValue& entry : listed) {
         const JsonValue* const superseded = entry.find("superseded");
         if (superseded == nullptr || superseded->integer() == nullptr) {
-            current.push_back(text_of(entry, "ref"));
+            current.push_back(listed_ref(entry));
         }
     }
     return current;
@@ -71,6 +71,14 @@ ledger::FactorSet version_for_day(
 }
 
 }  // namespace
+
+std::string listed_ref(const JsonValue& entry) {
+    std::string ref = text_of(entry, "ref");
+    if (!is_ref(ref)) {
+        fail(Cause::unavailable, tr("the node's reply has no valid field {}", "ref"));
+    }
+    return ref;
+}
 
 ledger::Methodology load_methodology(Remote* remote, const std::string& ref_or_file) {
     if (ref_or_file.empty()) {

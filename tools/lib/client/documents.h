@@ -22,6 +22,8 @@ namespace tanji::tools {
 // only files are possible.
 ledger::Methodology load_methodology(Remote* remote, const std::string& ref_or_file);
 ledger::FactorSet load_factors(Remote* remote, const std::string& ref_or_file);
+// The `ref` of an entry in a node's list. Throws unless it is one, so that no node names a file.
+std::string listed_ref(const JsonValue& entry);
 // The same, or if `ref_or_file` is empty the node's newest set with the factors of the methodology.
 // Fails if sets of several names have them. If the newest set has a factor only from a later day
 // than `day`, returns the newest accepted one that has it then.

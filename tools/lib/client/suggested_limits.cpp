@@ -53,7 +53,7 @@ DailyGrams daily_grams_of(const std::vector<ledger::Methodology>& methodologies)
 DailyGrams daily_grams_of(Remote& remote) {
     std::vector<ledger::Methodology> methodologies;
     for (const JsonValue& each : remote.get_list("/v1/methodologies")) {
-        methodologies.push_back(load_methodology(&remote, text_of(each, "ref")));
+        methodologies.push_back(load_methodology(&remote, listed_ref(each)));
     }
     return daily_grams_of(methodologies);
 }
