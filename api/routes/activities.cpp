@@ -80,7 +80,7 @@ Preview check_upload(Context& context) {
         }
         const std::string* dry_run = request.parameter("dry_run");
         if (dry_run != nullptr && *dry_run == "true" && (*header)->signatures.empty()) {
-            return Status{};  // a dry run needs no signatures
+            return std::nullopt;  // a dry run needs no signatures, but then stays anonymous
         }
         return check_signatures_charged(context, request, **header);
     };

@@ -12,6 +12,14 @@
 namespace tanji::api {
 namespace {
 
+bool increment_below(std::atomic<std::size_t>& count, std::size_t limit) {
+    if (count.fetch_add(1) >= limit) {
+        count.fetch_sub(1);
+        return false;
+    }
+    return true;
+}
+
 struct BodyLimit {
     std::size_t bytes = 0;
     bool type_known = false;
@@ -327,24 +335,12 @@ void AdmissionControl::complete(Response& response, const Request* request) cons
     ask_to_reconnect(response, *request);
 }
 
-bool AdmissionControl::enter(bool upload) {
-    if (in_flight_.fetch_add(1) >= settings_.limits.requests_in_work) {
-        in_flight_.fetch_sub(1);
-        return false;
-    }
-    if (upload && uploads_.fetch_add(1) >= settings_.limits.uploads_in_work) {
-        uploads_.fetch_sub(1);
-        in_flight_.fetch_sub(1);
-        return false;
-    }
-    return true;
+bool AdmissionControl::enter() {
+    return increment_below(in_flight_, settings_.limits.requests_in_work);
 }
 
-void AdmissionControl::leave(bool upload) {
-    if (upload) {
-        uploads_.fetch_sub(1);
-    }
-    in_flight_.fetch_sub(1);
+bool AdmissionControl::enter(UploadKind kind) {
+    return increment_below(uploads_.at(std::to_underlying(kind)), settings_.limits.uploads_in_work);
 }
 
 Status check_same_origin(const Request& request) {

@@ -12,6 +12,7 @@
 #include "api/server/rate_limits.h"
 #include "ledger/base/result.h"
 
+#include <array>
 #include <atomic>
 #include <cstdint>
 #include <expected>
@@ -19,6 +20,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace tanji::api {
@@ -83,6 +85,11 @@ struct Admitted {
     bool is_head = false;  // HEAD: the reply has no body
 };
 
+enum class UploadKind : std::uint8_t {
+    ordinary,
+    anonymous,  // it is still arriving, and has shown neither a token nor a valid signature
+};
+
 class AdmissionControl {
 public:
     AdmissionControl(AdmissionSettings settings, const Router& router, RateLimits& rate_limits);
@@ -103,8 +110,12 @@ public:
 
     // Counts one more request in progress. Returns false if the limit is reached. Otherwise leave()
     // must follow.
-    bool enter(bool upload);
-    void leave(bool upload);
+    bool enter();
+    void leave() { in_flight_.fetch_sub(1); }
+    // The same for the memory that an upload takes. Each kind has its own limit, so that strangers
+    // who stall block no member.
+    bool enter(UploadKind kind);
+    void leave(UploadKind kind) { uploads_.at(std::to_underlying(kind)).fetch_sub(1); }
     std::size_t in_flight() const { return in_flight_; }
 
     const AdmissionSettings& settings() const { return settings_; }
@@ -122,7 +133,7 @@ private:
     RateLimits& rate_limits_;
     std::atomic<bool> draining_ = false;
     std::atomic<std::size_t> in_flight_ = 0;
-    std::atomic<std::size_t> uploads_ = 0;
+    std::array<std::atomic<std::size_t>, 2> uploads_{};  // by kind
 };
 
 inline constexpr std::string_view command_type = "application/vnd.tanji.command+json";

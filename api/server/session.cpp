@@ -31,22 +31,34 @@ namespace {
 // nothing. Any thread may give it back.
 class RequestSlot {
 public:
-    RequestSlot(AdmissionControl* admission_control, bool upload)
-        : admission_control_(admission_control),
-          upload_(upload) {}
+    explicit RequestSlot(AdmissionControl* admission_control)
+        : admission_control_(admission_control) {}
     RequestSlot(const RequestSlot&) = delete;
     RequestSlot& operator=(const RequestSlot&) = delete;
     ~RequestSlot() { release(); }
 
+    // Also takes a slot for an upload, unless it has one. False if none is free. REQUIRES: no other
+    // thread knows this object yet.
+    bool add_upload(UploadKind kind) {
+        AdmissionControl* admission_control = admission_control_;
+        if (admission_control != nullptr && !upload_ && admission_control->enter(kind)) {
+            upload_ = kind;
+        }
+        return admission_control == nullptr || upload_;
+    }
+
     void release() {
         if (AdmissionControl* admission_control = admission_control_.exchange(nullptr)) {
-            admission_control->leave(upload_);
+            admission_control->leave();
+            if (upload_) {
+                admission_control->leave(*upload_);
+            }
         }
     }
 
 private:
     std::atomic<AdmissionControl*> admission_control_;
-    bool upload_;
+    std::optional<UploadKind> upload_;
 };
 
 // Runs `work` on a worker thread, then continues on `executor`.
@@ -446,23 +458,14 @@ private:
             co_await throttle(environment_.admission_control, *admitted->request, pause_);
         }
         const bool counted = admitted->route->bucket != Bucket::none;
-        if (counted && !environment_.admission_control.enter(admitted->is_upload)) {
-            environment_.observer.rejected("overloaded");
+        if (counted && !environment_.admission_control.enter()) {
             co_return co_await refuse_request(
-                *admitted,
-                refuse(
-                    ErrorCode::overloaded,
-                    "this node has too many requests in progress: try again later"
-                )
-                    .error(),
-                closing || form != BodyFraming::none,
-                begun
+                *admitted, report_overload(), closing || form != BodyFraming::none, begun
             );
         }
         // Gives the slot back even if this coroutine is destroyed.
-        const auto slot = std::make_shared<RequestSlot>(
-            counted ? &environment_.admission_control : nullptr, admitted->is_upload
-        );
+        const auto slot =
+            std::make_shared<RequestSlot>(counted ? &environment_.admission_control : nullptr);
 
         if (form != BodyFraming::none) {
             if (wants_continue && wire_->unread().empty()) {
@@ -472,7 +475,7 @@ private:
                     co_return false;
                 }
             }
-            const auto read = co_await read_body(*admitted, form, length);
+            const auto read = co_await read_body(*admitted, *slot, form, length);
             if (!read) {
                 co_return co_await refuse_request(*admitted, read.error(), true, begun);
             }
@@ -526,10 +529,19 @@ private:
         co_return co_await reply(response, closing, admitted.is_head);
     }
 
+    Error report_overload() {
+        environment_.observer.rejected("overloaded");
+        return refuse(
+                   ErrorCode::overloaded,
+                   "this node has too many requests in progress: try again later"
+        )
+            .error();
+    }
+
     // Reads the body, with limits on its size, time and rate. After an error the connection is
     // closed.
     asio::awaitable<Status> read_body(
-        const Admitted& admitted, BodyFraming form, std::uint64_t length
+        const Admitted& admitted, RequestSlot& slot, BodyFraming form, std::uint64_t length
     ) {
         std::string& body = admitted.request->body;
         std::optional<Chunks> chunks;
@@ -559,7 +571,18 @@ private:
                 }
                 previewed = verdict.has_value();
             }
-            if (chunks ? chunks->is_done() : body.size() == length) {
+            const bool is_complete = chunks ? chunks->is_done() : body.size() == length;
+            // Up to the size of other requests, an upload needs no slot. By then it has shown its
+            // signature.
+            if (admitted.is_upload && (is_complete || so_far.size() > limits_.group_bytes_max)) {
+                const bool is_signed = previewed && admitted.route->preview != nullptr;
+                const bool is_anonymous =
+                    !is_complete && !is_signed && !admitted.request->principal.is_member();
+                if (!slot.add_upload(is_anonymous ? UploadKind::anonymous : UploadKind::ordinary)) {
+                    co_return std::unexpected(report_overload());
+                }
+            }
+            if (is_complete) {
                 break;
             }
             const std::size_t room = admitted.is_upload ? upload_buffer_bytes : buffer_bytes;

@@ -233,6 +233,23 @@ TEST_F(Sessions, AnUploadWithAnInvalidHeaderIsRefusedEarly) {
     );
 }
 
+TEST_F(Sessions, StalledAnonymousUploadsBlockNoMember) {
+    limits().uploads_in_work = 1;
+    limits().group_bytes_max = 10;
+    serve();
+    RawConnection stalled = connect();
+    stalled.send(
+        "POST /v1/activities HTTP/1.1\r\nHost: a\r\nContent-Type: application/x-ndjson\r\n"
+        "Content-Length: 4000000\r\nExpect: 100-continue\r\n\r\n"
+    );
+    EXPECT_TRUE(stalled.read_some().starts_with("HTTP/1.1 100 "));
+    ASSERT_TRUE(admission_control_->enter(UploadKind::anonymous));  // as one that stalls later does
+    const std::string batch = "good\n" + std::string(500'000, 'a');
+    EXPECT_EQ(client().post("/v1/activities", "application/x-ndjson", batch)->status, 200);
+    stalled.send("more than ten bytes, and no signature");
+    EXPECT_TRUE(stalled.read_all().starts_with("HTTP/1.1 503 "));
+}
+
 TEST_F(Sessions, AHandlerThatThrowsOrNeverAnswersIs500WithoutDetails) {
     serve();
     Client one = client();
