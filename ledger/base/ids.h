@@ -55,7 +55,7 @@ bool region_covers(std::string_view cover, std::string_view region);
 // 110000, because Beijing is a city and a province. A province or an ISO code is its own city.
 std::string city_of(std::string_view region);
 
-// Slug and version of a ref. REQUIRES: is_ref.
+// Slug and version of a ref. Empty and 0 for any other text, which a node may have sent.
 std::string_view slug_of(std::string_view ref);
 int version_of(std::string_view ref);
 
