@@ -7,6 +7,9 @@
 namespace tanji::consensus {
 namespace {
 
+constexpr std::uint32_t suspect_timeouts = 600;
+constexpr std::uint32_t leaderless_timeouts = 10;
+
 // A voter of the old list may campaign although the new membership no longer has it. It may be
 // needed as leader until the new membership is committed (thesis §4.2.2).
 bool may_campaign(const State& state) {
@@ -104,8 +107,8 @@ void campaign(State& state) {
 }
 
 void step_pre_vote(State& state, NodeId from, const PreVote& message) {
-    const bool granted =
-        message.term > state.term && is_up_to_date(state, message.last) && !in_leader_lease(state);
+    const bool granted = message.term > state.term && is_up_to_date(state, message.last) &&
+                         !in_leader_lease(state) && from != state.suspect.node;
     state.send_now(
         from, PreVoteReply{.term = granted ? message.term : state.term, .granted = granted}
     );
@@ -201,10 +204,11 @@ bool begin_transfer_to_best(State& state) {
     Index max = 0;
     for (const auto& [node, progress] : state.progress) {
         // Any voter is better than none: if it does not take over, this leader steps down.
-        const bool is_better = best == 0 || progress.match() > max;
+        const Index match = node == state.suspect.node ? 0 : progress.match();
+        const bool is_better = best == 0 || match > max;
         if (is_better && node != state.settings.self && is_voter(state.membership(), node)) {
             best = node;
-            max = progress.match();
+            max = match;
         }
     }
     return best != 0 && begin_transfer(state, best);
@@ -247,6 +251,17 @@ void step_timeout_now(State& state, NodeId from, const TimeoutNow& message) {
     }
     state.transfer_order = message;
     campaign(state);
+}
+
+void tick_suspect(State& state) {
+    State::Suspect& suspect = state.suspect;
+    const std::uint32_t timeout = state.settings.election_ticks;
+    ++suspect.ticks;
+    suspect.leaderless_ticks = in_leader_lease(state) ? 0 : suspect.leaderless_ticks + 1;
+    if (suspect.ticks >= suspect_timeouts * timeout ||
+        suspect.leaderless_ticks >= leaderless_timeouts * timeout) {
+        suspect = {};
+    }
 }
 
 }  // namespace tanji::consensus

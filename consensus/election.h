@@ -39,4 +39,8 @@ void continue_transfer(State& state);
 void tick_transfer(State& state);
 void step_timeout_now(State& state, NodeId from, const TimeoutNow& message);
 
+// Forgets the deposed leader after 600 election timeouts. It may be the only node that can lead, so
+// ten timeouts without a leader suffice, too.
+void tick_suspect(State& state);
+
 }  // namespace tanji::consensus

@@ -13,7 +13,6 @@ namespace tanji::consensus {
 namespace {
 
 constexpr std::uint64_t number_max = std::uint64_t{1} << 63U;
-constexpr Term term_leap_max = Term{1} << 32U;
 
 template <typename... Handlers>
 struct Overloaded : Handlers... {
@@ -28,9 +27,8 @@ bool is_sane(const Position& position) {
 }
 
 // Whether the message has numbers that no honest node sends.
-bool is_implausible(const State& state, const Message& message) {
-    const Term term = term_of(message);
-    if (term >= number_max || term > state.term + term_leap_max) {
+bool is_implausible(const Message& message) {
+    if (term_of(message) >= number_max) {
         return true;
     }
     return !std::visit(
@@ -177,6 +175,7 @@ Raft::Raft(const Settings& settings, const RestoredState& restored) : state_(set
 
 void Raft::tick() {
     state_.election_timer.tick();
+    tick_suspect(state_);
     for (State::Issued& issued : state_.issued) {
         ++issued.ticks;
     }
@@ -196,8 +195,12 @@ void Raft::step(NodeId from, Incarnation incarnation, const Message& message) {
     if (incarnation > state_.incarnations[from]) {
         peer_joined(from, incarnation);
     }
-    if (is_implausible(state_, message)) {
+    if (is_implausible(message)) {
         state_.notice(NoticeKind::absurd_message, from);
+        return;
+    }
+    if (term_of(message) > std::max(state_.term, state_.term_ceiling)) {
+        state_.notice(NoticeKind::term_too_high, from);
         return;
     }
     dispatch(state_, from, message);
@@ -303,6 +306,16 @@ void Raft::fence_term(Term term) {
         state_.fenced_term = term;
         become_follower(state_, term, 0);
     }
+}
+
+void Raft::set_term_ceiling(Term ceiling) {
+    state_.term_ceiling = std::max(ceiling, state_.term + 1);
+}
+
+void Raft::depose_leader() {
+    assert(state_.role == Role::follower && state_.leader != 0);
+    state_.suspect = {.node = state_.leader};
+    become_follower(state_, state_.term + 1, 0);
 }
 
 void Raft::set_electable(bool electable) {

@@ -74,6 +74,13 @@ public:
     // The leader of that term broke a rule. This node acknowledges nothing more in that term, and
     // campaigns after its timeout. Does nothing if the term is over.
     void fence_term(Term term);
+    // Messages of higher terms are dropped from now on, so that no peer can use up all terms. The
+    // ceiling must grow alike on all nodes: then each soon accepts what another one has. The term
+    // after the present one is always allowed, so a clock that is set back prevents no election.
+    void set_term_ceiling(Term ceiling);
+    // Moves on to the next term, in which an ordinary election follows. The old leader gets no
+    // pre-votes for a while. REQUIRES: this node follows a leader.
+    void depose_leader();
     // Whether this node may become leader. It may not if, for example, its clock is wrong or its
     // disk is full.
     void set_electable(bool electable);

@@ -65,6 +65,7 @@ enum class NoticeKind : std::uint8_t {
     fork,            // two blocks have the same term and index: their author is dishonest
     two_leaders,     // two nodes lead one term
     absurd_message,  // a term, index or membership that no honest node sends
+    term_too_high,   // above the ceiling; the sender may be honest
     recovered,       // the marked block was found again, or was never committed
     removed,         // this node is no longer in the membership
 };

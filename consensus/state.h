@@ -56,6 +56,14 @@ struct State {
     Role role = Role::follower;
     NodeId leader = 0;
     bool electable = true;
+    Term term_ceiling = UINT64_MAX;
+    // The last leader that this node deposed, while it should not lead again.
+    struct Suspect {
+        NodeId node = 0;
+        std::uint32_t ticks = 0;
+        std::uint32_t leaderless_ticks = 0;
+    };
+    Suspect suspect;
     // In this term there were two leaders, a conflict or another violation. This node acknowledges
     // nothing more in it.
     Term fenced_term = 0;

@@ -222,6 +222,7 @@ api::Diagnostics HealthMonitor::diagnostics() const {
     for (ClockFault& fault : context_.clock.faults()) {
         warn("clock", std::move(fault.message));
     }
+    warn("leader_stalled", dependencies_.cluster.diagnose_stall());
     warn("alone", dependencies_.cluster.diagnose_isolation());
     std::vector<std::string> others = peer_advice();
     warn("voters", others.empty() ? std::string() : dependencies_.cluster.quorum_at_risk());

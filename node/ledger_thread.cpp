@@ -9,6 +9,7 @@
 #include "ledger/state/rocks/rocks_store.h"
 #include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
+#include "node/replica/leader_watch.h"
 #include "node/service/observers.h"
 #include "node/service/public_text.h"
 #include "node/service/stopped_block.h"
@@ -117,6 +118,10 @@ void LedgerThread::apply(consensus::Index index, SealedBlockPtr block) {
     }
     last_ = index;
     thread_.post([this, index, block = std::move(block)] { apply_until(index, block); });
+}
+
+LeaderDuty LedgerThread::duty_for(const ledger::ParsedCommand& command, TimeMs now) const {
+    return leader_duty(store_, command, now);
 }
 
 Status LedgerThread::check_guards(const ledger::ParsedCommand& command, TimeMs now) const {

@@ -65,6 +65,7 @@ public:
     );
 
     void apply(consensus::Index index, SealedBlockPtr block) override;
+    LeaderDuty duty_for(const ledger::ParsedCommand& command, TimeMs now) const override;
     Status check_guards(const ledger::ParsedCommand& command, TimeMs now) const override;
     TimeMs time_of_next(TimeMs now) const override;
     void persist(const ledger::CheckpointCertificate& certificate) override;

@@ -184,6 +184,9 @@ std::expected<void, StartError> Node::Parts::start_api() {
         .loop = *loop,
         .service = *service,
         .logger = context.logger,
+        .members = *members,
+        .ignored = ignored_peers,
+        .clock = context.clock,
     });
     auto started_api = NodeApi::start({
         .context = context,
@@ -203,6 +206,7 @@ std::expected<void, StartError> Node::Parts::start_api() {
                         asked
                     ));
                 },
+            .ignore = std::bind_front(&NodeOperator::ignore, node_operator.get()),
         },
         .is_quarantined = [this] { return is_quarantined(); },
         .second_listener = options.second_listener,
@@ -505,6 +509,12 @@ void Node::Parts::make_members(
     if (identity.genesis.succession != nullptr) {
         wanted.successor_file = std::make_shared<const Bytes>(identity.genesis.file);
     }
+    if (const Status read = ignored_peers.load(); !read) {
+        context.logger.log_message(
+            LogLevel::error, "peers", "ignored.unreadable", read.error().detail
+        );
+    }
+    wanted.ignored = [this] { return ignored_peers.at(context.clock.now_ms()); };
     wanted.present = [this] {
         return Present{
             .marked = writer->marked(),

@@ -16,6 +16,7 @@
 #include "node/node_api.h"
 #include "node/node_context.h"
 #include "node/node_erasure.h"
+#include "node/peers/ignored_peers.h"
 #include "node/peers/peer_messenger.h"
 #include "node/pruner.h"
 #include "node/savings_signer.h"
@@ -51,6 +52,7 @@ struct Node::Parts {
     ReplicaObserver replica_observer{context.metrics, context.logger};
     std::atomic<DiskSpace> disk_space = DiskSpace::enough;  // measured every second
     AcceptedPeers saved_peers;                              // as they are in the file
+    IgnoredPeers ignored_peers{context.directory.path, context.identity.genesis.ledger};
     std::unique_ptr<ClockGuard> clock_guard;
     std::unique_ptr<AccessLog> access_log;
     std::unique_ptr<DisclosureStore> disclosure_log;

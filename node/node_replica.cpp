@@ -37,7 +37,8 @@ ReplicaSettings replica_settings(
     settings.times = found.times;
     settings.membership_history = membership_history;
     settings.rules = static_cast<std::uint16_t>(announced_rules(identity.genesis.rules));
-    settings.forward_ms = config.api.submit_timeout_ms;
+    settings.tick_ms = config.consensus.tick_ms;
+    settings.forward_ms = std::min(config.api.submit_timeout_ms, timeout_max_ms);
     settings.backlog_commands = static_cast<std::size_t>(config.limits.backlog_commands);
     settings.backlog_bytes = static_cast<std::uint64_t>(config.limits.backlog_mb) << 20U;
     return settings;

@@ -226,6 +226,17 @@ Response drain(Operator& by, JsonReader& body) {
     return answered(out);
 }
 
+Response ignore_member(const AdminSources::Ignore& ignore, JsonReader& body) {
+    constexpr std::uint64_t seconds_max = 30 * ms_per_day / ms_per_s;
+    const std::string member = body.text("member", 64);
+    const auto seconds = static_cast<TimeMs>(body.integer("seconds", 0, seconds_max));
+    finish(body);
+    JsonWriter out;
+    out.open_object().member("member", member);
+    write_time_or_null(out, "until", or_refuse(ignore(member, seconds * ms_per_s)));
+    return answered(out);
+}
+
 Response set_log_level(Operator& by, JsonReader& body) {
     const std::string level = body.text("level", 16);
     finish(body);
@@ -304,6 +315,9 @@ Router make_admin_routes(Context& context, Operator& by, AdminSources sources) {
     };
     router.add(operation("adminTransfer", "/admin/transfer", bound(transfer)));
     router.add(operation("adminDrain", "/admin/drain", bound(drain)));
+    router.add(
+        operation("adminIgnore", "/admin/ignore", std::bind_front(ignore_member, sources.ignore))
+    );
     router.add(operation("adminLogLevel", "/admin/log-level", bound(set_log_level)));
     router.wrap(with_error_replies);
     return router;

@@ -70,6 +70,12 @@ struct AdminSources {
     std::function<std::string(std::optional<BlockIndex>)> block = [](const auto&) {
         return std::string("{}");
     };
+    // Closes and refuses connections with all nodes of that member, or with the node of that
+    // number. Returns until when. A span of 0 ends this, and returns 0.
+    using Ignore = std::function<Result<TimeMs>(std::string_view member, TimeMs span)>;
+    Ignore ignore = [](std::string_view, TimeMs) -> Result<TimeMs> {
+        return refuse(ErrorCode::not_found, "this node has no peers");
+    };
 };
 
 // The routes of the admin listener (handlers.h), with what they show.

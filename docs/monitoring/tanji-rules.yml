@@ -141,12 +141,14 @@ groups:
           description: >-
             Run `tanjid status` and look for nodes that are down. Certification resumes automatically.
       - alert: TanjiCommandsOverdue
-        expr: tanji_commands_overdue > 0 and on (instance, job) delta(tanji_raft_committed_index[5m]) > 0
+        expr: tanji_commands_overdue > 0
         for: 1m
-        labels: {severity: ticket}
+        labels: {severity: page}
         annotations:
-          summary: The leader omits commands that {{ $labels.instance }} has accepted.
-          description: Run `tanjid transfer` on the leader.
+          summary: Commands that {{ $labels.instance }} has accepted are not executed.
+          description: >-
+            Run `tanjid status`, and start nodes that are down. If the leader is stalled or keeps changing,
+            have all other members shut out the faulty one with `tanjid ignore MEMBER`.
       - alert: TanjiRootMismatch
         expr: tanji_root_mismatch_total > 0
         labels: {severity: page}

@@ -68,6 +68,9 @@ std::optional<Refused> ConnectionTable::judge(const Hello& theirs, const Connect
     if (auto refused = check_hello(theirs, own_hello(theirs.lane), holder)) {
         return refused;
     }
+    if (options_.ignored().contains(holder.node)) {
+        return Refused{"ignored", fmt::format("`tanjid ignore` shuts out node {}", holder.node)};
+    }
     const auto known = nodes_.find(holder.node);
     if (known != nodes_.end() && steady_clock::now() < known->second.banned_until) {
         return Refused{"too_soon", "this node broke a rule of the transport a short while ago"};
@@ -85,8 +88,8 @@ bool ConnectionTable::up(
     {
         const std::scoped_lock lock(mutex_);
         // While the handshake ran, a newer process may have connected or this node may have been
-        // removed.
-        if (holder.removed || !connection->is_open() ||
+        // removed or ignored.
+        if (holder.removed || options_.ignored().contains(holder.node) || !connection->is_open() ||
             !incarnations_.meet(holder.node, theirs.incarnation, theirs.process).empty()) {
             connection->close();
             return false;

@@ -24,6 +24,7 @@ namespace tanji::node {
 
 // Refusal codes of a Hello, in the order in which they are tested:
 //   `wrong_ledger`, `wrong_node`, `version`, `removed`
+//   `ignored`: this node's operator has shut the node out
 //   `too_soon`: the node broke the rules a short while ago
 //   `old_incarnation`: a newer process of this node has connected since
 //   `rolled_back`: a new process whose incarnation is not higher than the last one, so its disk

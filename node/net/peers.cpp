@@ -244,6 +244,17 @@ void Peers::disconnect_peer(consensus::NodeId node) {
     }
 }
 
+void Peers::close_ignored() {
+    const std::scoped_lock lock(impl_->mutex);
+    if (!impl_->stopped) {
+        asio::post(impl_->io, [all = impl_.get()] {
+            for (const auto& [node, until] : all->options.ignored()) {
+                all->known.remove(node, [](const auto& connection) { connection->close(); });
+            }
+        });
+    }
+}
+
 std::vector<PeerStatus> Peers::status() const {
     std::map<consensus::NodeId, Impl::Lanes> lanes;
     {

@@ -16,6 +16,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -79,6 +80,10 @@ struct PeerOptions {
     // Of this ledger, if it goes on with another one. Nodes of that one get it when they ask.
     std::shared_ptr<const Bytes> successor_file = {};
     std::function<Present()> present;  // called on the network thread; must not block
+    // The nodes whose connections are refused now, and until when. Called on any thread.
+    std::function<std::map<consensus::NodeId, TimeMs>()> ignored = [] {
+        return std::map<consensus::NodeId, TimeMs>();
+    };
 };
 
 struct PeerLaneStatus {
@@ -144,6 +149,9 @@ public:
     // Closes the connections of a node that sent what no honest node sends, with the code
     // `absurd_message`. The node may connect again after a while.
     void disconnect_peer(consensus::NodeId node);
+
+    // Closes all connections with the nodes of PeerOptions::ignored.
+    void close_ignored();
 
     std::vector<PeerStatus> status() const;  // ordered by node number
 

@@ -58,7 +58,9 @@ using Frames = std::tuple<
     Frame<Ping, FrameType::ping, 3>,
     Frame<Pong, FrameType::pong, 3>,
     Frame<SavingsSigned, FrameType::savings_signed, 3>,
-    Frame<consensus::Durable, FrameType::durable, protocol_of_durable>>;
+    Frame<consensus::Durable, FrameType::durable, protocol_of_durable>,
+    Frame<Complaint, FrameType::complaint, protocol_of_complaints>,
+    Frame<OverdueCommand, FrameType::overdue_command, protocol_of_complaints>>;
 
 template <typename Visit>
 void for_each_frame(Visit visit) {
@@ -162,11 +164,11 @@ std::optional<Lane> lane_of_type(std::uint8_t type) {
         return Lane::greeting;
     }
     if (type >= static_cast<std::uint8_t>(FrameType::pre_vote) &&
-        type <= static_cast<std::uint8_t>(FrameType::durable)) {
+        type <= static_cast<std::uint8_t>(FrameType::complaint)) {
         return Lane::control;
     }
     if (type >= static_cast<std::uint8_t>(FrameType::append) &&
-        type <= static_cast<std::uint8_t>(FrameType::alliance_reply)) {
+        type <= static_cast<std::uint8_t>(FrameType::overdue_command)) {
         return Lane::bulk;
     }
     return std::nullopt;

@@ -15,6 +15,7 @@
 //   6  adds nothing, but says that the node skips snapshots of a large state
 //   7  adds Chunk::is_compressed, and says that a large node declines snapshots within a purge
 //   cycle
+//   8  adds complaint and overdue_command
 
 #pragma once
 
@@ -30,13 +31,14 @@
 namespace tanji::node {
 
 inline constexpr std::uint16_t protocol_oldest = 1;
-inline constexpr std::uint16_t protocol_newest = 7;
+inline constexpr std::uint16_t protocol_newest = 8;
 inline constexpr std::uint16_t protocol_of_alliance_query = 3;
 inline constexpr std::uint16_t protocol_of_ping = 3;
 inline constexpr std::uint16_t protocol_of_durable = 5;
 inline constexpr std::uint16_t protocol_of_skipped_snapshots = 6;
 inline constexpr std::uint16_t protocol_of_purge_cycle = 7;
 inline constexpr std::uint16_t protocol_of_compressed_chunks = 7;
+inline constexpr std::uint16_t protocol_of_complaints = 8;
 
 // What a connection carries. `greeting` is the handshake at the start of every connection.
 enum class Lane : std::uint8_t { greeting = 0, control = 1, bulk = 2 };
@@ -74,12 +76,14 @@ enum class FrameType : std::uint8_t {
     pong = 42,
     savings_signed = 43,
     durable = 44,
+    complaint = 45,
     append = 64,
     forward = 65,
     fetch_chunk = 66,
     chunk = 67,
     records_reply = 68,
     alliance_reply = 69,
+    overdue_command = 70,
 };
 
 inline constexpr std::size_t frame_header_bytes = 5;

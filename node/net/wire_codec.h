@@ -233,6 +233,16 @@ void fields(Archive& archive, ForwardReply& m) {
 }
 
 template <typename Archive>
+void fields(Archive& archive, Complaint& m) {
+    archive(m.term);
+}
+
+template <typename Archive>
+void fields(Archive& archive, OverdueCommand& m) {
+    fields(archive, m.command);
+}
+
+template <typename Archive>
 void fields(Archive& archive, ReadIndex& m) {
     archive(m.request);
 }

@@ -21,7 +21,8 @@ bool is_expensive(const PeerMessage& message) {
                std::holds_alternative<consensus::TimeoutNow>(raft_message->message) ||
                !raft_message->last_header.empty();
     }
-    return std::holds_alternative<Forward>(message);
+    return std::holds_alternative<Forward>(message) ||
+           std::holds_alternative<OverdueCommand>(message);
 }
 
 // Checking a block of a few commands takes less time than waking another thread for it.
@@ -108,8 +109,16 @@ bool PeerMessenger::are_all_older() const {
 AcceptedPeers PeerMessenger::exchange_peers() {
     const std::lock_guard lock(mutex_);
     const ledger::MembershipHistory& membership_history = newest_memberships();
-    AcceptedPeers accepted =
-        accepted_peers(membership_history, remembered_, reported_peers_.weigh(membership_history));
+    const auto shut_out = ignored();
+    for (const auto& [node, until] : shut_out) {
+        reported_peers_.heard(node, {});
+    }
+    // An ignored voter may have listed invented nodes, and could go on with their keys.
+    AcceptedPeers accepted = accepted_peers(
+        membership_history,
+        shut_out.empty() ? remembered_ : AcceptedPeers(),
+        reported_peers_.weigh(membership_history)
+    );
     if (Peers* peers = running_) {
         if (accepted != remembered_) {
             peers->set_nodes(accepted.nodes);
@@ -221,6 +230,11 @@ void PeerMessenger::send(consensus::NodeId to, PeerMessage message) {
         !may_commit_early(to)) {
         return;
     }
+    const bool is_about_leader = std::holds_alternative<Complaint>(message) ||
+                                 std::holds_alternative<OverdueCommand>(message);
+    if (is_about_leader && !knows_protocol(to, protocol_of_complaints)) {
+        return;
+    }
     if (Peers* peers = running_) {
         peers->send(to, std::move(message));
     }
@@ -236,6 +250,18 @@ void PeerMessenger::disconnect_peer(consensus::NodeId node) {
     if (Peers* peers = running_) {
         peers->disconnect_peer(node);
     }
+}
+
+void PeerMessenger::close_ignored() {
+    if (Peers* peers = running_) {
+        peers->close_ignored();
+    }
+}
+
+bool PeerMessenger::is_connected(consensus::NodeId node) const {
+    return std::ranges::any_of(status(), [&](const PeerStatus& peer) {
+        return peer.node == node && peer.connected();
+    });
 }
 
 std::vector<PeerStatus> PeerMessenger::status() const {
@@ -356,6 +382,13 @@ bool PeerMessenger::heard(
                 admit_raft_message(from, incarnation, std::move(moved));
             };
             is_quick ? admission_.run_or_post(std::move(task)) : admission_.post(std::move(task));
+        } else if (auto* overdue = std::get_if<OverdueCommand>(&message)) {
+            admission_.post([this, from, stored = std::move(overdue->command)] {
+                const auto checked = check_commands({.request = 0, .commands = {stored}});
+                dependencies_.in_loop([from, command = checked.front()](Replica& replica) {
+                    replica.received_overdue(from, command);
+                });
+            });
         } else {
             admission_.post([this, from, moved = std::move(std::get<Forward>(message))] {
                 prepare_commands(from, moved);
@@ -392,7 +425,7 @@ void PeerMessenger::admit_raft_message(
     );
 }
 
-void PeerMessenger::prepare_commands(consensus::NodeId from, const Forward& forward) {
+std::vector<Replica::Forwarded> PeerMessenger::check_commands(const Forward& forward) const {
     std::vector<Replica::Forwarded> commands;
     for (auto& command : verify_forwarded(forward, dependencies_.ledger, dependencies_.state)) {
         const Status may = command ? dependencies_.may_enter(*command) : Status();
@@ -401,10 +434,14 @@ void PeerMessenger::prepare_commands(consensus::NodeId from, const Forward& forw
             .refusal = may ? std::nullopt : std::optional(may.error()),
         });
     }
+    return commands;
+}
+
+void PeerMessenger::prepare_commands(consensus::NodeId from, const Forward& forward) {
     const Forward answered = {
         .request = forward.request, .commands = {}, .awaited = forward.awaited
     };
-    dependencies_.in_loop([from, answered, commands = std::move(commands)](Replica& replica) {
+    dependencies_.in_loop([from, answered, commands = check_commands(forward)](Replica& replica) {
         replica.received(from, answered, commands);
     });
 }

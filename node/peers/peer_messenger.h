@@ -129,6 +129,9 @@ public:
     void fence_peer(consensus::NodeId node, consensus::Incarnation incarnation) override;
     void disconnect_peer(consensus::NodeId node) override;
     void needs_snapshot(consensus::NodeId node) override { dependencies_.needs_snapshot(node); }
+    bool is_connected(consensus::NodeId node) const override;
+    std::map<consensus::NodeId, TimeMs> ignored() const { return dependencies_.options.ignored(); }
+    void close_ignored();
     std::vector<PeerStatus> status() const;
     // Why either node recently refused the other; nothing if neither did.
     std::optional<Refusal> refusal_of(consensus::NodeId node) const;
@@ -142,6 +145,7 @@ private:
     void admit_raft_message(
         consensus::NodeId from, consensus::Incarnation incarnation, RaftMessage raft_message
     );
+    std::vector<Replica::Forwarded> check_commands(const Forward& forward) const;
     void prepare_commands(consensus::NodeId from, const Forward& forward);
 
     std::shared_ptr<const CosignerSet> cosigner_set() const;

@@ -75,6 +75,7 @@ public:
     // one.
     void announced(consensus::NodeId leader, BlockIndex block);
 
+    TreeSize applied_size() const { return head_.size; }
     TreeSize certified_size() const { return rounds_.certified_size(); }
     // The block of the newest cosigned head. It and the blocks before it are never truncated.
     consensus::Index floor() const { return cosigner_.last().block; }

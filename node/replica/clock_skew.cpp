@@ -12,7 +12,6 @@ namespace {
 
 constexpr TimeMs of_late_ms = 10'000;
 constexpr TimeMs timeout_ms = 10'000;
-constexpr TimeMs ahead_timeout_ms = 20'000;
 
 constexpr TimeMs jump_ms = 600'000;
 constexpr TimeMs settling_ms = 3'600'000;
@@ -32,7 +31,7 @@ bool FutureBlockWait::must_wait_for(std::optional<TimeMs> time, TimeMs now, Time
 }
 
 void ClockSkewMonitor::heard(consensus::NodeId node, TimeMs theirs, TimeMs own) {
-    heard_[node] = {.offset = own - theirs, .at = own};
+    heard_[node] = {.offset = own - std::clamp<TimeMs>(theirs, 0, time_ms_max), .at = own};
 }
 
 std::optional<TimeMs> ClockSkewMonitor::offset(TimeMs now) const {
@@ -56,6 +55,11 @@ std::map<consensus::NodeId, TimeMs> ClockSkewMonitor::offsets(TimeMs now) const 
         }
     }
     return offsets;
+}
+
+consensus::Term ClockSkewMonitor::term_ceiling(TimeMs now) const {
+    const TimeMs ahead = std::max<TimeMs>(offset(now).value_or(0), 0);
+    return 1'000 * static_cast<consensus::Term>(std::max<TimeMs>(now - ahead, 0));
 }
 
 bool ClockSkewMonitor::tick(TimeMs now) {

@@ -17,6 +17,8 @@ namespace tanji::node {
 // never goes back, so waiting for it could take a year.
 class FutureBlockWait {
 public:
+    static constexpr TimeMs ahead_timeout_ms = 20'000;
+
     // Empty if there is no such block now.
     bool must_wait_for(std::optional<TimeMs> time, TimeMs now, TimeMs max_skew_ms);
 
@@ -36,6 +38,9 @@ public:
     std::optional<TimeMs> offset(TimeMs now) const;
     // This node's clock minus that of each node heard from recently.
     std::map<consensus::NodeId, TimeMs> offsets(TimeMs now) const;
+    // The highest term to accept: Unix time in microseconds, by the others' clocks if this one is
+    // ahead. It stays below JSON's 2^53 until the year 2255.
+    consensus::Term term_ceiling(TimeMs now) const;
     // Called with each tick. Returns whether is_off() has changed, or whether the clock has been
     // off by another time for ten seconds.
     bool tick(TimeMs now);

@@ -45,6 +45,7 @@ bool Forwarding::add(std::shared_ptr<const ledger::ParsedCommand> command, TimeM
     const Waiters::Key key = {.id = command->head.id, .digest = command->digest};
     const auto [entry, is_new] = taken_.try_emplace(key);
     entry->second.until = std::max(entry->second.until, until);
+    entry->second.waited = entry->second.waited.value_or(0);
     deadlines_.add(until);
     if (is_new) {
         bytes_ += bytes_of(*command);
@@ -198,6 +199,50 @@ void Forwarding::retry_soon(const Waiters::Key& command, TimeMs now) {
         found->second.wait = 0;
         next_retry_at_ = std::min(next_retry_at_, now + soon_ms);
     }
+}
+
+std::shared_ptr<const ledger::ParsedCommand> Forwarding::find(const Waiters::Key& command) const {
+    const auto found = taken_.find(command);
+    return found == taken_.end() ? nullptr : found->second.command;
+}
+
+void Forwarding::prolong(const Waiters::Key& command, TimeMs until) {
+    Entry& entry = taken_.at(command);
+    entry.until = std::max(entry.until, until);
+    deadlines_.add(entry.until);
+}
+
+void Forwarding::advance_timers(TimeMs by) {
+    for (auto& [key, entry] : taken_) {
+        if (entry.waited) {
+            *entry.waited += by;
+        }
+    }
+}
+
+void Forwarding::restart_timers() {
+    for (auto& [key, entry] : taken_) {
+        if (entry.waited) {
+            entry.waited = 0;
+        }
+    }
+}
+
+std::optional<Forwarding::Timed> Forwarding::oldest(
+    TimeMs least, const std::function<bool(const ledger::ParsedCommand&)>& counts
+) {
+    std::optional<Timed> found;
+    for (auto& [key, entry] : taken_) {
+        if (entry.waited.value_or(0) <= (found ? found->waited : least)) {
+            continue;
+        }
+        if (counts(*entry.command)) {
+            found = Timed{.command = key, .waited = *entry.waited};
+        } else {
+            entry.waited.reset();
+        }
+    }
+    return found;
 }
 
 void Waiters::add(const Key& command, Waiter waiter) {

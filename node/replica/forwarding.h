@@ -125,6 +125,28 @@ public:
     // The leader could not accept the command yet. It is sent again soon.
     void retry_soon(const Waiters::Key& command, TimeMs now);
 
+    // Null if the command is not here.
+    std::shared_ptr<const ledger::ParsedCommand> find(const Waiters::Key& command) const;
+    // These four require that the command is here. A shared command is forwarded by other nodes,
+    // too, so no refusal of it is final.
+    void prolong(const Waiters::Key& command, TimeMs until);
+    void mark_shared(const Waiters::Key& command) { taken_.at(command).is_shared = true; }
+    bool is_shared(const Waiters::Key& command) const { return taken_.at(command).is_shared; }
+    void stop_timer(const Waiters::Key& command) { taken_.at(command).waited.reset(); }
+
+    // add() starts a timer for each command, which LeaderWatch advances.
+    void advance_timers(TimeMs by);
+    void restart_timers();
+    struct Timed {
+        Waiters::Key command;
+        TimeMs waited = 0;
+    };
+    // The command that has waited longest, if that is more than `least`. Stops the timers of those
+    // that `counts` rejects.
+    std::optional<Timed> oldest(
+        TimeMs least, const std::function<bool(const ledger::ParsedCommand&)>& counts
+    );
+
 private:
     struct Entry {
         std::shared_ptr<const ledger::ParsedCommand> command;
@@ -136,6 +158,8 @@ private:
         TimeMs wait = 0;
         std::uint64_t maybe_taken = 0;  // messages that did not come back
         std::optional<TimeMs> refused_since;
+        std::optional<TimeMs> waited;  // empty: not timed
+        bool is_shared = false;
     };
 
     using Taken = std::map<Waiters::Key, Entry>;

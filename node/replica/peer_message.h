@@ -62,6 +62,15 @@ struct ForwardReply {
     std::vector<RefusedCommand> refused = {};  // from protocol 3 on
 };
 
+// The sender has no leader in that term, or one that makes no progress (leader_watch.h).
+struct Complaint {
+    consensus::Term term = 0;
+};
+// A command in stored form that the leader has not committed in time.
+struct OverdueCommand {
+    Bytes command;
+};
+
 struct ReadIndex {
     std::uint64_t request = 0;  // new for each attempt
 };
@@ -237,6 +246,8 @@ using PeerMessage = std::variant<
     RecordsReply,
     Ping,
     Pong,
-    SavingsSigned>;
+    SavingsSigned,
+    Complaint,
+    OverdueCommand>;
 
 }  // namespace tanji::node

@@ -75,6 +75,14 @@ public:
     virtual void disconnect_peer(consensus::NodeId node) = 0;
     // That follower needs blocks that are pruned here. Called again until it has a snapshot.
     virtual void needs_snapshot(consensus::NodeId) {}
+    virtual bool is_connected(consensus::NodeId) const { return true; }
+};
+
+// What a follower expects of the leader for a forwarded command.
+enum class LeaderDuty : std::uint8_t {
+    none,              // it can no longer be executed, or may take long, like a batch
+    commit_or_refuse,  // within seconds
+    commit,            // governors change the nodes with it, and may be removing the leader
 };
 
 // Applies committed blocks in the order of the calls.
@@ -86,6 +94,10 @@ public:
     // Whether the command may enter the next block, after all blocks that were reported to
     // Replica::applied() (Ledger::check_guards).
     virtual Status check_guards(const ledger::ParsedCommand&, TimeMs) const { return {}; }
+    // leader_duty() in that same state.
+    virtual LeaderDuty duty_for(const ledger::ParsedCommand&, TimeMs) const {
+        return LeaderDuty::none;
+    }
     // The time for the next block, at most `now` (Ledger::time_of_next).
     virtual TimeMs time_of_next(TimeMs now) const { return now; }
     // Stores a certificate, so that views can find it. Then calls Replica::certified().
@@ -139,6 +151,8 @@ public:
     virtual void cosignature(consensus::NodeId, std::string_view) {}
     // That node has another root than this one for the same size.
     virtual void root_mismatch(consensus::NodeId) {}
+    // A message of that node raised this node's term. Honest nodes pass on the terms of others.
+    virtual void term_raised(consensus::NodeId) {}
     // Files to write: evidence against a node, and a report on where two nodes differ.
     virtual void evidence(const ledger::Evidence& evidence) = 0;
     virtual void divergence(const std::string& report) = 0;

@@ -54,9 +54,31 @@ Replica::Replica(
       membership_(settings_.membership_history, raft_, tail_, certification_.cosigner_set()),
       known_rules_(settings_.raft.self, settings_.rules),
       clocks_(settings_.max_skew_ms),
+      leader_watch_(
+          {
+              .self = settings_.raft.self,
+              .tick_ms = settings_.tick_ms,
+              .election_ms = settings_.tick_ms * settings_.raft.election_ticks,
+          },
+          raft_,
+          forwarding_,
+          certification_,
+          ports
+      ),
       last_block_time_(settings_.last_block_time),
       term_(restored.term),
       disk_(settings_.raft.election_ticks) {
+    const consensus::Term ceiling = clocks_.term_ceiling(ports_.clock.now_ms());
+    raft_.set_term_ceiling(ceiling);
+    if (term_ > ceiling) {
+        ports_.observer.peer_event(
+            0,
+            "term.too_high",
+            "this node's term is above the Unix time in microseconds, so nodes with lower terms "
+            "drop its messages. If the clock is right, replace this node, or found a successor "
+            "if the others are not a majority"
+        );
+    }
     // The consensus layer forgets at a restart that this node was removed. The ledger remembers.
     if (membership_.has_removed(settings_.raft.self)) {
         quarantine(Quarantine::removed, "this node was removed");
@@ -84,7 +106,14 @@ void Replica::tick() {
     const auto uncommitted =
         status.last.index > status.committed ? std::optional(tail_.last_time()) : std::nullopt;
     raft_.set_electable(may_lead && !clocks_.is_off() && !clocks_.is_behind_log(uncommitted, now));
+    raft_.set_term_ceiling(clocks_.term_ceiling(now));
     raft_.tick();
+    // Voters wait before they cosign a block that is ahead of their clocks.
+    const bool is_ahead = last_block_time_ > now + settings_.max_skew_ms;
+    leader_watch_.tick(
+        accepts_blocks(disk_.space()),
+        settings_.certify.interval_ms + (is_ahead ? FutureBlockWait::ahead_timeout_ms : 0)
+    );
     if (!draining_) {
         membership_.begin_next_step(now);
     }
@@ -183,6 +212,7 @@ void Replica::applied(
     last_block_time_ = block.header.time_ms;
     if (!block.commands.empty()) {
         last_command_time_ = last_block_time_;
+        leader_watch_.commands_applied();
     }
     ports_.clock.ledger_reached(last_block_time_);
     serial_queue_.executed_block(block.header.term);

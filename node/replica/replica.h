@@ -26,6 +26,7 @@
 #include "node/replica/clock_skew.h"
 #include "node/replica/disk_space.h"
 #include "node/replica/forwarding.h"
+#include "node/replica/leader_watch.h"
 #include "node/replica/linearizable_reads.h"
 #include "node/replica/log_tail.h"
 #include "node/replica/membership_change.h"
@@ -46,6 +47,7 @@ struct ReplicaSettings {
     Bytes last_header;             // header of the newest block on disk
     std::shared_ptr<const ledger::MembershipHistory> membership_history;  // of the ledger on disk
     std::uint16_t rules = 1;          // newest rules version that this program knows
+    TimeMs tick_ms = 50;              // between two calls of tick()
     TimeMs max_step_ms = 60'000;      // largest allowed lag of ledger time behind the clock
     TimeMs max_skew_ms = 2'000;       // largest tolerated difference between clocks
     TimeMs ignore_leader_ms = 3'000;  // how long the heartbeats of a refused leader are ignored
@@ -112,6 +114,8 @@ public:
     void received(
         consensus::NodeId from, const Forward& forward, const std::vector<Forwarded>& commands
     );
+    // The same for an OverdueCommand.
+    void received_overdue(consensus::NodeId from, const Forwarded& overdue);
     // All other messages.
     void received(consensus::NodeId from, const PeerMessage& message);
     // A new connection to a node. `marked` is the newest block that its superblock names. If the
@@ -176,6 +180,8 @@ public:
     // How many commands were accepted here at least five seconds ago and are still in no applied
     // block. If there are many, the leader may be omitting them.
     std::size_t overdue() const;
+    // What this node accuses the leader of, as a constant text. Empty if nothing.
+    std::string_view complaint() const { return leader_watch_.complaint(); }
 
 private:
     void propose_pending();
@@ -238,6 +244,7 @@ private:
     KnownRules known_rules_;
     ClockSkewMonitor clocks_;
     Forwarding forwarding_;
+    LeaderWatch leader_watch_;
     LinearizableReads reading_;
     Waiters waiters_;
     BlockBuilder::Claim claim_;

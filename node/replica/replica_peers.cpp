@@ -127,7 +127,12 @@ void Replica::received(
     if (is_heartbeat && ignored_leader_.is(from, consensus::term_of(message), now)) {
         return;
     }
+    const consensus::Term term = consensus::term_of(message);
+    const bool is_higher = term > term_ && term > raft_.status().term;
     raft_.step(from, incarnation, message);
+    if (is_higher && raft_.status().term == term) {
+        ports_.observer.term_raised(from);
+    }
 }
 
 // Puts the blocks into the message that the consensus layer may see. False if it must not see the
@@ -216,6 +221,10 @@ void Replica::received(consensus::NodeId from, const PeerMessage& message) {
                     leader_refused(reply);
                 }
             },
+            [&](const Complaint& complaint) {
+                certification_.greet(from);  // the leader may withhold certificates from that node
+                leader_watch_.received(from, complaint);
+            },
             [&](const ReadIndex& read) {
                 if (raft_.status().role == consensus::Role::leader) {
                     raft_.request_read_index(reading_.remote(from, read.request));
@@ -255,6 +264,11 @@ void Replica::notice(const consensus::Notice& notice) {
                 "a term, index or membership that no honest node sends"
             );
             ports_.wire.disconnect_peer(notice.from);
+            break;
+        case consensus::NoticeKind::term_too_high:
+            ports_.observer.peer_event(
+                notice.from, "term.too_high", "its term is above the Unix time in microseconds"
+            );
             break;
         case consensus::NoticeKind::recovered:
             ports_.observer.peer_event(
@@ -437,6 +451,12 @@ void Replica::received(
     }
 }
 
+void Replica::received_overdue(consensus::NodeId from, const Forwarded& overdue) {
+    if (overdue.command && !overdue.refusal && may_take() && has_room()) {
+        leader_watch_.adopt(from, overdue.command);
+    }
+}
+
 void Replica::take(const std::vector<Forwarded>& commands, ForwardReply& reply) {
     // Earlier leaders may have proposed a refused command. This one has to know first.
     const bool knows = serial_queue_.has_seen_all(raft_.status().term);
@@ -481,7 +501,15 @@ bool Replica::has_taken(const Waiters::Key& command) const {
 void Replica::leader_refused(const ForwardReply& reply) {
     const TimeMs now = ports_.clock.now_ms();
     for (const auto& [command, command_index] : forwarding_.of(reply.request)) {
-        if (const auto why = refusal_at(reply, command_index)) {
+        const bool is_refused =
+            error_code_of(reply.code) ||
+            std::ranges::count(reply.refused, command_index, &RefusedCommand::command_index) > 0;
+        // Another leader would not help if this node is low on disk, too.
+        const bool is_common =
+            reply.code == name_of(ErrorCode::storage_full) && !accepts_writes(disk_.space());
+        if (is_refused && !leader_watch_.accept_refusal(command, reply.code) && !is_common) {
+            forwarding_.mark_returned(command, now);
+        } else if (const auto why = refusal_at(reply, command_index)) {
             forwarding_.mark_returned(command, now);
             if (why->code == ErrorCode::records_missing &&
                 may_still_end(forwarding_, command, now)) {
@@ -520,6 +548,9 @@ void Replica::leader_refused(const Waiters::Key& command, std::string_view code)
 }
 
 void Replica::reject_forwarded(const Waiters::Key& command, const Error& why) {
+    if (forwarding_.is_shared(command)) {
+        return;  // it may still be executed, so its client keeps waiting
+    }
     forwarding_.finished(command);
     waiters_.finished(command, std::unexpected(why), certification_.certified_size());
 }

@@ -112,6 +112,34 @@ void NodeOperator::drain() {
     transfer_leadership(dependencies_.loop, transfer_timeout);
 }
 
+// Covers nodes that a decision is still adding, and removed ones.
+Result<TimeMs> NodeOperator::ignore(std::string_view member, TimeMs span) {
+    const TimeMs until = span == 0 ? 0 : dependencies_.clock.now_ms() + span;
+    const consensus::NodeId self = dependencies_.cluster.state().node;
+    const auto history = dependencies_.members.membership_history();
+    bool is_known = false;
+    for (const ledger::NodeRow& node : history->nodes) {
+        if (node.node == self || (node.member != member && std::to_string(node.node) != member)) {
+            continue;
+        }
+        is_known = true;
+        TRY(dependencies_.ignored.set(node.node, until));
+        dependencies_.members.close_ignored();
+        dependencies_.logger.log(
+            LogLevel::warn,
+            "peers",
+            "peer.ignored",
+            {{"peer", node.node},
+             {"member", node.member},
+             {"seconds", static_cast<std::uint64_t>(span / ms_per_s)}}
+        );
+    }
+    if (!is_known) {
+        return refuse(ErrorCode::not_found, "{:?} names no other node or its member", member);
+    }
+    return until;
+}
+
 Status NodeOperator::set_log_level(std::string_view level) {
     const auto found = log_level_of(level);
     if (!found) {

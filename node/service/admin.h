@@ -1,10 +1,11 @@
 // The operator's actions on a running node, behind the admin listener: Raft leadership transfer,
-// draining before a graceful shutdown, and changing the log level. A transfer blocks its caller
-// until there is a new leader or a timeout passes.
+// draining before a graceful shutdown, shutting out a peer, and changing the log level. A transfer
+// blocks its caller until there is a new leader or a timeout passes.
 
 #pragma once
 
 #include "api/service.h"
+#include "node/peers/ignored_peers.h"
 #include "node/service/cluster_status.h"
 #include "node/service/replica_loop.h"
 #include "node/service/service.h"
@@ -28,12 +29,17 @@ public:
         ReplicaLoop& loop;
         NodeService& service;
         Logger& logger;
+        PeerMessenger& members;
+        IgnoredPeers& ignored;
+        const Clock& clock;
     };
     explicit NodeOperator(const Dependencies& parts) : dependencies_(parts) {}
 
     Result<NewLeader> transfer(std::string_view to) override;
     void drain() override;
     Status set_log_level(std::string_view level) override;
+    // As api::AdminSources::ignore.
+    Result<TimeMs> ignore(std::string_view member, TimeMs span);
 
 private:
     Result<NewLeader> await_leader(const api::ClusterState& before);

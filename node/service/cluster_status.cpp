@@ -91,6 +91,7 @@ ClusterStatus::Seen ClusterStatus::look() {
                 .clock_offsets = replica.clock_offsets(),
                 .rules_known = replica.rules_known(),
                 .overdue = replica.overdue(),
+                .complaint = replica.complaint(),
             };
         },
         timeout
@@ -179,6 +180,7 @@ std::vector<ClusterStatus::Other> ClusterStatus::others() const {
     const std::vector<PeerStatus> peers = dependencies_.members.status();
     const auto membership_history = dependencies_.members.membership_history();
     const OwnAddress own = own_address(*membership_history);
+    const auto ignored = dependencies_.members.ignored();
     std::vector<Other> all;
     for (const ledger::NodeRow& node : membership_history->nodes) {
         if (node.node == dependencies_.self ||
@@ -196,6 +198,13 @@ std::vector<ClusterStatus::Other> ClusterStatus::others() const {
                 dependencies_.members.refusal_of(node.node)
             ),
         });
+        if (const auto until = value_of(ignored, node.node)) {
+            const std::string end = date_time_text(*until / ms_per_s, 0, Precision::minutes);
+            all.back().disconnection = {
+                Cause::something_else,
+                fmt::format("is shut out by `tanjid ignore` until {} UTC", end)
+            };
+        }
     }
     return all;
 }
@@ -257,6 +266,16 @@ std::string ClusterStatus::diagnose_no_leader() const {
         return missing.empty() && cause.empty() ? "there is no leader yet" : missing + cause;
     }
     return cause + "; " + missing;
+}
+
+std::string ClusterStatus::diagnose_stall() {
+    const Seen seen = look();
+    const auto membership_history = dependencies_.members.membership_history();
+    const ledger::NodeRow* leader = membership_history->node(seen.status.leader);
+    if (seen.complaint.empty() || leader == nullptr || !quarantine().empty()) {
+        return {};
+    }
+    return fmt::format("the leader {} (node {}) {}", leader->member, leader->node, seen.complaint);
 }
 
 api::ClusterState ClusterStatus::state() {

@@ -84,6 +84,8 @@ public:
     // The one reason why no peer can connect to this node. Empty if there are several. Does not
     // wait.
     std::string diagnose_isolation() const;
+    // Names the leader that this node complains of. Empty if there is none. Waits like state().
+    std::string diagnose_stall();
     // Updates the metrics of peers and cosigners.
     void measure();
 
@@ -95,6 +97,7 @@ private:
         std::map<consensus::NodeId, TimeMs> clock_offsets;
         std::map<consensus::NodeId, std::uint16_t> rules_known;  // 0: not said
         std::size_t overdue = 0;
+        std::string_view complaint;
     };
     Seen look();
     api::ClusterState state_of(const Seen& seen);

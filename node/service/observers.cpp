@@ -246,6 +246,11 @@ void ReplicaObserver::cosignature(consensus::NodeId node, std::string_view resul
     }
 }
 
+void ReplicaObserver::term_raised(consensus::NodeId node) {
+    const auto name = names_.find(node);
+    metrics_.term_raised(name != names_.end() ? name->second : NodeName());
+}
+
 void ReplicaObserver::root_mismatch(consensus::NodeId) {
     metrics_.add(Counter::root_mismatch_total);
 }

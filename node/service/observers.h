@@ -84,6 +84,7 @@ public:
         override;
     void quarantined(Quarantine reason, const std::string& message) override;
     void cosignature(consensus::NodeId node, std::string_view result) override;
+    void term_raised(consensus::NodeId node) override;
     void root_mismatch(consensus::NodeId node) override;
     void evidence(const ledger::Evidence& evidence) override;
     void divergence(const std::string& report) override;

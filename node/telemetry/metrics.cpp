@@ -135,6 +135,10 @@ struct Metrics::Inside {
         "Answers to the leader's requests for a cosignature: counted, ignored (late or without a "
         "valid line), or the reason for a refusal"
     );
+    prometheus::Family<prometheus::Counter>& terms_raised = counter(
+        "raft_terms_raised_total",
+        "Messages of the peer that raised this node's term. Honest peers pass on raised terms, too"
+    );
     prometheus::Family<prometheus::Gauge>& cosigner_size =
         gauge("cosigner_size", "Last size that a member cosigned");
     prometheus::Family<prometheus::Gauge>& peer_connected =
@@ -284,6 +288,10 @@ void Metrics::cosignature(const NodeName& node, std::string_view result) {
     inside_->cosignatures
         .Add({{"member", node.label}, {"operator", node.member}, {"result", text(result)}})
         .Increment();
+}
+
+void Metrics::term_raised(const NodeName& node) {
+    inside_->terms_raised.Add({{"operator", node.member}, {"peer", node.label}}).Increment();
 }
 
 void Metrics::cosigner_size(const NodeName& node, double size) {

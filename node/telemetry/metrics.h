@@ -125,6 +125,7 @@ public:
     void records(std::string_view outcome, std::uint64_t count);
     void conflicts(std::string_view by, std::uint64_t count);
     void cosignature(const NodeName& node, std::string_view result);
+    void term_raised(const NodeName& node);
     void cosigner_size(const NodeName& node, double size);
     // REQUIRES: only one thread at a time.
     void peer(const NodeName& node, const PeerReading& reading);

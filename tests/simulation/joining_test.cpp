@@ -98,7 +98,6 @@ protected:
                 each->lose_state();
             }
         }
-        life().calm();
     }
     bool certifies() {
         Member& node = *life().nodes().front();
@@ -108,14 +107,20 @@ protected:
 
 TEST_F(TwoOfFiveLost, BothComeBackAfterAllNodesCrashed) {
     lose_two_states();
+    life().calm();
     EXPECT_TRUE(certifies());
     EXPECT_TRUE(all_follow());
     EXPECT_EQ(life().judge().membership().voters.size(), 5U);
 }
 
 TEST_F(TwoOfFiveLost, TheGovernorsRemoveOneIfAThirdHasNoSnapshot) {
-    life().nodes().at(2)->lose_snapshots();
+    Member& third = *life().nodes().at(2);
+    third.lose_snapshots();
     lose_two_states();
+    // The simulated governors act only under a leader that offers a snapshot.
+    third.start();
+    third.replica().set_electable(false);
+    life().calm();
     EXPECT_TRUE(certifies());
     EXPECT_TRUE(all_follow());
     EXPECT_EQ(life().judge().membership().voters, (NodeList{1, 2, 3, 5}));

@@ -161,6 +161,7 @@ public:
     void needs_snapshot(NodeId node) override;
     void apply(Index index, node::SealedBlockPtr block) override;
     Status check_guards(const ledger::ParsedCommand& command, TimeMs now) const override;
+    node::LeaderDuty duty_for(const ledger::ParsedCommand& command, TimeMs now) const override;
     TimeMs time_of_next(TimeMs now) const override;
     void persist(const ledger::CheckpointCertificate& certificate) override;
     std::optional<ledger::BlockRow> row(BlockIndex block) const override;
@@ -206,6 +207,7 @@ private:
     );
     node::Holdover::Reading clocks() const;
     void post(Micros delay, std::function<void()> what);
+    std::vector<node::Replica::Forwarded> check_commands(const node::Forward& forward) const;
     void go_on();
     void tick();
     const ledger::MembershipHistory& newest_memberships(const ledger::MembershipHistory& applied

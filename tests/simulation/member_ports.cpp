@@ -59,22 +59,27 @@ void Member::hear(NodeId from, const Network::Lives& lives, const MessagePtr& me
                 );
                 replica.received(from, incarnation, *agreed, admitted);
             } else if (const auto* forwarded = std::get_if<node::Forward>(message.get())) {
-                std::vector<Replica::Forwarded> commands;
-                for (auto& command :
-                     node::verify_forwarded(*forwarded, world_.alliance.ledger(), store_)) {
-                    const Status may =
-                        command ? ledger_->check_guards(*command, now_ms()) : Status();
-                    commands.push_back({
-                        .command = std::move(command),
-                        .refusal = may ? std::nullopt : std::optional(may.error()),
-                    });
-                }
-                replica.received(from, *forwarded, commands);
+                replica.received(from, *forwarded, check_commands(*forwarded));
+            } else if (const auto* overdue = std::get_if<node::OverdueCommand>(message.get())) {
+                const node::Forward one = {.request = 0, .commands = {overdue->command}};
+                replica.received_overdue(from, check_commands(one).front());
             } else {
                 replica.received(from, *message);
             }
         });
     });
+}
+
+std::vector<Replica::Forwarded> Member::check_commands(const node::Forward& forward) const {
+    std::vector<Replica::Forwarded> commands;
+    for (auto& command : node::verify_forwarded(forward, world_.alliance.ledger(), store_)) {
+        const Status may = command ? ledger_->check_guards(*command, now_ms()) : Status();
+        commands.push_back({
+            .command = std::move(command),
+            .refusal = may ? std::nullopt : std::optional(may.error()),
+        });
+    }
+    return commands;
 }
 
 void Member::connect(
@@ -310,6 +315,10 @@ void Member::give_back(const std::vector<ledger::MissingRecords>& missing) {
 
 Status Member::check_guards(const ledger::ParsedCommand& command, TimeMs now) const {
     return ledger_->check_guards(command, now);
+}
+
+node::LeaderDuty Member::duty_for(const ledger::ParsedCommand& command, TimeMs now) const {
+    return node::leader_duty(store_, command, now);
 }
 
 TimeMs Member::time_of_next(TimeMs now) const {

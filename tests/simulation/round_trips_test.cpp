@@ -1,5 +1,4 @@
-#include "tests/simulation/member.h"
-#include "tests/simulation/nemesis.h"
+#include "tests/simulation/scripted_cluster.h"
 
 #include <gtest/gtest.h>
 
@@ -8,30 +7,18 @@
 namespace tanji::simulation {
 namespace {
 
-class DistantCluster {
+class DistantCluster : public ScriptedCluster {
 public:
     static constexpr Micros delay = 100'000;
 
-    explicit DistantCluster(std::uint64_t voters) : alliance_(voters, 0, 0) {
-        weather_.voters = voters;
-        weather_.delay_min = delay;
-        weather_.delay_mean = 0;
-        weather_.certify_interval_ms = 3'000;
-        for (NodeId node = 1; node <= voters; ++node) {
-            members_.push_back(std::make_unique<Member>(world_, node, alliance_.cosigner(node)));
-        }
-        for (NodeId node = 1; node <= voters; ++node) {
-            nemesis_.start(node);
-        }
-        run(10 * second);
+    explicit DistantCluster(std::uint64_t voters)
+        : ScriptedCluster(
+              {.voters = voters, .delay_min = delay, .delay_mean = 0, .certify_interval_ms = 3'000},
+              1
+          ) {
+        start();
     }
 
-    Member& leader() { return *members_.at(members_.front()->replica().status().leader - 1); }
-    Member& follower() { return *members_.at(leader().id() % members_.size()); }
-    void run(Micros time) {
-        timeline_.run_until(timeline_.now() + time, [] { return false; });
-        EXPECT_EQ(judge_.fault(), "");
-    }
     void submit(Member& node, bool until_certified) {
         ++commands_;
         node.submit(
@@ -58,45 +45,22 @@ public:
     bool loses_acknowledgements = false;
 
 private:
-    void deliver(NodeId from, NodeId to, const Network::Lives& lives, const MessagePtr& message) {
-        const auto* raft = std::get_if<node::RaftMessage>(message.get());
+    bool passes(NodeId from, NodeId to, const node::PeerMessage& message) override {
+        const auto* raft = std::get_if<node::RaftMessage>(&message);
         if (raft != nullptr && std::holds_alternative<consensus::Durable>(raft->message)) {
             ++notices;
             if (older.contains(from) || older.contains(to)) {
-                return;
+                return false;
             }
         }
         if (raft != nullptr && std::holds_alternative<consensus::AppendReply>(raft->message) &&
             loses_acknowledgements) {
-            return;
+            return false;
         }
-        const auto* reply = std::get_if<node::CosignReply>(message.get());
-        if (reply == nullptr || reply->round != 0 || !loses_offers) {
-            members_.at(to - 1)->hear(from, lives, message);
-        }
+        const auto* reply = std::get_if<node::CosignReply>(&message);
+        return reply == nullptr || reply->round != 0 || !loses_offers;
     }
 
-    Weather weather_;
-    Timeline timeline_;
-    Alliance alliance_;
-    Judge judge_{timeline_, alliance_, weather_};
-    Network network_{timeline_, weather_, 1, std::bind_front(&DistantCluster::deliver, this)};
-    Members members_;
-    World world_{
-        .timeline = timeline_,
-        .weather = weather_,
-        .alliance = alliance_,
-        .network = network_,
-        .judge = judge_,
-        .seed = 1,
-        .trace = {},
-        .ttl_of = [this](NodeId node) { return members_.at(node - 1)->life(); },
-        .changing = {},
-        .offer = {},
-        .executed = {},
-        .start = {},
-    };
-    Nemesis nemesis_{world_, members_};
     std::uint64_t commands_ = 0;
 };
 

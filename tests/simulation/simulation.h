@@ -3,6 +3,7 @@
 #include "tests/simulation/weather.h"
 
 #include <cstdint>
+#include <cstdlib>
 #include <map>
 #include <string>
 
@@ -27,5 +28,11 @@ struct Verdict {
 
 // Simulates one cluster. The same plan always gives the same result.
 Verdict simulate(const Plan& plan);
+
+// The value of an environment variable.
+inline std::uint64_t number_from(const char* name, std::uint64_t otherwise) {
+    const char* text = std::getenv(name);
+    return text == nullptr ? otherwise : std::strtoull(text, nullptr, 0);
+}
 
 }  // namespace tanji::simulation

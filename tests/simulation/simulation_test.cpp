@@ -15,11 +15,6 @@
 namespace tanji::simulation {
 namespace {
 
-std::uint64_t number_from(const char* name, std::uint64_t otherwise) {
-    const char* text = std::getenv(name);
-    return text == nullptr ? otherwise : std::strtoull(text, nullptr, 0);
-}
-
 constexpr std::uint64_t default_ticks = 20'000;
 
 // The command that repeats the current run, ready for a signal handler, which must not allocate.

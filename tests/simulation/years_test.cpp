@@ -2,6 +2,7 @@
 
 #include "tests/model/child.h"
 #include "tests/simulation/author.h"
+#include "tests/simulation/simulation.h"
 #include "tests/support/folders.h"
 
 #include <cctype>
@@ -20,11 +21,6 @@ namespace tanji::simulation::years {
 namespace {
 
 using model::Report;
-
-std::uint64_t number_from(const char* name, std::uint64_t otherwise) {
-    const char* text = std::getenv(name);
-    return text == nullptr ? otherwise : std::strtoull(text, nullptr, 0);
-}
 
 // A life takes some tenths of a second. This is processor time, which a busy machine does not
 // change.

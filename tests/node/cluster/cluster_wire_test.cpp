@@ -91,6 +91,8 @@ std::map<std::string, std::string> golden() {
     all["ping"] = "0000000129";
     all["pong"] = "000000012a";
     all["savings_signed"] = "000000692b" + u64(70) + hex_times("dd", 32) + hex_times("ee", 64);
+    all["complaint"] = "000000092d" + u64(7);
+    all["overdue_command"] = "0000000846000000036f6e65";
     all["durable"] = "000000312c" + u64(7) + u64(42) + hex_times("11", 32);
     return all;
 }
@@ -201,6 +203,11 @@ TEST(ClusterWire, ABodyWithTheWrongLengthIsRefused) {
     EXPECT_FALSE(decode_hello(hello + '\0'));
 }
 
+TEST(ClusterWire, ComplaintsNeedProtocol8) {
+    EXPECT_FALSE(encode_frame(Complaint{}, 7));
+    EXPECT_FALSE(encode_frame(OverdueCommand{}, 7));
+}
+
 TEST(ClusterWire, AnUnknownTypeIsRefused) {
     std::map<std::uint8_t, int> known;
     for (const auto& [name, message] : sample_messages()) {
@@ -223,7 +230,8 @@ TEST(ClusterWire, AMessageComesOnItsOwnLaneOnly) {
         const Bytes frame = frame_of(message);
         const FrameHeader head = read_frame_header(frame.substr(0, frame_header_bytes));
         const bool is_bulk = name == "append" || name == "forward" || name == "fetch_chunk" ||
-                             name == "chunk" || name == "records_reply" || name == "alliance_reply";
+                             name == "chunk" || name == "records_reply" ||
+                             name == "alliance_reply" || name == "overdue_command";
         EXPECT_EQ(lane_of(message), is_bulk ? Lane::bulk : Lane::control) << name;
         EXPECT_EQ(frame_error(head, Lane::control), is_bulk ? "frame_unknown" : "") << name;
         EXPECT_EQ(frame_error(head, Lane::bulk), is_bulk ? "" : "frame_unknown") << name;

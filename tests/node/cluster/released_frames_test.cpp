@@ -75,7 +75,7 @@ TEST(ReleasedFrames, TodaysHelloHasTheReleasedFormat) {
     own.protocol_max = protocol_newest;
     Bytes said = encode_frame(own);
     ASSERT_EQ(said.size(), frame.size());
-    EXPECT_EQ(said.substr(7, 2), Bytes("\0\7", 2)) << "the newest protocol";
+    EXPECT_EQ(said.substr(7, 2), Bytes("\0\x08", 2)) << "the newest protocol";
     said.replace(7, 2, "\0\1", 2);
     EXPECT_EQ(said, frame);
     EXPECT_FALSE(check_hello(own, *theirs, {.node = own.node, .removed = false}));

@@ -37,6 +37,11 @@ public:
                           [number = membership_history.newest().membership.number] {
                               return Present{.marked = {}, .membership = number};
                           },
+                      .ignored =
+                          [this] {
+                              using Until = std::map<consensus::NodeId, TimeMs>;
+                              return ignored_ == 0 ? Until() : Until{{ignored_.load(), 1}};
+                          },
                   },
               .key = key_,
               .ledger = alliance.alliance.genesis.ledger,
@@ -57,6 +62,10 @@ public:
     Speaker& operator=(const Speaker&) = delete;
 
     AcceptedPeers a_second_passes() { return messenger_.exchange_peers(); }
+    void ignore(consensus::NodeId node) {
+        ignored_ = node;
+        messenger_.close_ignored();
+    }
     void ask(int times) {
         for (int i = 0; i < times; ++i) {
             messenger_.ping_peers();
@@ -71,6 +80,7 @@ public:
     bool talks_to(std::uint64_t node) const { return link_with(node).connected(); }
 
 private:
+    std::atomic<consensus::NodeId> ignored_ = 0;
     SigningKey key_;
     std::unique_ptr<ledger::Store> store_;
     PeerMessenger messenger_;
@@ -91,6 +101,26 @@ TEST(PeerMessenger, ANodeThatKnowsGenesisAloneLetsInALeaderThatJoinedLater) {
     }));
     EXPECT_EQ(remembered.membership, 2U);
     EXPECT_TRUE(remembered.voters.contains(5));
+}
+
+TEST(PeerMessenger, AnIgnoredVoterIsShutOutWithTheNodesThatOnlyItListed) {
+    const ReplacedNodes alliance(test::some_port());
+    Speaker liar(alliance, 1, alliance.now);
+    const Speaker invented(alliance, 5, alliance.now);
+    Speaker honest(alliance, 2, alliance.genesis);
+    ASSERT_TRUE(holds_soon([&] {
+        liar.a_second_passes();
+        honest.a_second_passes();
+        return honest.talks_to(1) && honest.talks_to(5);
+    }));
+    honest.ignore(1);
+    EXPECT_EQ(honest.a_second_passes(), known_peers(alliance.genesis));
+    EXPECT_TRUE(holds_soon([&] {
+        const auto refusal = liar.messenger().refusal_of(2);
+        const PeerStatus link = honest.link_with(1);
+        return refusal && refusal->code == "ignored" && !link.inbound_control &&
+               !link.control.connected;
+    }));
 }
 
 // The released program hangs up on a type that it does not know.

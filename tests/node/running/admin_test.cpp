@@ -1,4 +1,5 @@
 #include "api/client/client.h"
+#include "tests/node/running/admin_status.h"
 #include "tests/node/running/running_cluster.h"
 #include "tests/support/soon.h"
 #include "tools/cmd/tanjid/admin_commands.h"
@@ -118,6 +119,33 @@ TEST(Operating, AStoppingLeaderHandsOverFirst) {
     ASSERT_NE(stopping, std::string::npos);
     EXPECT_THAT(log.substr(stopping), HasSubstr("leader.elected"));
     EXPECT_NE(cluster.leader(), leader);
+}
+
+TEST(Operating, AMemberStaysIgnoredThroughARestartUntilThatIsEnded) {
+    RunningCluster cluster({"ann", "ben", "cyd"});
+    const std::string admin =
+        load_config(cluster.alliance().nodes[0].folder + "/node.toml", {})->config.admin.listen;
+    const auto ignore = [&](const std::string& body) {
+        auto client =
+            api::Client::open({.url = "http://" + admin, .timeout_ms = 60'000, .ca_file = {}});
+        return client->post("/admin/ignore", "application/json", body)->status;
+    };
+    const auto talks_to_ben = [&] {
+        return cluster.node(0).service().cluster().nodes.at(1).connected;
+    };
+    EXPECT_EQ(ignore(R"({"member":"ann","seconds":60})"), 404);
+    EXPECT_EQ(ignore(R"({"member":"ben","seconds":2592001})"), 400);
+    EXPECT_EQ(ignore(R"({"member":"ben","seconds":3600})"), 200);
+    EXPECT_TRUE(tests::holds_soon([&] { return !talks_to_ben(); }));
+    cluster.stop(0);
+    cluster.start(0);
+    EXPECT_TRUE(tests::holds_soon([&] {
+        const auto warnings = test::messages(test::admin_status(admin), "warnings");
+        return testing::Value(warnings, testing::Contains(HasSubstr("ben (node 2) is shut out")));
+    }));
+    EXPECT_FALSE(talks_to_ben());
+    EXPECT_EQ(ignore(R"({"member":"2","seconds":0})"), 200);
+    EXPECT_TRUE(tests::holds_soon(talks_to_ben));
 }
 
 TEST(Operating, TheLogLevelChangesWithoutARestart) {

@@ -119,6 +119,7 @@ TEST_F(Measured, EveryMetricOfThePageHasAPlausibleValue) {
         "tanji_ledger_ended",
         "tanji_raft_leader_changes_total",
         "tanji_raft_peer_silent_seconds",
+        "tanji_raft_terms_raised_total",
         "tanji_rate_limited_total",
         "tanji_records_missing",
         "tanji_root_mismatch_total",

@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <functional>
 #include <iostream>
+#include <map>
 #include <memory>
 #include <optional>
 
@@ -30,8 +31,10 @@ struct AdminOptions {
     bool json = false;  // print the node's answer unchanged
     // For transfer: a member or the number of a node; empty: the most complete voter.
     std::string to;
-    std::string level;   // for log-level
-    bool ready = false;  // for status: the exit status says whether the node is ready
+    std::string member;             // for ignore: a member or the number of a node
+    std::uint64_t seconds = 3'600;  // for ignore
+    std::string level;              // for log-level
+    bool ready = false;             // for status: the exit status says whether the node is ready
 };
 
 constexpr int exit_not_ready = 3;
@@ -266,6 +269,20 @@ std::string utc_text(TimeMs time) {
     return date_time_text(time / ms_per_s, 0, Precision::minutes) + " UTC";
 }
 
+int run_ignore(const AdminOptions& options) {
+    JsonWriter body;
+    body.open_object().member("member", options.member).member("seconds", options.seconds);
+    const auto reply = query_node(options, "/admin/ignore", body.close_object().take());
+    return print_reply(options, reply, [&](const JsonValue& now) {
+        const JsonValue* until = now.find("until");
+        if (until == nullptr || until->integer() == nullptr) {
+            return fmt::format("this node accepts {} again\n", options.member);
+        }
+        const std::string end = utc_text(static_cast<TimeMs>(*until->integer()));
+        return fmt::format("this node ignores {} until {}\n", options.member, end);
+    });
+}
+
 Status check_directory(const TokenOptions& options) {
     if (!exists(DataDirectory{.path = options.data_dir}.identity())) {
         return refuse(
@@ -350,6 +367,16 @@ void add_operating(CLI::App& app, int& status) {
             "log"
         );
     add("drain", "prepare a stop: refuse new writes and give up leadership", run_drain);
+    auto* ignore = add("ignore", "shut out a faulty member's nodes for a while", run_ignore);
+    ignore->add_option("MEMBER", options->member, "a member or node number")->required();
+    const std::map<std::string, std::uint64_t> units = {
+        {"s", 1}, {"m", 60}, {"h", 3'600}, {"d", 86'400}
+    };
+    ignore->add_option("--for", options->seconds, "such as 15m or 2d; default: 1h; 0s ends it")
+        ->transform(
+            CLI::AsNumberWithUnit(units, CLI::AsNumberWithUnit::UNIT_REQUIRED).description("")
+        )
+        ->type_name("DURATION");
     add("log-level", "change the log level until the next start", run_log_level)
         ->add_option("LEVEL", options->level, "debug, info, warn, error")
         ->required();
