@@ -81,15 +81,19 @@ void GovernanceReplay::begin_block(BlockIndex block) {
 }
 
 Status GovernanceReplay::feed(const Leaf& leaf, LeafIndex index) {
+    if (leaf.time < time_) {
+        return inconsistent("its time is before that of an earlier leaf");
+    }
     begin_block(leaf.block);
+    if (leaf.type == continues_type) {
+        return feed_successor(leaf, index);
+    }
+    time_ = leaf.time;
     if (leaf.type == "membership.change") {
         return feed_change(leaf, index);
     }
     if (leaf.type == "membership.abandon") {
         return feed_abandon(leaf);
-    }
-    if (leaf.type == continues_type) {
-        return feed_successor(leaf, index);
     }
     return leaf.type == "proposal.expire" ? feed_expired(leaf, index) : feed_decision(leaf, index);
 }
@@ -250,7 +254,7 @@ Status GovernanceReplay::feed_successor(const Leaf& leaf, LeafIndex index) {
     Effects effects;
     effects.policy = PolicyEffect{.version = 1, .digest = sha256(successor.policy())};
     if (index != plan.cut.size || leaf.block != plan.cut.block + 1 || leaf.time != successor.time ||
-        !(leaf.effects == effects)) {
+        plan.cut.time < time_ || !(leaf.effects == effects)) {
         return inconsistent("the successor begins at another place than its file says");
     }
     if (auto valid = check_plan(*state_, plan); !valid) {
@@ -258,6 +262,7 @@ Status GovernanceReplay::feed_successor(const Leaf& leaf, LeafIndex index) {
     }
     reset_for_successor(*state_, successor, index);
     genesis_ = &successor;
+    time_ = leaf.time;
     membership_history_ = read_membership_history(*state_, successor);
     return {};
 }

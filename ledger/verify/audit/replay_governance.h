@@ -1,8 +1,8 @@
 // Replays governance from genesis on: members, keys, roles, schemes, thresholds, proposals and
-// cluster memberships. All of it follows from public leaves, as a chain of trust that no node can
-// forge: each decision needs the signatures of the governors of its time. Decisions are executed
-// with the ledger's own code, on a state that has nothing else. ChainTimeReplay collects the
-// recorded blocks of public chains (ledger/governance/chain_time.h).
+// cluster memberships. All of it follows from public leaves: each decision needs the signatures of
+// the governors of its time. A node can omit or re-date leaves, so signers.h decides whether the
+// result counts. Decisions are executed with the ledger's own code, on a state that has nothing
+// else. ChainTimeReplay collects the recorded blocks of public chains (chain_time.h).
 
 #pragma once
 
@@ -72,6 +72,7 @@ private:
     std::unique_ptr<State> state_;
     MembershipHistory membership_history_;
     std::uint64_t rules_;  // under which the next leaf was made
+    TimeMs time_ = 0;      // of the last leaf
 };
 
 // Collects the blocks of public chains that nodes recorded in the log.
