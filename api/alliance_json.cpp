@@ -4,6 +4,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/member.h"
+#include "ledger/handovers.h"
 
 #include <algorithm>
 
@@ -161,7 +162,9 @@ std::string proposal_json(
 }  // namespace
 
 std::string membership_json(
-    const ledger::MembershipHistory& membership_history, const ledger::MembershipRow& row
+    const ledger::View& view,
+    const ledger::MembershipHistory& membership_history,
+    const ledger::MembershipRow& row
 ) {
     const ledger::Membership& membership = row.membership;
     JsonWriter out;
@@ -187,6 +190,9 @@ std::string membership_json(
     write_nodes("learners", membership.learners);
     out.name("decision");
     membership.decision.is_zero() ? out.null() : out.string(membership.decision.hex());
+    if (const auto handover = ledger::find_handover(view, membership_history, row)) {
+        out.name("handover").raw(to_text(*handover));
+    }
     return out.member("policy", membership_history.policy(row)).close_object().take();
 }
 

@@ -13,7 +13,9 @@
 namespace tanji::api {
 
 std::string membership_json(
-    const ledger::MembershipHistory& membership_history, const ledger::MembershipRow& row
+    const ledger::View& view,
+    const ledger::MembershipHistory& membership_history,
+    const ledger::MembershipRow& row
 );
 std::vector<std::string> members_json(
     const ledger::View& view, std::span<const ledger::Member> members

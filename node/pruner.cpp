@@ -1,5 +1,6 @@
 #include "node/pruner.h"
 
+#include "ledger/handovers.h"
 #include "ledger/log/block.h"
 #include "ledger/state/rocks/rocks_store.h"
 #include "ledger/state/store/rows.h"
@@ -110,18 +111,29 @@ bool Pruner::drop_copies(ledger::Changes obsolete) {
 }
 
 // A retained snapshot is offered with its first certificate, also behind the horizon. No such
-// snapshot is smaller than the tree that the first retained block claims.
+// snapshot is smaller than the tree that the first retained block claims. Hand-over certificates
+// stay for ever.
 bool Pruner::drop_certificates(BlockIndex first) {
     constexpr std::size_t rows_per_write = 1'000;
     const Bytes block = dependencies_.blocks(first).value_or("");
     const auto header = ledger::decode_header(block.substr(0, ledger::header_bytes));
     const LeafIndex horizon = ledger::horizon_cursor(dependencies_.store);
     ledger::Changes dropped;
-    dependencies_.store.snapshot()->scan(
+    const auto state = dependencies_.store.snapshot();
+    const ledger::MembershipHistory history = ledger::read_membership_history(*state);
+    std::set<Bytes, std::less<>> handovers;
+    for (const ledger::MembershipRow& row : history.memberships) {
+        if (const auto kept = ledger::handover_checkpoint(*state, history, row)) {
+            handovers.insert(ledger::schema::certificate(kept->size));
+        }
+    }
+    state->scan(
         ledger::schema::certificate(0),
         ledger::schema::certificate(header ? std::min(horizon, header->claim_size) : 0),
         [&](ByteView key, ByteView) {
-            dropped.emplace(key, std::nullopt);
+            if (!handovers.contains(key)) {
+                dropped.emplace(key, std::nullopt);
+            }
             return dropped.size() < rows_per_write || write_paced(std::exchange(dropped, {}));
         }
     );

@@ -42,7 +42,7 @@ Response list_memberships(const Request& request, const ledger::View& view) {
     const ledger::MembershipHistory membership_history = view.membership_history();
     for (const ledger::MembershipRow& row : membership_history.memberships) {
         if (page.wants(fmt::format("{:020}", row.membership.number))) {
-            page.add(membership_json(membership_history, row));
+            page.add(membership_json(view, membership_history, row));
         }
     }
     return page.reply();
@@ -55,7 +55,7 @@ Response show_membership(const Request& request, const ledger::View& view) {
     if (row == nullptr) {
         throw Refused(refuse(ErrorCode::not_found, "there is no membership {}", number));
     }
-    return json_reply(view, membership_json(membership_history, *row));
+    return json_reply(view, membership_json(view, membership_history, *row));
 }
 
 // The key in the path, if it belongs to a member.

@@ -5,6 +5,8 @@
 #include "ledger/governance/membership_decide.h"
 #include "ledger/state/execution/decoded_block.h"
 #include "ledger/state/execution/parsed_command.h"
+#include "ledger/verify/audit/signers.h"
+#include "node/replica/forwarding.h"
 
 #include <algorithm>
 #include <map>
@@ -112,6 +114,8 @@ bool PendingMemberships::leads_to(const ledger::Membership& joint) {
 // the decision might come before the one that carries it out.
 constexpr TimeMs margin_ms = 60'000;
 
+constexpr TimeMs handover_wait_ms = 10'000;
+
 std::optional<ledger::DecodedBlock> decoded(const std::optional<Bytes>& bytes) {
     if (!bytes) {
         return std::nullopt;
@@ -165,6 +169,35 @@ void MembershipChange::begin_next_step(TimeMs now) {
     consensus::Membership target = to_consensus(*membership_history_->next());
     target.old_voters.clear();
     raft_.change_membership(target);
+}
+
+bool MembershipChange::hold(const consensus::BlockRequest& request) {
+    const bool is_final = request.membership && !request.membership->is_joint();
+    if (!is_final || !membership_history_ ||
+        !ledger::needs_handover(to_ledger(raft_.status().membership))) {
+        return false;
+    }
+    held_ = request;
+    return true;
+}
+
+std::optional<consensus::BlockRequest> MembershipChange::release(TreeSize certified, TimeMs now) {
+    const bool is_joint =
+        held_ || (membership_history_ && membership_history_->newest().membership.is_joint());
+    joint_since_ = is_joint ? std::optional(joint_since_.value_or(now)) : std::nullopt;
+    if (!held_) {
+        return std::nullopt;
+    }
+    const consensus::Status status = raft_.status();
+    if (status.role != consensus::Role::leader || status.term != held_->slot.at.term) {
+        held_.reset();
+        return std::nullopt;
+    }
+    const ledger::MembershipRow* joint = membership_history_->membership(status.membership.number);
+    const bool is_certified = joint != nullptr && certified > joint->leaf;
+    return is_certified || has_passed(*joint_since_, handover_wait_ms, now)
+               ? std::exchange(held_, std::nullopt)
+               : std::nullopt;
 }
 
 // The commit index that the leader sent is not taken into account, because the leader may lie.

@@ -6,7 +6,8 @@
 //   2. The leader asks the consensus layer for the next step: begin_next_step().
 //   3. The consensus layer requests a block with the joint membership, and when that block is
 //      committed, another one with the final membership (consensus/replication.h). Each membership
-//      is in force as soon as its block is appended.
+//      is in force as soon as its block is appended. Before the final block, the leader waits for
+//      the hand-over certificate: hold(), release().
 //   4. Followers accept such a block only if a decision leads to it: check_numbers(), may_follow().
 //   5. The ledger applies the block: applied() again. Steps 2 to 5 repeat until the decision is
 //      carried out. A new leader continues where the ledger stands.
@@ -54,6 +55,15 @@ public:
     // does not lead.
     void begin_next_step(TimeMs now);
 
+    // Keeps the request if it is for the block that ends a change of the voters, and says whether
+    // it did. After that block, the old voters would never cosign the joint leaf.
+    bool hold(const consensus::BlockRequest& request);
+    bool is_holding() const { return held_.has_value(); }
+    // Returns that request once the joint leaf is certified, or after ten seconds: three survivors
+    // of five can commit, but cannot certify. Followers call it too, so that the wait does not
+    // begin again with each leader.
+    std::optional<consensus::BlockRequest> release(TreeSize certified, TimeMs now);
+
     // Refuses blocks whose header names a membership other than the one in force. The number
     // decides who may build the block.
     Admitted<void> check_numbers(
@@ -89,6 +99,8 @@ private:
     consensus::Raft& raft_;
     const LogTail& tail_;
     const CosignerSet& cosigner_set_;
+    std::optional<consensus::BlockRequest> held_;
+    std::optional<TimeMs> joint_since_;
 };
 
 // The unapplied block with the decision that the newest joint block in the log carries out. Returns

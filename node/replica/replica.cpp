@@ -256,7 +256,7 @@ void Replica::carry_out(consensus::Ready ready) {
     for (const consensus::Send& each : ready.sends) {
         send(each);
     }
-    if (ready.seal) {
+    if (ready.seal && !membership_.hold(*ready.seal)) {
         seal(*ready.seal);
     }
     apply(ready.apply);
@@ -401,6 +401,10 @@ void Replica::answer_read(consensus::ReadTicket ticket, consensus::Index index) 
 }
 
 void Replica::run() {
+    const TreeSize certified = certification_.certified_size();
+    if (const auto final_block = membership_.release(certified, ports_.clock.now_ms())) {
+        seal(*final_block);
+    }
     for (;;) {
         raft_.cosigned(certification_.floor());
         forward_pending();
@@ -424,7 +428,9 @@ void Replica::run() {
 // delays rounds.
 void Replica::certify() {
     const TreeSize size = certification_.certified_size();
-    certification_.run(awaited_.size > size || waiters_.wants_certificate(size));
+    certification_.run(
+        awaited_.size > size || waiters_.wants_certificate(size) || membership_.is_holding()
+    );
     if (is_quarantined()) {
         return;
     }

@@ -29,6 +29,8 @@ struct Config {
         std::string name;  // default: the member
         std::string data_dir = "/var/lib/tanji";
         std::string genesis = "/etc/tanji/genesis.json";
+        bool confirm_signers = false;
+        std::string confirmed_policy = {};
     } node;
 
     // Paths of the key files. Default: `<name>.key` in $CREDENTIALS_DIRECTORY if it is there, or

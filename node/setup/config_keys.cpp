@@ -81,6 +81,10 @@ bool is_type_of_command(std::string_view text) {
     return std::ranges::binary_search(ledger::command_types(), text);
 }
 
+bool is_policy_digest(std::string_view text) {
+    return text.empty() || Hash::from_hex(text).has_value();
+}
+
 bool is_control_byte(char c) {
     return static_cast<unsigned char>(c) < 0x20 || c == 0x7f;
 }
@@ -97,6 +101,7 @@ bool is_link_url(std::string_view text) {
 
 constexpr TextForm link_text{"one line of 1 to 200 bytes", is_link_text};
 constexpr TextForm link_url{"an http or https URL of at most 500 bytes", is_link_url};
+constexpr TextForm policy_digest{"64 hexadecimal digits", is_policy_digest};
 constexpr TextForm any_text{"text", anything};
 constexpr TextForm path{"the path of a file or directory", something};
 constexpr TextForm member{"the slug of a member", is_member_slug};
@@ -134,6 +139,14 @@ std::vector<ConfigKey> make_keys() {
          "The data directory. It is bound to one ledger and log key.",
          TextKey{path, AT(node.data_dir)}},
         {"node.genesis", "The ledger's genesis file.", TextKey{path, AT(node.genesis)}},
+        {"node.confirm_signers",
+         "Accept a snapshot of new voters only if a quorum of the known ones has handed over to "
+         "them, or node.confirmed_policy names them.",
+         BooleanKey{AT(node.confirm_signers)}},
+        {"node.confirmed_policy",
+         "The SHA-256 of /log/policy, as two members have confirmed it. Needed only if a hand-over "
+         "certificate is missing.",
+         TextKey{policy_digest, AT(node.confirmed_policy)}},
 
         {"keys.log",
          "Signs blocks and checkpoints. Default: log.key in $CREDENTIALS_DIRECTORY, else "

@@ -7,6 +7,7 @@
 #include "node/base/file.h"
 #include "node/replica/cosigner_set.h"
 #include "node/replica/forwarding.h"
+#include "node/snapshot/handover_exchange.h"
 #include "node/snapshot/offer.h"
 
 #include <algorithm>
@@ -79,6 +80,9 @@ Status AllianceHistory::add(LeafIndex leaf, std::string text) {
 }
 
 AllianceReply alliance_page(const ledger::View& view, const AllianceQuery& query) {
+    if (query.size == handovers_only) {
+        return handover_page(view, query.from);
+    }
     AllianceReply page = {.size = query.size, .from = query.from, .next = 0, .leaves = {}};
     if (query.size > view.head().size) {
         return page;
@@ -233,6 +237,10 @@ void AllianceFetch::received(consensus::NodeId from, const AllianceReply& page, 
         page.from != asked_->query.from) {
         return;
     }
+    if (page.size == handovers_only) {
+        take_handovers(page, now);
+        return;
+    }
     if (auto taken = take(page); !taken) {
         refuse(taken.error().detail, now);
         return;
@@ -247,10 +255,60 @@ void AllianceFetch::received(consensus::NodeId from, const AllianceReply& page, 
         refuse(finished.error().detail, now);
         return;
     }
+    conclude(now);
+}
+
+void AllianceFetch::ask_for_handovers(LeafIndex from, TimeMs now) {
+    // With `shops`, a refusal is final: the leaves about merchants would not change it.
+    asked_->query = {.size = handovers_only, .from = from, .shops = true};
+    asked_->until = now + answer_ms;
+    dependencies_.send(asked_->node, asked_->query);
+}
+
+void AllianceFetch::take_handovers(const AllianceReply& page, TimeMs now) {
+    std::ranges::transform(page.leaves, std::back_inserter(asked_->handovers), handover_in);
+    if (page.next > page.from && asked_->handovers.size() < asked_->history.membership()) {
+        ask_for_handovers(page.next, now);
+    } else {
+        conclude(now);
+    }
+}
+
+void AllianceFetch::conclude(TimeMs now) {
+    const ledger::Pinned pinned =
+        dependencies_.pinned != nullptr
+            ? *dependencies_.pinned
+            : cosigner_set_of(ledger::genesis_memberships(dependencies_.genesis)).pinned;
+    const auto endorsement = ledger::endorsement_of(
+        asked_->history.membership_history(),
+        newest_note(asked_->offer.reply),
+        asked_->handovers,
+        pinned,
+        dependencies_.confirmation.policy
+    );
+    if (!endorsement || *endorsement == ledger::Endorsement::retired) {
+        refuse(endorsement ? "newer voters are known here" : endorsement.error().detail, now);
+        return;
+    }
+    if (*endorsement == ledger::Endorsement::none) {
+        if (asked_->query.size != handovers_only) {
+            ask_for_handovers(0, now);
+            return;
+        }
+        if (dependencies_.confirmation.is_required) {
+            refuse(
+                "no quorum of the known voters has signed it. Ask two members for the digest of "
+                "their policy, and set node.confirmed_policy",
+                now
+            );
+            return;
+        }
+        dependencies_.unconfirmed(asked_->node);
+    }
     const Asked proven = std::move(*asked_);
     asked_.reset();
     offers_.clear();
-    dependencies_.learned(from, proven.history, proven.offer.reply);
+    dependencies_.learned(proven.node, proven.history, proven.offer.reply);
 }
 
 Status AllianceFetch::take(const AllianceReply& page) {

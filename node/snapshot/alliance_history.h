@@ -12,6 +12,7 @@
 #include "ledger/log/checkpoint.h"
 #include "ledger/snapshot/snapshot.h"
 #include "ledger/verify/audit/replay_governance.h"
+#include "ledger/verify/audit/signers.h"
 #include "ledger/view.h"
 #include "node/replica/peer_message.h"
 
@@ -85,8 +86,9 @@ Status write_alliance(const std::string& path, const Hash& ledger, const Allianc
 // Learns the membership when snapshots are offered by voters that are not known here. Each node
 // that offers one has to prove it: it sends the leaves that changed the consortium, with their
 // inclusion proofs in the tree of its newest certificate. They have to lead from genesis to the
-// voters that made it. A node that sends nothing, for example because it runs an older program, or
-// something wrong is skipped, and the next one is asked.
+// voters that made it, and the known voters have to vouch for that certificate (signers.h). A node
+// that sends nothing, for example because it runs an older program, or something wrong is skipped,
+// and the next one is asked.
 class AllianceFetch {
 public:
     struct Dependencies {
@@ -102,6 +104,11 @@ public:
             consensus::NodeId from, const AllianceHistory& history, const ManifestReply& offer
         )>
             learned;
+        // The policies that are applied or proven here. Null: only that of genesis.
+        const ledger::Pinned* pinned = nullptr;
+        ledger::Confirmation confirmation = {};
+        // Called before `learned` if only the replay supports that membership.
+        std::function<void(consensus::NodeId from)> unconfirmed = [](consensus::NodeId) {};
     };
     explicit AllianceFetch(Dependencies parts) : dependencies_(std::move(parts)) {}
 
@@ -126,6 +133,7 @@ private:
         Offer offer;
         AllianceHistory history;
         AllianceQuery query;
+        std::vector<ledger::HandoverProof> handovers = {};
         std::uint64_t bytes = 0;
         TimeMs begun = 0;
         TimeMs until = 0;
@@ -135,6 +143,9 @@ private:
     void ask(consensus::NodeId node, const Offer& offer, bool shops, TimeMs now);
     Status take(const AllianceReply& page);
     Status finish() const;
+    void ask_for_handovers(LeafIndex from, TimeMs now);
+    void take_handovers(const AllianceReply& page, TimeMs now);
+    void conclude(TimeMs now);
     void refuse(const std::string& why, TimeMs now);
     void alarm_once(const Asked& about, std::string_view event, const std::string& message);
 

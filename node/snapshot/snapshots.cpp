@@ -56,6 +56,18 @@ Snapshots::Snapshots(Dependencies parts)
               [this](
                   consensus::NodeId from, const AllianceHistory& history, const ManifestReply& offer
               ) { learn(from, history, offer); },
+          .pinned = &cosigner_set_.pinned,
+          .confirmation = dependencies_.confirmation,
+          .unconfirmed =
+              [this](consensus::NodeId peer) {
+                  dependencies_.log(
+                      true,
+                      "alliance.unconfirmed",
+                      peer,
+                      "no quorum of the known voters has signed its membership: compare "
+                      "/log/policy with two members"
+                  );
+              },
       }),
       shared_({
           .self = dependencies_.self,
@@ -352,6 +364,12 @@ void Snapshots::take(consensus::NodeId from, const PeerMessage& message) {
         dependencies_.send(from, alliance_page(*dependencies_.view(), *asked));
     } else if (const auto* page = std::get_if<AllianceReply>(&message)) {
         alliance_.received(from, *page, now);
+        if (const auto view = dependencies_.view();
+            page->size == handovers_only && view->certificate()) {
+            if (const auto rows = missing_handovers(*view, *page); !rows.empty()) {
+                dependencies_.store_handovers(rows);
+            }
+        }
     }
     note_wait();
     check_complete();
@@ -453,6 +471,12 @@ void Snapshots::tick() {
             fetch_.tick(dependencies_.view()->head().block, now);
             alliance_.tick(now);
             shared_.tick(now);
+            if (const auto query =
+                    handovers_.due(*dependencies_.view(), cosigner_set_.membership, now)) {
+                for (const consensus::NodeId peer : dependencies_.peers()) {
+                    dependencies_.send(peer, *query);
+                }
+            }
             note_wait();
             check_complete();
             dependencies_.every_second();

@@ -11,6 +11,7 @@
 #include "node/replica/ports.h"
 #include "node/snapshot/alliance_history.h"
 #include "node/snapshot/fetch.h"
+#include "node/snapshot/handover_exchange.h"
 #include "node/snapshot/offer.h"
 #include "node/snapshot/purge_cycle.h"
 #include "node/snapshot/schedule.h"
@@ -71,6 +72,9 @@ public:
         std::function<void()> every_second = [] {};
         // Called once, when a fetched snapshot is complete. It is installed at the next start.
         std::function<void()> wants_restart;
+        ledger::Confirmation confirmation = {};
+        // Writes the rows of hand-over certificates to the ledger's store.
+        std::function<void(const ledger::Changes&)> store_handovers = [](const auto&) {};
     };
     explicit Snapshots(Dependencies parts);
 
@@ -134,6 +138,7 @@ private:
     CosignerSet cosigner_set_;  // used by exchange_ only
     SnapshotFetch fetch_;
     AllianceFetch alliance_;
+    HandoverSearch handovers_;
     SharedSnapshots shared_;
     mutable std::mutex mutex_;
     std::string waits_for_;                 // protected by mutex_

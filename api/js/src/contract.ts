@@ -1138,6 +1138,15 @@ export interface Membership {
   decision: string | null;
   /** tlog-policy for trees that contain this membership's leaf */
   policy: string;
+  /**
+   * This joint phase's leaf, in a checkpoint that a quorum of the old voters has cosigned.
+   * Absent if the voters stay the same, or the node has none
+   */
+  handover?: {
+    leaf: string;
+    /** tlog-proof */
+    proof: string;
+  };
 }
 
 /** Signed by governors */

@@ -4,7 +4,9 @@
 
 #include "ledger/log/block.h"
 #include "ledger/state/rocks/rocks_store.h"
+#include "ledger/state/store/horizon_row.h"
 #include "ledger/state/store/schema.h"
+#include "tests/node/snapshot/alliance_fixture.h"
 #include "tests/node/storage/temporary_directory.h"
 #include "tests/support/soon.h"
 #include "tools/cmd/demo/alliance.h"
@@ -35,7 +37,8 @@ protected:
         );
         pruner_ = std::make_unique<Pruner>(Pruner::Dependencies{
             .store = *store_,
-            .blocks = block_reader(*log_),
+            .blocks = [this](BlockIndex block
+                      ) { return block == 1 ? block_reader(*log_)(1) : later_block_; },
             .ledger = *ledger_,
             .pass_started = [this](BlockIndex) { ++passes_; },
             .note_missing = [](const auto&, BlockIndex) {},
@@ -45,6 +48,7 @@ protected:
     }
 
     test::TemporaryDirectory folder_;
+    std::optional<Bytes> later_block_;
     Bytes obsolete_ = ledger::schema::retained_command(1, 0);
     std::unique_ptr<LogStore> log_ = LogStore::create({.directory = folder_ / "log"}).value();
     std::unique_ptr<ledger::Store> store_ =
@@ -65,6 +69,35 @@ TEST_F(PruningPass, DeletesBlocksAfterTheFlushAndThePendingSnapshots) {
     EXPECT_EQ(deletions_, 0);
     end_snapshot();
     EXPECT_TRUE(tests::holds_soon([&] { return deletions_ == 1; }));
+}
+
+TEST_F(PruningPass, KeepsHandoverCertificatesBehindTheHorizon) {
+    test::ChangingAlliance city;
+    const auto certify = [&] {
+        Bytes key = ledger::schema::certificate(city.view()->head().size);
+        store_->write({{key, city.certificate()}});
+        return key;
+    };
+    const Bytes ordinary = certify();
+    city.replace(4);
+    const Bytes handover = certify();
+    const Bytes genesis = ledger::schema::genesis();
+    for (const ByteView table :
+         {ByteView(genesis), ledger::schema::all_nodes, ledger::schema::all_memberships}) {
+        city.store().scan(table, ledger::schema::end_of(table), [&](ByteView key, ByteView row) {
+            store_->write({{Bytes(key), Bytes(row)}});
+            return true;
+        });
+    }
+    store_->write({{ledger::schema::horizon(), encode(ledger::Horizon{.cursor = 100})}});
+    ledger::BlockHeader header = ledger::decode_header(city.offer().header).value();
+    header.claim_size = 100;
+    later_block_ = encode_header(header);
+
+    pruner_->prune(2);
+    awaited_snapshot_.wait();
+    EXPECT_FALSE(store_->get(ordinary));
+    EXPECT_TRUE(store_->get(handover));
 }
 
 TEST_F(PruningPass, RunsOnceForRepeatedRequests) {
