@@ -112,7 +112,7 @@ tanji_tests(facts     LINK facts)
 tanji_tests(seal      LINK seal)
 tanji_tests(gateway_tables LINK gateway)
 tanji_tests(tools     LINK cli HOT proof ledger anchor)
-target_sources(tools_tests PRIVATE anchor/stamp_authority.cpp)
+target_sources(tools_tests PRIVATE anchor/stamp_authority.cpp ledger/world.cpp ledger/world_genesis.cpp)
 
 add_test(NAME house.layering
     COMMAND ${CMAKE_COMMAND} -P ${CMAKE_CURRENT_SOURCE_DIR}/layering.cmake)

@@ -10,6 +10,8 @@ namespace {
 // docs/upgrading.md says what each one does.
 constexpr auto safer_settings = std::to_array<SaferSetting>({
     {SettingsFile::node, "clock", "confirm_after_days", "45"},
+    {SettingsFile::node, "node", "confirm_signers", "true"},
+    {SettingsFile::gateway, "", "confirm_signers", "true"},
     {SettingsFile::gateway, "", "careful_recovery", "true"},
     {SettingsFile::gateway, "", "careful_copies", "true"},
     {SettingsFile::gateway, "rides", "strict", "true"},

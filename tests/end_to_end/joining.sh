@@ -2,7 +2,7 @@
 # Two nodes are replaced, then all nodes delete their first blocks. A new node that has only the
 # genesis file joins all the same. A voter that lost its state comes back, once with what it knew
 # about the alliance and once without. When no node of genesis is left, the next one needs the file
-# alliance.json of another.
+# alliance.json of another. Nodes and readers accept new voters only by hand-over certificates.
 #
 #     tests/end_to_end/joining.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
@@ -19,7 +19,7 @@ is_ready() { tanjid status --ready --admin "$(admin "$1")"; }
 metric() { curl -sf "$(admin "$1")/metrics" | sed -n "s/^tanji_$2 //p"; }
 start() {
     tanjid start -c "$work/four/$1/node.toml" --set storage.log_keep_blocks=1 \
-        --set storage.flush_s=1 --set drain.delay_s=0 >>"$work/$1.log" 2>&1 &
+        --set storage.flush_s=1 --set drain.delay_s=0 --set node.confirm_signers=true >>"$work/$1.log" 2>&1 &
     pid_of[$1]=$!
 }
 
@@ -102,6 +102,29 @@ stop wallet-7
 echo "a node has joined that knew nobody from genesis"
 
 tanji audit "$(api ev-6)" --policy genesis.json
+
+# The last node began with a snapshot, so it has fetched the earlier certificates.
+has_handovers() {
+    blocks 1 # an idle node shows them only with its next checkpoint
+    curl -sf "$(api wallet-9)/v1/memberships?limit=100" | jq -e '[.data[].handover | values] | length == 5'
+}
+await has_handovers
+tanji trust add genesis.json --confirm-signers
+from_genesis() {
+    rm -f "$HOME"/.config/tanji/trust/policies/*.txt
+    said 0 "$@"
+    lacks unconfirmed
+}
+from_genesis trust update "$(api wallet-9)"
+from_genesis watch "$(api wallet-9)" --once
+from_genesis mirror "$(api wallet-9)" site
+from_genesis audit site --save copy
+from_genesis audit copy
+decision=$(tanji membership list --node "$(api wallet-9)" --json | tail -n 1 | jq -r .decision)
+from_genesis dossier "$decision" --node "$(api wallet-9)" --to dossier
+from_genesis verify dossier
+echo "a pin of genesis has followed the replacement of all nodes"
+
 for node in metro-5 ev-6 registry-8 wallet-9; do
     stop "$node"
     tanjid fsck --data-dir "$node/data"

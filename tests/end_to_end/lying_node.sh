@@ -97,6 +97,10 @@ lie swallow
 XDG_CONFIG_HOME=$work/unpinned said 0 confirm "$code" "${till[@]}"
 has '^sold: 1 × Coffee'
 has 'warning: this ledger is not pinned'
+lie other_ledger
+XDG_CONFIG_HOME=$work/confirming said 0 trust add city/genesis.json --confirm-signers
+XDG_CONFIG_HOME=$work/confirming said 4 confirm "$code" "${till[@]}"
+has 'not the pinned one'
 lie none
 said 0 confirm "$code" "${till[@]}"
 lacks warning

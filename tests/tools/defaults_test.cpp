@@ -26,7 +26,9 @@ TEST(SaferDefaults, AnyStatedValueIsTheOperatorsDecision) {
     );
     for (const char* text :
          {"[rides]\r\nstrict = false\r\n", "rides = { strict = true }", "rides.strict = true"}) {
-        EXPECT_THAT(keys_lacking_in("rides", SettingsFile::gateway, text), Not(lacks_strict));
+        EXPECT_THAT(
+            keys_lacking_in("rides", SettingsFile::gateway, text), testing::Not(lacks_strict)
+        );
     }
     EXPECT_FALSE(lacking_settings(SettingsFile::gateway, "[rides"));
 }

@@ -3,6 +3,8 @@
 #include "tests/tools/log_node.h"
 #include "tests/tools/small_log.h"
 #include "tools/cmd/tanji/check/check.h"
+#include "tools/cmd/tanji/check/dossier_check.h"
+#include "tools/cmd/tanji/mirror/mirror.h"
 
 #include <gmock/gmock.h>
 
@@ -152,6 +154,47 @@ TEST_F(TrustTest, AnotherHistoryChangesNoPin) {
     ASSERT_FALSE(updated);
     EXPECT_EQ(updated.error().cause, Exit::unproven);
     EXPECT_EQ(pins(), pinned);
+}
+
+// The log passes every replay, but its first voter has not handed over.
+TEST_F(TrustTest, UnconfirmedVotersCountNowhere) {
+    add_trust(tool, {.file = path("genesis.json"), .confirm_signers = true});
+    log.replace_node();
+    log.save(path("log"));
+    const FakeNode node([&](const FakeRequest& request) {
+        return answer_of(log, request.target, NodeRelease::present);
+    });
+    Remote remote({.nodes = node.url()});
+    const auto shown =
+        follow_memberships(getter_of(remote), log.genesis(), pinned_by(log.genesis()), {});
+    std::filesystem::create_directories(path("dossier/proofs"));
+    write("dossier/proofs/genesis.json", log.genesis_file());
+    write("dossier/alliance.json", to_text(shown.proof));
+    AuditOptions audited;
+    MirrorOptions mirrored;
+    audited.source = mirrored.source = path("log");
+    mirrored.folder = path("site");
+    const std::vector<std::function<void()>> readers = {
+        [&] { update_trust(tool, {.node = node.url()}); },
+        [&] { audit(tool, audited); },
+        [&] { mirror(tool, mirrored); },
+        [&] { trust_of_dossier(path("dossier")); },
+    };
+    for (const auto& reader : readers) {
+        const auto done = try_call(reader);
+        ASSERT_FALSE(done);
+        EXPECT_THAT(done.error().message, HasSubstr("the new voters are unconfirmed"));
+        EXPECT_EQ(pins(), "");
+    }
+    const ledger::MembershipHistory history = log.membership_history();
+    const Hash digest = sha256(history.policy(history.newest()));
+    update_trust(tool, {.node = node.url(), .confirmed_policy = digest.hex()});
+    for (const auto& reader : readers) {
+        EXPECT_NO_THROW(reader());
+    }
+    EXPECT_THROW(
+        update_trust(tool, {.node = node.url(), .confirmed_policy = Hash().hex()}), Failure
+    );
 }
 
 TEST_F(TrustTest, ANodeThatIsBehindChangesNoPin) {

@@ -312,6 +312,23 @@ describe('the ledger', () => {
     for (const each of gateways) await each.finish();
   });
 
+  test('with confirm_signers, a successor waits for `recover --ledger`', async () => {
+    await cafe.restart({ confirm_signers: true });
+    const raised = watchAlarms(cafe);
+    const order = await customer.reserve();
+    await backUpNode();
+    await successor({ restart: false });
+    await checkLedger(cafe);
+    assert.equal((await sell(order)).status, 503);
+    assert.deepEqual([raised('ledger_diverged'), raised('ledger_went_back')], [1, 0]);
+    assert.match(await cafe.tool('recover', { status: null }), /recover --ledger ID/);
+
+    await cafe.recover(`--ledger ${city.ledger}`);
+    await untilReadyz(cafe, 200);
+    ok(await sell(order));
+    for (const each of gateways) await each.finish();
+  });
+
   test('an older copy of the node, which lacks one sale, stops the gateway until `recover --ledger`', async () => {
     const proxy = await cafe.proxy();
     await certco.restart({ careful_recovery: false });

@@ -1,5 +1,6 @@
 #include "tools/gateway/core/ledger_watch.h"
 
+#include "tools/gateway/core/ledger_pin.h"
 #include "tools/gateway/core/node_history.h"
 #include "tools/gateway/core/recovery.h"
 
@@ -166,6 +167,7 @@ void rewind_to(
             return;
         }
         gateway.db().run("DELETE FROM ledger_checkpoints WHERE size > $1", {cut.size});
+        rewind_pin(gateway, cut.ledger, cut.size);
         for (const ExecutedCommand& lost : gateway.outbox().executed_since(cut.size, cut.time)) {
             if (!kept.contains(lost.id)) {
                 if (!lost.type.starts_with("activity.")) {  // rides and grants report their own
@@ -184,11 +186,19 @@ std::optional<LogPosition> agreed_successor(Gateway& gateway, LedgerWatch& watch
     const bool is_one_enough =
         !gateway.node().needs_agreement() && !watch.has_trusted(HistoryKind::continues);
     const auto cut_of = [](const WatchedNode* node) { return node->history.position; };
-    for (const WatchedNode* node : nodes) {
+    for (WatchedNode* node : nodes) {
         const auto agreeing = std::ranges::count(nodes, cut_of(node), cut_of);
         if ((is_one_enough && node->is_trusted) ||
             std::cmp_greater_equal(agreeing, gateway.nodes().quorum())) {
-            return cut_of(node);
+            const auto accepted = tools::try_call([&] {
+                check_successor(gateway, node->remote.url(), cut_of(node).ledger);
+            });
+            if (accepted) {
+                return cut_of(node);
+            }
+            if (accepted.error().cause != tools::Cause::unproven) {
+                node->history.kind = HistoryKind::unknown;
+            }
         }
     }
     return std::nullopt;
@@ -214,7 +224,7 @@ void choose_nodes(Gateway& gateway, LedgerWatch& watch, const Hash& ledger) {
     NodePool& pool = gateway.nodes();
     // One node alone does not outvote two.
     if (usable.size() >= std::min(others.size(), 2UZ)) {
-        gateway.node().use(ledger);
+        use_pinned_ledger(gateway, ledger);
         pool.use(ledger, usable);
         pool.suspend(std::nullopt);
         for (const auto& [number, other] : others) {
@@ -227,15 +237,20 @@ void choose_nodes(Gateway& gateway, LedgerWatch& watch, const Hash& ledger) {
         }
         return;
     }
-    const Message text =
-        tr("the nodes lack entries that this gateway has seen, or serve another ledger. Ask their "
-           "operators. If those entries are lost for good, run: tanji-gateway recover --ledger {}",
-           others.begin()->second.hex());
-    if (is_careful(gateway)) {
+    // An ID that only a node has named must not be ready for pasting.
+    const Message text = others.begin()->second == ledger
+                             ? tr("the nodes lack entries that this gateway has seen, or serve "
+                                  "another ledger. Ask their "
+                                  "operators. If those entries are lost for good, run: "
+                                  "tanji-gateway recover --ledger {}",
+                                  ledger.hex())
+                             : tr("the nodes serve another ledger. If it is a successor, ask two "
+                                  "members for its ID, and run: tanji-gateway recover --ledger ID");
+    if (is_careful(gateway) || confirms_signers(gateway)) {
         pool.suspend(text);
     } else {
         // The node has named the ledger at the start, and a host must not replace the stored one.
-        gateway.node().use(pool.names_trusted() ? ledger : gateway.node().ledger().ledger);
+        use_pinned_ledger(gateway, pool.names_trusted() ? ledger : gateway.node().ledger().ledger);
         pool.use(gateway.node().ledger().ledger, pool.urls());
     }
     gateway.alarm("ledger_diverged", log_position_text(known_position(gateway)), text);
@@ -328,7 +343,9 @@ void accept_ledger(Gateway& gateway, std::string_view id) {
         );
     }
     node->remote = tools::Remote({.nodes = node->remote.url(), .timeout_s = 0});  // with retries
-    const LogPosition cut = last_common_checkpoint(gateway, *node, known);
+    const LogPosition cut = node->history.kind == HistoryKind::successor
+                                ? node->history.position
+                                : last_common_checkpoint(gateway, *node, known);
     std::set<std::string> kept;
     for (const ExecutedCommand& command : gateway.outbox().executed_since(cut.size, cut.time)) {
         if (has_command(node->remote, command)) {

@@ -119,6 +119,7 @@ public:
 
     // Signs for this ledger, and verifies its receipts.
     void use(const Hash& id);
+    std::shared_ptr<tools::ReceiptVerifier> verifier() const;
     // `report` gets the node and the flaw. REQUIRES: no other thread runs.
     void on_false_proof(std::function<void(const std::string& url, const Message& flaw)> report) {
         report_false_proof_ = std::move(report);
@@ -135,7 +136,6 @@ private:
     NodePool::Request posting(std::string_view target, std::string_view body);
     // The header fields Authorization and Tanji-Purpose, valid for five minutes at least.
     tools::Fields credential();
-    std::shared_ptr<tools::ReceiptVerifier> verifier() const;
     std::function<std::string(const std::string&)> getter_at(const std::string& url, bool may_wait);
     template <typename Prove>
     auto prove_at_trusted(const Prove& prove);

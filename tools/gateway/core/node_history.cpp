@@ -21,7 +21,7 @@ ledger::Checkpoint checkpoint_of_note(std::string_view note) {
     return tools::unwrap(tools::Cause::unavailable, ledger::checkpoint_in(note));
 }
 
-// read_genesis() accepts only a successor file with all the signatures that its terms require.
+// A successor file names its own signers, so this is only the node's claim (ledger_pin.h).
 NodeHistory read_other_ledger(tools::Remote& node, const Hash& served, const LogPosition& known) {
     const auto genesis = ledger::read_genesis(node.get_text("/v1/genesis"));
     const bool is_valid = genesis && genesis->ledger == served;

@@ -6,6 +6,7 @@
 #include "tools/gateway/core/daily_limits.h"
 #include "tools/gateway/core/database_watch.h"
 #include "tools/gateway/core/expiring_settings.h"
+#include "tools/gateway/core/ledger_pin.h"
 #include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/core/registry.h"
@@ -247,6 +248,7 @@ Gateway::Gateway(const std::filesystem::path& settings_file, std::vector<Part> p
     add_restored_copy(*this, settings_, settings_file);
     add_database_watch(*this, settings_file);
     add_ledger_watch(*this);
+    add_ledger_pin(*this, settings_);
     node_->is_careful = is_careful(*this);
     core.parts = std::move(parts);
     for (const Part& part : core.parts) {

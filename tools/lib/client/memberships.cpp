@@ -11,11 +11,16 @@
 #include "ledger/verify/audit/replay.h"
 
 #include <cassert>
+#include <chrono>
 #include <cstdint>
+#include <memory>
 #include <set>
 
 namespace tanji::tools {
 namespace {
+
+constexpr std::chrono::seconds following_time_max{60};
+constexpr std::size_t following_bytes_max = 64UZ * 1024 * 1024;
 
 // Shops have no vote, and a city has thousands of them. So their leaves are left out, unless a
 // decision of the governors was about one.
@@ -248,7 +253,53 @@ FollowResult follow(
     return followed;
 }
 
+// The fallback for a membership that only a replay supports. The read is linearizable, so a node
+// that lags or whose ledger has lost its majority gives no answer, and has no veto.
+void check_fallback(
+    const ledger::MembershipHistory& claimed, const FollowOptions& options, const Message& doubt
+) {
+    if (options.confirmation.is_required) {
+        fail(Cause::unproven, doubt);
+    }
+    if (options.nodes.size() < 2) {
+        return;
+    }
+    const ledger::MembershipRow& newest = claimed.newest();
+    for (const std::string& url : options.nodes) {
+        Remote node({.nodes = url, .timeout_s = 0});  // the client adds five seconds
+        const auto theirs =
+            node.try_json(fmt::format("/v1/memberships/{}", newest.membership.number));
+        if (theirs ? theirs->text_in("policy") != claimed.policy(newest)
+                   : theirs.error().code == "not_found") {
+            fail(Cause::unproven, tr("the node names voters that {} does not know", url));
+        }
+    }
+}
+
+FollowResult with_endorsement(
+    FollowResult result, const ledger::Pinned& known, const FollowOptions& options
+) {
+    const AllianceLeaves& proof = result.proof;
+    result.endorsement = accept_signers(
+        result.membership_history, proof.checkpoint, proof.handovers, known, options
+    );
+    return result;
+}
+
 }  // namespace
+
+GetText with_limits(GetText get) {
+    const auto deadline = std::chrono::steady_clock::now() + following_time_max;
+    const auto bytes = std::make_shared<std::size_t>(0);
+    return [get = std::move(get), deadline, bytes](const std::string& target) {
+        if (*bytes > following_bytes_max || std::chrono::steady_clock::now() > deadline) {
+            fail(Cause::unavailable, tr("the node's list of decisions is too long to verify"));
+        }
+        std::string body = get(target);
+        *bytes += body.size();
+        return body;
+    };
+}
 
 ledger::Checkpoint checkpoint_in(std::string_view note) {
     auto checkpoint = ledger::checkpoint_in(note);
@@ -288,22 +339,93 @@ ledger::Pinned followed(
     return pinned;
 }
 
+std::string policies_text(const ledger::MembershipHistory& membership_history) {
+    std::string text = fmt::format("# ledger {}\n", membership_history.ledger.hex());
+    for (const ledger::MembershipRow& row : membership_history.memberships) {
+        text += "\n" + membership_history.policy(row);
+    }
+    return text;
+}
+
+std::vector<ledger::HandoverProof> fetch_handovers(const GetText& get) {
+    std::vector<ledger::HandoverProof> handovers;
+    const auto get_page = [&](const std::string& target) {
+        return unwrap(Cause::unavailable, parse_tolerant_json(get(target)));
+    };
+    each_element("/v1/memberships", get_page, [&](const JsonValue& membership) {
+        if (const JsonValue* handover = membership.find("handover")) {
+            handovers.push_back(ledger::read_handover(*handover));
+        }
+    });
+    return handovers;
+}
+
+ledger::Endorsement accept_signers(
+    const ledger::MembershipHistory& claimed,
+    std::string_view note,
+    std::span<const ledger::HandoverProof> handovers,
+    const ledger::Pinned& known,
+    const FollowOptions& options
+) {
+    const auto endorsement =
+        ledger::endorsement_of(claimed, note, handovers, known, options.confirmation.policy);
+    if (!endorsement) {
+        not_proven(
+            "the checkpoint of {} leaves: {}", checkpoint_in(note).size, endorsement.error().detail
+        );
+    }
+    if (*endorsement == ledger::Endorsement::none) {
+        const Message doubt =
+            tr("the new voters are unconfirmed, because no quorum of the known ones has handed "
+               "over to them. Ask two members for the digest of their policy, and give it to tanji "
+               "trust update --confirmed-policy, or to a gateway as `confirmed_policy`");
+        check_fallback(claimed, options, doubt);
+        options.warn(doubt);
+    }
+    return *endorsement;
+}
+
 FollowResult follow_memberships(
-    const GetText& get, const ledger::Genesis& genesis, const ledger::Pinned& known
+    const GetText& get,
+    const ledger::Genesis& genesis,
+    const ledger::Pinned& known,
+    const FollowOptions& options
 ) {
     const auto read_and_follow = [&](Shops shops) {
         return follow(AllianceReader(get, shops).run(), genesis, known, shops);
     };
     auto followed = try_call([&] { return read_and_follow(Shops::leave_out); });
     const bool may_need_shops = !followed && followed.error().cause == Cause::unproven;
-    return may_need_shops ? read_and_follow(Shops::read) : unwrap(std::move(followed));
+    FollowResult result =
+        may_need_shops ? read_and_follow(Shops::read) : unwrap(std::move(followed));
+    if (result.membership_history.memberships.size() > 1) {
+        result.proof.handovers = fetch_handovers(get);
+    }
+    return with_endorsement(std::move(result), known, options);
 }
 
 FollowResult follow_leaves(
-    AllianceLeaves shown, const ledger::Genesis& genesis, const ledger::Pinned& known
+    AllianceLeaves shown,
+    const ledger::Genesis& genesis,
+    const ledger::Pinned& known,
+    const FollowOptions& options
 ) {
     auto followed = try_call([&] { return follow(shown, genesis, known, Shops::leave_out); });
-    return followed ? std::move(*followed) : follow(std::move(shown), genesis, known, Shops::read);
+    FollowResult result =
+        followed ? std::move(*followed) : follow(std::move(shown), genesis, known, Shops::read);
+    return with_endorsement(std::move(result), known, options);
+}
+
+FollowResult follow_successor(
+    const GetText& get, const ledger::Genesis& successor, const FollowOptions& options
+) {
+    const Message doubt =
+        tr("the successor of the pinned ledger is unconfirmed. Compare its ID with two members, "
+           "and pin its file with tanji trust add");
+    check_fallback(ledger::genesis_memberships(successor), options, doubt);
+    FollowResult result = follow_memberships(get, successor, pinned_by(successor), options);
+    options.warn(doubt);
+    return result;
 }
 
 }  // namespace tanji::tools

@@ -1,7 +1,9 @@
 // A light client for the consortium's membership. From a pinned genesis file it derives the current
 // members, keys and quorum policy, reading only the governance leaves. The node only says where to
 // look: leaf 0 must be the pinned genesis, each leaf needs an inclusion proof, each change a
-// decision that the governors signed, and the last policy must certify the checkpoint.
+// decision that the governors signed, and the last policy must certify the checkpoint. New
+// voters count by the rule of ledger/verify/audit/signers.h. Where that needs a person and no
+// setting demands one, a weaker fallback decides here, and warns.
 
 #pragma once
 
@@ -10,6 +12,7 @@
 #include "ledger/governance/membership.h"
 #include "ledger/log/checkpoint.h"
 #include "ledger/log/policy.h"
+#include "ledger/verify/audit/signers.h"
 #include "tools/lib/client/remote.h"
 
 #include <functional>
@@ -28,14 +31,41 @@ inline GetText getter_of(Remote& remote) {
     return [&remote](const std::string& target) { return remote.get_text(target); };
 }
 
+// Fails as unavailable after a minute or 64 MiB, because a dishonest node could list without end.
+GetText with_limits(GetText get);
+
+// What decides if no quorum of the pinned voters vouches for new ones.
+struct FollowOptions {
+    ledger::Confirmation confirmation = {};
+    std::vector<std::string> nodes = {};  // the URLs of all listed nodes, each of which has a veto
+    std::function<void(const Message&)> warn = [](const Message&) {};
+};
+
 // Reads the checkpoint of a signed note. Fails as unproven if it has none.
 ledger::Checkpoint checkpoint_in(std::string_view note);
 
 // What a genesis file determines: ID, origin, first policy, and the ledgers before a successor.
 ledger::Pinned pinned_by(const ledger::Genesis& genesis);
 
-// Adds the policies of all later memberships in `membership_history`.
+// Adds the policies of all later memberships in `membership_history`. The result counts only once
+// accept_signers() has accepted that history.
 ledger::Pinned followed(ledger::Pinned pinned, const ledger::MembershipHistory& membership_history);
+
+// The policies of all memberships, as a policy file.
+std::string policies_text(const ledger::MembershipHistory& membership_history);
+
+// The certificates that a node lists. An older release has none.
+std::vector<ledger::HandoverProof> fetch_handovers(const GetText& get);
+
+// Like ledger::endorsement_of(), but returns `none` only if the fallback accepts the history.
+// Otherwise it fails as unproven.
+ledger::Endorsement accept_signers(
+    const ledger::MembershipHistory& claimed,
+    std::string_view note,
+    std::span<const ledger::HandoverProof> handovers,
+    const ledger::Pinned& known,
+    const FollowOptions& options
+);
 
 // A ledger before the pinned one, up to the leaf with which its successor began.
 struct EndedLedger {
@@ -54,6 +84,7 @@ struct AllianceLeaves {
 
     std::string checkpoint;     // signed
     std::vector<Shown> leaves;  // ascending, the first one is leaf 0
+    std::vector<ledger::HandoverProof> handovers = {};
 };
 
 struct FollowResult {
@@ -63,17 +94,30 @@ struct FollowResult {
     std::vector<ledger::Member> members;  // and their keys, also former ones; without most shops
     std::vector<ledger::KeyRow> keys;
     AllianceLeaves proof;  // all this follows from it and the genesis file
+    ledger::Endorsement endorsement = ledger::Endorsement::none;
 };
 
 // Follows the members, keys and nodes from `genesis` up to the newest certified checkpoint of a
 // node. `known` has the policies that were proven before. Fails as unproven if the node's leaves do
 // not prove its checkpoint.
 FollowResult follow_memberships(
-    const GetText& get, const ledger::Genesis& genesis, const ledger::Pinned& known
+    const GetText& get,
+    const ledger::Genesis& genesis,
+    const ledger::Pinned& known,
+    const FollowOptions& options
 );
 // The same without a node.
 FollowResult follow_leaves(
-    AllianceLeaves shown, const ledger::Genesis& genesis, const ledger::Pinned& known
+    AllianceLeaves shown,
+    const ledger::Genesis& genesis,
+    const ledger::Pinned& known,
+    const FollowOptions& options
+);
+
+// The same for a successor of a pinned ledger that no person has confirmed, so only the fallback
+// can accept it. The replay shows that the governors at the cut have signed its file.
+FollowResult follow_successor(
+    const GetText& get, const ledger::Genesis& successor, const FollowOptions& options
 );
 
 }  // namespace tanji::tools

@@ -14,9 +14,6 @@ namespace {
 constexpr std::size_t remembered_checkpoints = 64;
 // How long a thread waits for another one that follows the membership, before it does so itself.
 constexpr std::chrono::seconds following_wait{1};
-// A dishonest node could list decisions without end.
-constexpr std::chrono::seconds following_time_max{60};
-constexpr std::size_t following_bytes_max = 64UZ * 1024 * 1024;
 
 [[noreturn]] void fail_other_ledger() {
     fail(Cause::unavailable, tr("the node serves another ledger than the pinned one"));
@@ -75,10 +72,56 @@ bool claims_leaf(const JsonValue& reply) {
     return outcome_in(reply).find("leaf_index") != nullptr;
 }
 
-ReceiptVerifier::ReceiptVerifier(ledger::Pinned pinned, std::optional<ledger::Genesis> genesis)
+ReceiptVerifier::ReceiptVerifier(
+    ledger::Pinned pinned, std::optional<ledger::Genesis> genesis, FollowOptions options
+)
     : ledger_(pinned.ledger),
       genesis_(genesis ? std::make_shared<ledger::Genesis>(std::move(*genesis)) : nullptr),
-      pinned_(std::make_shared<ledger::Pinned>(std::move(pinned))) {}
+      pinned_(std::make_shared<ledger::Pinned>(std::move(pinned))),
+      options_(std::move(options)) {}
+
+void ReceiptVerifier::restore(std::string policies, FollowOptions options) {
+    const std::scoped_lock guard(mutex_);
+    proven_policies_ = std::move(policies);
+    options_ = std::move(options);
+    if (genesis_) {
+        pin_proven_policies();
+    }
+}
+
+// REQUIRES: mutex_ and genesis_.
+void ReceiptVerifier::pin_proven_policies() {
+    ledger::Pinned pinned = pinned_by(*genesis_);
+    if (!proven_policies_.empty()) {
+        pinned.policies =
+            unwrap(Cause::unavailable, ledger::read_policy_file(proven_policies_)).policies;
+    }
+    pinned_ = std::make_shared<ledger::Pinned>(std::move(pinned));
+    has_fallen_back_ = false;
+    certified_.clear();
+}
+
+std::string ReceiptVerifier::proven_policies() {
+    const std::scoped_lock guard(mutex_);
+    return proven_policies_;
+}
+
+// REQUIRES: genesis() has returned.
+TreeSize ReceiptVerifier::newest_policy_from() {
+    const std::scoped_lock guard(mutex_);
+    return ledger::newest_policy(*pinned_).from;
+}
+
+void ReceiptVerifier::refresh(const GetText& get) {
+    unproven_or_unavailable([&] {
+        genesis(get);
+        const auto theirs =
+            unwrap(Cause::unavailable, ledger::read_policy_file(get("/log/policy")));
+        if (theirs.policies.back().from > newest_policy_from()) {
+            follow(get, false);
+        }
+    });
+}
 
 std::shared_ptr<const ledger::Genesis> ReceiptVerifier::genesis(const GetText& get) {
     if (const std::scoped_lock guard(mutex_); pinned_) {
@@ -91,8 +134,8 @@ std::shared_ptr<const ledger::Genesis> ReceiptVerifier::genesis(const GetText& g
     ledger::Genesis read = unwrap(Cause::unavailable, ledger::read_genesis(file));
     const std::scoped_lock guard(mutex_);
     if (!pinned_) {
-        pinned_ = std::make_shared<ledger::Pinned>(pinned_by(read));
         genesis_ = std::make_shared<ledger::Genesis>(std::move(read));
+        pin_proven_policies();
     }
     return genesis_;
 }
@@ -136,8 +179,18 @@ CertifiedLeaf ReceiptVerifier::verify(const JsonValue& receipt, const GetText& g
     if (!flag_of(receipt, "certified")) {
         fail(Cause::unavailable, tr("the command is not certified yet"));
     }
-    const auto proof = unwrap(Cause::unproven, ledger::parse_log_proof(receipt.text_in("proof")));
-    const ledger::Checkpoint checkpoint = certified_checkpoint(proof.note, get);
+    auto proof = unwrap(Cause::unproven, ledger::parse_log_proof(receipt.text_in("proof")));
+    ledger::Checkpoint checkpoint = certified_checkpoint(proof.note, get);
+    // Retired voters could sign anything into a tree of their time, so the newest ones must sign.
+    if (checkpoint.size < newest_policy_from()) {
+        const std::string target = fmt::format("/log/proof/{}", proof.index);
+        const std::string newer = unproven_or_unavailable([&] { return get(target); });
+        proof = unwrap(Cause::unproven, ledger::parse_log_proof(newer));
+        checkpoint = certified_checkpoint(proof.note, get);
+        if (checkpoint.size < newest_policy_from()) {
+            fail(Cause::unavailable, tr("only former voters have certified the command"));
+        }
+    }
     const std::string text = receipt.text_in("leaf");
     if (!ledger::verify_inclusion(
             proof.index, checkpoint.size, ledger::leaf_hash(text), proof.path, checkpoint.root
@@ -158,7 +211,7 @@ ledger::Checkpoint ReceiptVerifier::certified_checkpoint(
     if (!checked && can_follow && checked.error().reason != "signature") {
         const std::unique_lock turn(following_, following_wait);
         if (!check_quorum(checkpoint, note)) {
-            unproven_or_unavailable([&] { follow(get); });
+            unproven_or_unavailable([&] { follow(get, true); });
         }
         checked = check_quorum(checkpoint, note);
     }
@@ -187,24 +240,28 @@ Status ReceiptVerifier::check_quorum(const ledger::Checkpoint& checkpoint, std::
 }
 
 // Policies are only added, so a node that omits a change cannot bring back a replaced key.
-void ReceiptVerifier::follow(const GetText& get) {
-    const auto deadline = std::chrono::steady_clock::now() + following_time_max;
-    std::size_t bytes = 0;
-    const GetText bounded = [&](const std::string& target) {
-        if (bytes > following_bytes_max || std::chrono::steady_clock::now() > deadline) {
-            fail(Cause::unavailable, tr("the node's list of decisions is too long to verify"));
-        }
-        std::string body = get(target);
-        bytes += body.size();
-        return body;
-    };
+void ReceiptVerifier::follow(const GetText& get, bool may_fall_back) {
     std::unique_lock guard(mutex_);
     const auto founding = genesis_;
     const auto known = pinned_;
+    FollowOptions options = options_;
     guard.unlock();
-    const FollowResult result = follow_memberships(bounded, *founding, *known);
+    options.confirmation.is_required |= !may_fall_back;
+    const FollowResult result = follow_memberships(with_limits(get), *founding, *known, options);
     guard.lock();
-    pinned_ = std::make_shared<ledger::Pinned>(followed(*pinned_, result.membership_history));
+    const ledger::MembershipHistory& history = result.membership_history;
+    if (history.newest().policy_from() <= ledger::newest_policy(*pinned_).from) {
+        return;
+    }
+    if (pinned_ != known) {  // the voters who vouched for this result may be retired by now
+        fail(Cause::unavailable, tr("the voters have changed meanwhile"));
+    }
+    pinned_ = std::make_shared<ledger::Pinned>(followed(*known, history));
+    certified_.clear();
+    has_fallen_back_ |= result.endorsement != ledger::Endorsement::quorum;
+    if (!has_fallen_back_) {
+        proven_policies_ = policies_text(history);
+    }
 }
 
 }  // namespace tanji::tools

@@ -1,6 +1,6 @@
 // Verifies what a node says about a command, so that the caller need not trust that node. An
-// outcome counts only if its leaf is in a checkpoint that a quorum of the pinned ledger has
-// cosigned, and is then read from that leaf and the caller's own command.
+// outcome counts only if its leaf is in a checkpoint that a quorum of the newest pinned voters
+// has cosigned, and is then read from that leaf and the caller's own command.
 //
 // All functions throw a Failure with one of two causes. Neither says that the command was refused:
 //   unproven     the proof is false, so the node is faulty or dishonest
@@ -49,7 +49,18 @@ public:
     // Pins the ledger by its ID. The first call fetches the genesis file, and compares its digest.
     explicit ReceiptVerifier(const Hash& ledger) : ledger_(ledger) {}
     // Starts with policies that were proven before. Without `genesis`, it learns no others.
-    ReceiptVerifier(ledger::Pinned pinned, std::optional<ledger::Genesis> genesis);
+    ReceiptVerifier(
+        ledger::Pinned pinned, std::optional<ledger::Genesis> genesis, FollowOptions options
+    );
+
+    // Replaces the pin by a text of proven_policies(), and sets the options. Until then, new voters
+    // count only by a quorum. REQUIRES: the verifier was made from an ID.
+    void restore(std::string policies, FollowOptions options);
+    // A policy file to store, or empty. It omits what only the fallback has accepted.
+    std::string proven_policies();
+    // Pins the node's voters if they are newer. Without this, retired voters count until an honest
+    // receipt lacks their quorum. It never uses the fallback. REQUIRES: as for genesis().
+    void refresh(const GetText& get);
 
     // REQUIRES: the verifier was made from an ID, or with a genesis file.
     std::shared_ptr<const ledger::Genesis> genesis(const GetText& get);
@@ -68,13 +79,18 @@ private:
     CertifiedLeaf verify(const JsonValue& receipt, const GetText& get);
     ledger::Checkpoint certified_checkpoint(std::string_view note, const GetText& get);
     Status check_quorum(const ledger::Checkpoint& checkpoint, std::string_view note);
-    void follow(const GetText& get);
+    TreeSize newest_policy_from();
+    void follow(const GetText& get, bool may_fall_back);
+    void pin_proven_policies();
 
     const Hash ledger_;
     std::timed_mutex following_;
     std::mutex mutex_;  // guards the members below
     std::shared_ptr<const ledger::Genesis> genesis_;
     std::shared_ptr<const ledger::Pinned> pinned_;
+    FollowOptions options_{.confirmation = {.is_required = true}};
+    std::string proven_policies_;
+    bool has_fallen_back_ = false;
     std::deque<ledger::Checkpoint> certified_;  // the newest ones, which need no second check
 };
 

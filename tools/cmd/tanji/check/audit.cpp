@@ -556,6 +556,11 @@ void Audit::check_quorum() {
         return;
     }
     check_checkpoint(followed(trust_.pinned, membership_history));
+    const std::string handovers = read_handover_lines(tool_, options_.source);
+    accept_replayed(tool_, trust_, membership_history, note_, handovers);
+    if (!handovers.empty()) {
+        save_copy(history_.copy().unproven(), handovers_file, handovers);
+    }
 }
 
 // Repeated commands and false conflicts show only after the walk. They can be the cause of a

@@ -64,7 +64,8 @@ void check_sums(const CliContext& tool, const fs::path& folder) {
 
 // Says how the reader can know that this is the right ledger.
 void print_ledger(const CliContext& tool, const fs::path& folder) {
-    const auto ledgers = try_call([&] { return trust_of_dossier(folder); });
+    const auto warn = [&](const Message& doubt) { tool.log_info(tr("warning: {}", doubt)); };
+    const auto ledgers = try_call([&] { return trust_of_dossier(folder, {.warn = warn}); });
     if (!ledgers) {
         return;
     }
@@ -111,15 +112,24 @@ void verify_dossier(CliContext& tool, const VerifyOptions& options, const std::s
     unwrap(proven);
 }
 
-std::vector<Trust> trust_of_dossier(const fs::path& folder) {
+std::vector<Trust> trust_of_dossier(const fs::path& folder, FollowOptions options) {
     try {
         auto trust = trust_genesis(
             read_file(folder / dossier::genesis, ledger::successor_bytes_max),
             "genesis from " + folder.string()
         );
+        options.confirmation.is_required = requires_confirmation(trust);
+        if (auto known = try_call([&] { return find_pinned(trust.pinned.ledger, ""); })) {
+            trust.pinned = std::move(known->pinned);
+        } else if (options.confirmation.is_required) {
+            not_proven(
+                "the successor of the pinned ledger is unconfirmed. Compare its ID with two "
+                "members, and pin its file with tanji trust add"
+            );
+        }
         const auto text = read_file(folder / dossier::alliance, alliance_bytes_max);
         const auto changes =
-            follow_leaves(read_alliance_leaves(text), *trust.genesis, trust.pinned);
+            follow_leaves(read_alliance_leaves(text), *trust.genesis, trust.pinned, options);
         return with_changes(std::move(trust), changes);
     } catch (CliError& error) {
         error.message = folder.string() + ": " + error.message;

@@ -34,9 +34,11 @@ inline constexpr std::string_view sums = "SHA256SUMS";
 // file in the folder is the root of trust.
 void verify_dossier(CliContext& tool, const VerifyOptions& options, const std::string& folder);
 
-// The ledger of a dossier, with all policies and keys since its founding. Everything follows from
-// the genesis file in the folder. The ledgers before it come behind it.
-std::vector<Trust> trust_of_dossier(const std::filesystem::path& folder);
+// The ledger of a dossier, with all policies and keys since its founding. They follow from the
+// reader's pin, or else from the genesis file in the folder. The ledgers before it come behind it.
+std::vector<Trust> trust_of_dossier(
+    const std::filesystem::path& folder, FollowOptions options = {}
+);
 
 // The same, for changes that were followed already. REQUIRES: trust.genesis.
 std::vector<Trust> with_changes(Trust trust, const FollowResult& changes);

@@ -2,9 +2,12 @@
 
 #include "ledger/base/json.h"
 #include "ledger/governance/successor.h"
+#include "tools/cmd/tanji/check/log_tree.h"
 #include "tools/lib/base/json_builder.h"
+#include "tools/lib/client/node_urls.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace tanji::tools {
 
@@ -12,7 +15,13 @@ std::string to_text(const AllianceLeaves& shown) {
     const Json leaves = json_array(shown.leaves, [](const AllianceLeaves::Shown& one) {
         return json_object({{"leaf_index", one.index}, {"leaf", one.text}, {"proof", one.proof}});
     });
-    return json_object({{"checkpoint", shown.checkpoint}, {"leaves", leaves}}).text();
+    Json file = json_object({{"checkpoint", shown.checkpoint}, {"leaves", leaves}});
+    if (!shown.handovers.empty()) {
+        file.add("handovers", json_array(shown.handovers, [](const ledger::HandoverProof& one) {
+                     return json_object({{"leaf", one.leaf}, {"proof", one.proof}});
+                 }));
+    }
+    return file.text();
 }
 
 AllianceLeaves read_alliance_leaves(std::string_view json) {
@@ -29,19 +38,66 @@ AllianceLeaves read_alliance_leaves(std::string_view json) {
              .proof = text_of(leaf, "proof")}
         );
     }
+    for (const JsonValue& handover : list_of(*value, "handovers")) {
+        shown.handovers.push_back(ledger::read_handover(handover));
+    }
     return shown;
 }
 
-std::string policies_text(const ledger::MembershipHistory& membership_history) {
-    std::string text = fmt::format("# ledger {}\n", membership_history.ledger.hex());
-    for (const ledger::MembershipRow& row : membership_history.memberships) {
-        text += "\n" + membership_history.policy(row);
-    }
-    return text;
+FollowOptions follow_options(const CliContext& tool, const Trust& trust) {
+    return {
+        .confirmation = {.is_required = requires_confirmation(trust)},
+        .nodes = node_urls_in(tool.node),
+        .warn = [&tool](const Message& doubt) { tool.log_info(tr("warning: {}", doubt)); },
+    };
 }
 
-FollowResult follow_memberships(Remote& remote, const Trust& trust) {
-    return follow_memberships(getter_of(remote), *trust.genesis, trust.pinned);
+// Certificates that cannot be read are like missing ones: the rule then refuses or warns.
+std::string read_handover_lines(const CliContext& tool, const std::string& source) {
+    const auto file = try_call([&] { return AuditSource::of(tool, source).get(handovers_file); });
+    std::string lines = file.value_or("");
+    if (!file && source.contains("://")) {
+        ignore_errors([&] {
+            Remote node({.nodes = source, .timeout_s = tool.timeout_s});
+            for (const ledger::HandoverProof& each :
+                 fetch_handovers(with_limits(getter_of(node)))) {
+                lines += ledger::to_text(each) + "\n";
+            }
+        });
+    }
+    return lines;
+}
+
+void accept_replayed(
+    const CliContext& tool,
+    const Trust& trust,
+    const ledger::MembershipHistory& replayed,
+    std::string_view note,
+    std::string_view handover_lines
+) {
+    std::vector<ledger::HandoverProof> handovers;
+    for (const auto line : std::views::split(handover_lines, '\n')) {
+        if (const auto json = parse_tolerant_json(std::string_view(line))) {
+            handovers.push_back(ledger::read_handover(*json));
+        }
+    }
+    // The first policy of --policy must not hand over to voters from before its time.
+    ledger::Pinned pinned = trust.pinned;
+    if (trust.first_from <= checkpoint_in(note).size) {
+        pinned.policies.front().from = trust.first_from;
+    }
+    FollowOptions options = follow_options(tool, trust);
+    options.nodes.clear();  // --node may be of another ledger than this log
+    accept_signers(replayed, note, handovers, pinned, options);
+}
+
+bool succeeds_pinned(const Trust& trust) {
+    const auto pinned = pinned_ledgers();
+    return std::ranges::any_of(trust.pinned.earlier, [&](const ledger::EarlierLedger& before) {
+        return std::ranges::any_of(pinned, [&](const Trust& each) {
+            return each.pinned.ledger == before.ledger;
+        });
+    });
 }
 
 void check_retained(
@@ -127,14 +183,7 @@ void print_succession(const CliContext& tool, const ledger::Genesis& successor) 
 Trust find_successor_at(Remote& remote) {
     const auto file = remote.get_text("/v1/genesis");
     auto trust = trust_genesis(file, "successor from " + remote.url());
-    const auto pinned = pinned_ledgers();
-    const bool is_known =
-        std::ranges::any_of(trust.pinned.earlier, [&](const ledger::EarlierLedger& before) {
-            return std::ranges::any_of(pinned, [&](const Trust& each) {
-                return each.pinned.ledger == before.ledger;
-            });
-        });
-    if (!is_known) {
+    if (!succeeds_pinned(trust)) {
         fail("nothing is pinned for {}", trust.pinned.origin);
     }
     return trust;

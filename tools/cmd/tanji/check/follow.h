@@ -18,16 +18,31 @@
 
 namespace tanji::tools {
 
-// {"checkpoint","leaves":[{"leaf_index","leaf","proof"}]}
+// {"checkpoint","leaves":[{"leaf_index","leaf","proof"}]}, and "handovers" if there are any
 std::string to_text(const AllianceLeaves& shown);
 AllianceLeaves read_alliance_leaves(std::string_view json);
 
-// The policies of all memberships, as a policy file.
-std::string policies_text(const ledger::MembershipHistory& membership_history);
+// The pin's setting, the nodes of --node, and warnings on stderr. REQUIRES: `tool` outlives the
+// result.
+FollowOptions follow_options(const CliContext& tool, const Trust& trust);
 
-// Follows the members, keys and nodes of a pinned ledger up to the newest certified checkpoint of a
-// node. REQUIRES: trust.genesis.
-FollowResult follow_memberships(Remote& remote, const Trust& trust);
+// A mirror or a saved audit has the hand-over certificates in this file of its log, one per line.
+inline constexpr std::string_view handovers_file = "handovers";
+// That file's text, from a node, a mirror or a folder. Empty if the source has none.
+std::string read_handover_lines(const CliContext& tool, const std::string& source);
+
+// Fails as unproven unless the memberships count that were replayed from the whole log of `note`.
+// REQUIRES: trust.pinned is of that ledger.
+void accept_replayed(
+    const CliContext& tool,
+    const Trust& trust,
+    const ledger::MembershipHistory& replayed,
+    std::string_view note,
+    std::string_view handover_lines
+);
+
+// Whether one of the ledgers before this one is pinned.
+bool succeeds_pinned(const Trust& trust);
 
 // Fails with Exit::lost if a successor of this ledger is known that dropped one of these leaves.
 // REQUIRES: the leaves are proven.
@@ -54,9 +69,8 @@ bool has_lost_leaves(const Trust& trust, const ledger::Checkpoint& checkpoint);
 // Says which ledger has ended, where and why.
 void print_succession(const CliContext& tool, const ledger::Genesis& successor);
 
-// The file of the ledger that a node serves, if it succeeds a pinned one. It is not pinned yet, and
-// only the leaves prove that the governors of the ledger before have signed it. Fails with
-// Exit::usage if none of its ledgers is pinned.
+// The file of the ledger that a node serves, if it succeeds a pinned one. It counts only after
+// follow_successor(). Fails with Exit::usage if none of its ledgers is pinned.
 Trust find_successor_at(Remote& remote);
 
 }  // namespace tanji::tools

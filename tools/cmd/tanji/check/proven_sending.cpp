@@ -37,7 +37,8 @@ std::optional<Trust> proven_successor(const CliContext& tool, Remote& remote, co
         return std::nullopt;
     }
     check_only_successor(tool, *successor);
-    const FollowResult changes = follow_memberships(remote, *successor);
+    const FollowResult changes =
+        follow_successor(getter_of(remote), *successor->genesis, follow_options(tool, *successor));
     successor->pinned = followed(successor->pinned, changes.membership_history);
     tool.log_info(tr("the pinned ledger has a successor: pin it with tanji trust update"));
     return std::move(*successor);
@@ -64,7 +65,8 @@ std::optional<Trust> trust_for_node(
         return std::move(*trust);
     }
     auto successor = proven_successor(tool, remote, ledger);
-    if (!successor && (has_policy || (signer && belongs_to_any(*signer, pinned)))) {
+    const bool needs_pin = has_policy || std::ranges::any_of(pinned, requires_confirmation);
+    if (!successor && (needs_pin || (signer && belongs_to_any(*signer, pinned)))) {
         fail(
             Exit::unproven,
             tr("{} serves ledger {}, not the pinned one. Ask another node, or pin that ledger with "
@@ -154,7 +156,10 @@ std::unique_ptr<ReceiptVerifier> pinned_verifier(
     if (!trust) {
         return nullptr;
     }
-    return std::make_unique<ReceiptVerifier>(std::move(trust->pinned), std::move(trust->genesis));
+    FollowOptions options = follow_options(tool, *trust);
+    return std::make_unique<ReceiptVerifier>(
+        std::move(trust->pinned), std::move(trust->genesis), std::move(options)
+    );
 }
 
 std::unique_ptr<ReceiptVerifier> pinned_verifier(const CliContext& tool, Remote& remote) {

@@ -29,6 +29,13 @@ std::filesystem::path policies_file(const Hash& ledger) {
     return trust_folder() / "policies" / (ledger.hex() + ".txt");
 }
 
+// An empty file. A ledger and all its successors share it.
+std::filesystem::path confirmation_file(const Trust& trust) {
+    const auto& earlier = trust.pinned.earlier;
+    const Hash& first = earlier.empty() ? trust.pinned.ledger : earlier.front().ledger;
+    return trust_folder() / "policies" / (first.hex() + ".confirm-signers");
+}
+
 // Every lookup of trust precedes a signature check, so the library must agree with the nodes.
 void check_library() {
     if (!passes_self_test()) {
@@ -271,6 +278,15 @@ void pin_genesis(const Trust& trust, std::string_view file) {
     save_file(trust_folder() / (trust.pinned.ledger.hex() + ".json"), file);
 }
 
+void require_confirmation(const Trust& trust) {
+    save_file(confirmation_file(trust), "");
+}
+
+bool requires_confirmation(const Trust& trust) {
+    std::error_code unreadable;  // then the pins are unreadable too
+    return std::filesystem::exists(confirmation_file(trust), unreadable);
+}
+
 std::size_t pin_policies(const ledger::MembershipHistory& membership_history, TreeSize size) {
     const auto path = policies_file(membership_history.ledger);
     auto trusted = with_earlier(pinned_ledgers());
@@ -381,19 +397,44 @@ void pin_file(CliContext& tool, const TrustOptions& options) {
     const auto file = read_file(options.file, ledger::successor_bytes_max);
     const auto trust = trust_genesis(file, options.file);
     check_only_successor(tool, trust);
+    if (options.confirm_signers) {
+        require_confirmation(trust);
+    }
     pin_genesis(trust, file);
     const std::string id = trust.pinned.ledger.hex();
     if (trust.genesis->succession != nullptr) {
         print_succession(tool, *trust.genesis);
         tool.log_info(
-            "only the file says who its governors were: compare the ledger id with them. tanji "
-            "trust update proves it from a pin of the old ledger on"
+            "only the file says who its governors were: compare the ledger id with two of them"
         );
     }
     if (tool.json) {
         tool.print(json_object({{"ledger", id}, {"origin", trust.pinned.origin}}));
     } else {
         tool.out << to_table({{"ledger", id}, {"origin", trust.pinned.origin}});
+    }
+}
+
+// The fallback or an older release may have pinned false voters, who then vouch for themselves.
+void warn_of_unproven_pin(
+    const CliContext& tool,
+    const Trust& trust,
+    const FollowResult& log,
+    const FollowOptions& options
+) {
+    const auto from_genesis = ledger::endorsement_of(
+        log.membership_history,
+        log.proof.checkpoint,
+        log.proof.handovers,
+        pinned_by(*trust.genesis),
+        options.confirmation.policy
+    );
+    if (log.endorsement != ledger::Endorsement::none &&
+        from_genesis != ledger::Endorsement::quorum) {
+        tool.log_info(
+            tr("warning: no hand-over certificates lead from genesis to the pinned voters. Unless "
+               "you have done so, confirm them with --confirmed-policy")
+        );
     }
 }
 
@@ -415,7 +456,22 @@ void pin_newest(CliContext& tool, const TrustOptions& options) {
     if (!trust) {
         throw trust.error();
     }
-    const auto followed_log = follow_memberships(remote, *trust);
+    FollowOptions following = follow_options(asked, *trust);
+    following.confirmation.policy = Hash::from_hex(options.confirmed_policy);
+    following.confirmation.is_required |= !options.confirmed_policy.empty();
+    const GetText get = getter_of(remote);
+    const auto followed_log =
+        is_successor ? follow_successor(get, *trust->genesis, following)
+                     : follow_memberships(get, *trust->genesis, trust->pinned, following);
+    const ledger::MembershipHistory& history = followed_log.membership_history;
+    const auto is_confirmed = [&](const ledger::MembershipRow& row) {
+        return sha256(history.policy(row)) == following.confirmation.policy;
+    };
+    if (!options.confirmed_policy.empty() &&
+        std::ranges::none_of(history.memberships, is_confirmed)) {
+        not_proven("no policy of this node has the confirmed digest");
+    }
+    warn_of_unproven_pin(tool, *trust, followed_log, following);
     if (is_successor) {
         check_only_successor(tool, *trust);
         pin_genesis(*trust, trust->genesis->file);
@@ -423,16 +479,21 @@ void pin_newest(CliContext& tool, const TrustOptions& options) {
     }
     report_and_pin_ended(tool, *trust, followed_log.ended);
     const TreeSize size = followed_log.checkpoint.checkpoint.size;
-    const auto added = pin_policies(followed_log.membership_history, size);
+    const auto added = pin_policies(history, size);
     trust = find_pinned(trust->pinned.ledger, "");
     if (tool.json) {
         tool.print(trust_json(*trust));
         return;
     }
     print_policies(tool, *trust);
-    tool.log_info(
-        fmt::format("{}: {} new, proven from genesis up to {} leaves", trust->source, added, size)
-    );
+    const bool is_proven = !is_successor && followed_log.endorsement != ledger::Endorsement::none;
+    tool.log_info(fmt::format(
+        "{}: {} new, {} from genesis up to {} leaves",
+        trust->source,
+        added,
+        is_proven ? "proven" : "replayed",
+        size
+    ));
 }
 
 void register_add_trust(Group& trust) {
@@ -440,6 +501,11 @@ void register_add_trust(Group& trust) {
     command.examples("tanji trust add genesis.json");
     auto& options = command.run_with(add_trust);
     command.option("GENESIS", &options.file).required();
+    command.option(
+        "--confirm-signers",
+        &options.confirm_signers,
+        "accept a successor, or voters without a hand-over certificate, only after you confirm them"
+    );
 }
 
 void register_update_trust(Group& trust) {
@@ -448,6 +514,11 @@ void register_update_trust(Group& trust) {
     command.examples("tanji trust update http://127.0.0.1:8460");
     auto& options = command.run_with(update_trust);
     command.option("URL", &options.node, "URL of a node; default: --node");
+    command.option(
+        "--confirmed-policy",
+        &options.confirmed_policy,
+        "SHA-256 of /log/policy as two members state it, if a hand-over certificate is missing"
+    );
 }
 
 }  // namespace

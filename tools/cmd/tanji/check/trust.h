@@ -71,6 +71,10 @@ Trust find_trust_of_key(const CliContext& tool, std::uint32_t log_key_id);
 std::vector<Trust> pinned_ledgers();
 // Pins a ledger: saves its genesis file, from which `trust` was made.
 void pin_genesis(const Trust& trust, std::string_view file);
+// From now on only a person confirms this ledger's successors, and voters without a hand-over.
+void require_confirmation(const Trust& trust);
+// Whether that was set for this ledger, or for one that it claims to succeed.
+bool requires_confirmation(const Trust& trust);
 
 // Pins the policies that the leaves of a log of `size` leaves prove, if its genesis is pinned.
 // Returns how many are new. Fails as unproven if other policies are pinned for the same sizes,

@@ -140,6 +140,9 @@ Trust find_ledger(const CliContext& tool, Remote& remote) {
         throw known.error();
     }
     if (!known) {
+        if (succeeds_pinned(served)) {
+            follow_successor(getter_of(remote), *served.genesis, follow_options(tool, served));
+        }
         tool.log_info(fmt::format(
             "only {} says that {} is ledger {}: compare this id with a member, by another way",
             remote.url(),
@@ -154,6 +157,8 @@ Trust find_ledger(const CliContext& tool, Remote& remote) {
             known->source,
             known->pinned.ledger.hex()
         );
+    } else if (known->genesis) {
+        served.pinned = std::move(known->pinned);
     }
     return served;
 }
@@ -219,7 +224,9 @@ private:
     // Whose signatures count. All of it follows from the genesis file.
     void add_ledger() {
         auto trust = find_ledger(tool_, remote_);
-        const auto changes = follow_memberships(remote_, trust);
+        const auto changes = follow_memberships(
+            getter_of(remote_), *trust.genesis, trust.pinned, follow_options(tool_, trust)
+        );
         add(std::string(dossier::genesis), "genesis", trust.genesis->file);
         add(std::string(dossier::alliance), "alliance", to_text(changes.proof));
         if (changes.membership_history.memberships.size() > 1) {

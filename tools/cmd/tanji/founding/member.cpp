@@ -804,7 +804,11 @@ void approve(const CliContext& tool, const Machine& machine) {
     const fs::path genesis = machine.etc / "genesis.json";
     machine.write_settings(genesis, document.genesis.file, 0644);
     write_file(machine.own / "founding.json", read_file(machine.options.file));
-    pin_genesis(trust_genesis(document.genesis.file, genesis), document.genesis.file);
+    const Trust trust = trust_genesis(document.genesis.file, genesis);
+    if (document.plan.defaults() == Defaults::v0_7) {
+        require_confirmation(trust);
+    }
+    pin_genesis(trust, document.genesis.file);
     if (!self.node.empty()) {
         machine.create_node(slug);
     }

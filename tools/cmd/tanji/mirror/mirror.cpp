@@ -388,7 +388,7 @@ public:
           source_(source),
           mirror_(mirror) {}
 
-    ledger::Checkpoint run(bool all);
+    ledger::Checkpoint run(const MirrorOptions& options);
 
 private:
     void read_stored();
@@ -398,6 +398,7 @@ private:
     void append(const Hash& leaf);
     void add_upper_tiles();
     void add_keys(const std::string& note);
+    void add_handovers(const MirrorOptions& options);
     [[noreturn]] void another_history();
 
     const CliContext& tool_;
@@ -410,11 +411,11 @@ private:
     std::map<int, std::vector<Hash>> upper_;
 };
 
-ledger::Checkpoint LogMirror::run(bool all) {
+ledger::Checkpoint LogMirror::run(const MirrorOptions& options) {
     const auto note = source_.get("checkpoint");
     now_ = checkpoint_in(note);
     const auto& before = mirror_.before();
-    if (before && !all) {
+    if (before && !options.all) {
         read_stored();
         if (now_.size <= before->size) {
             if (roots_.at(now_.size) != now_.root) {
@@ -424,11 +425,12 @@ ledger::Checkpoint LogMirror::run(bool all) {
         }
     }
     read_new();
-    check_certified(tool_, note, [&](std::uint64_t n) {
+    check_certified(tool_, options.source, note, [&](std::uint64_t n) {
         return read_stored_bundle(mirror_, n, now_.size);
     });
     add_upper_tiles();
     add_keys(note);
+    add_handovers(options);
     mirror_.add("checkpoint", note);
     return now_;
 }
@@ -554,13 +556,22 @@ void LogMirror::add_keys(const std::string& note) {
     }
 }
 
+// Readers verify these too. A source that has fewer of them than the mirror replaces none.
+void LogMirror::add_handovers(const MirrorOptions& options) {
+    const std::string theirs = read_handover_lines(tool_, options.source);
+    const std::string own = options.all ? "" : read_handover_lines(tool_, mirror_.log().string());
+    if (std::ranges::count(theirs, '\n') > std::ranges::count(own, '\n')) {
+        mirror_.add(std::string(handovers_file), theirs);
+    }
+}
+
 // Reads what is new in a log, and adds it to the new files of the mirror. Fails as unproven unless
 // the checkpoint is certified by the members, all leaves have its root, and it continues the
-// mirrored log. With `all`, reads the whole log again and replaces every file.
+// mirrored log. With --all, reads the whole log again and replaces every file.
 ledger::Checkpoint mirror_log(
-    const CliContext& tool, AuditSource& source, MirrorFolder& mirror, bool all
+    const CliContext& tool, AuditSource& source, MirrorFolder& mirror, const MirrorOptions& options
 ) {
-    return LogMirror(tool, source, mirror).run(all);
+    return LogMirror(tool, source, mirror).run(options);
 }
 
 // tanji mirror
@@ -593,7 +604,7 @@ void bring_up_to_date(CliContext& tool, const MirrorOptions& options) {
     const TreeSize before = folder.before() ? folder.before()->size : 0;
     AuditSource source = AuditSource::of(tool, options.source);
     const auto anchors = mirror_anchors(source, folder);
-    const auto checkpoint = mirror_log(tool, source, folder, options.all);
+    const auto checkpoint = mirror_log(tool, source, folder, options);
     folder.publish();
     // For `tanji trust add`, when no node is left to ask.
     const TreeSize size = std::max(before, checkpoint.size);
@@ -628,7 +639,10 @@ bool certifies(const ledger::Pinned& pinned, const std::string& note) {
 }
 
 ledger::Pinned check_certified(
-    const CliContext& tool, const std::string& note, const ReadBundle& read
+    const CliContext& tool,
+    const std::string& source,
+    const std::string& note,
+    const ReadBundle& read
 ) {
     const auto checkpoint = checkpoint_in(note);
     const auto trust =
@@ -643,6 +657,7 @@ ledger::Pinned check_certified(
             "the checkpoint of {} leaves does not have the quorum of the policy", checkpoint.size
         );
     }
+    accept_replayed(tool, trust, membership_history, note, read_handover_lines(tool, source));
     auto pinned = try_call([&] { return pin_policies(membership_history, checkpoint.size); });
     if (!pinned && pinned.error().cause == Exit::unproven) {
         throw pinned.error();

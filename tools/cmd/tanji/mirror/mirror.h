@@ -37,8 +37,12 @@ bool certifies(const ledger::Pinned& pinned, const std::string& note);
 // Fails as unproven unless the members of the ledger certified this checkpoint, and returns their
 // policies. The first one is that of --policy or of a pinned ledger, otherwise that of the log's
 // own leaf 0. Later ones follow from the leaves, which are only read if no known policy suffices.
+// `source` is the node or mirror that has the hand-over certificates.
 ledger::Pinned check_certified(
-    const CliContext& tool, const std::string& note, const ReadBundle& read
+    const CliContext& tool,
+    const std::string& source,
+    const std::string& note,
+    const ReadBundle& read
 );
 
 }  // namespace tanji::tools

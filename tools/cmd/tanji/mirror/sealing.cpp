@@ -94,7 +94,7 @@ void stage_seal(const CliContext& tool, const MirrorOptions& options, const LogT
     if (before == plain.size() && !options.all) {
         return;
     }
-    check_certified(tool, plain.note(), log.read);
+    check_certified(tool, options.folder, plain.note(), log.read);
     const std::uint64_t time_s = await_unused_second(log, plain.size());
     Seal seal{plain.checkpoint(), log.ledger, options.seal, tree.root(), time_s};
     const std::chrono::seconds timeout(tool.timeout_s);

@@ -323,7 +323,7 @@ void ReplicaLoader::load() {
     auto log = LogTree::open(AuditSource::of(tool_, options_.source), options_.source);
     if (!policies_ || !certifies(*policies_, log.note())) {
         check_ledger(stored, log);
-        policies_ = check_certified(tool_, log.note(), [&](std::uint64_t n) {
+        policies_ = check_certified(tool_, options_.source, log.note(), [&](std::uint64_t n) {
             return read_bundle(n, log.size());
         });
     }

@@ -1,0 +1,95 @@
+#include "tools/gateway/core/ledger_pin.h"
+
+#include "tools/lib/client/receipt_verifier.h"
+
+namespace tanji::gateway {
+namespace {
+
+struct LedgerPin {
+    tools::FollowOptions options;
+    std::shared_ptr<tools::ReceiptVerifier> verifier;  // that has the options
+    std::string stored;                                // as this instance last read or wrote it
+};
+
+// A policy file for each ledger.
+const Mark<std::string> pin_mark{"ledger.pin"};
+
+// Compare-and-swap, because another instance may have a newer one.
+void store_pin(
+    Gateway& gateway, const Hash& id, const std::string& from, const std::string& to
+) try {
+    gateway.db().unwatched_transaction([&] {
+        gateway.db().lock("recovery");
+        if (pin_mark.of(id.hex()).read_or_default(gateway.db()) == from) {
+            pin_mark.of(id.hex()).write(gateway.db(), to);
+        }
+    });
+} catch (const DatabaseError&) {
+    return;  // Health reports a full disk, and the next check tries again
+}
+
+// Health reports the nodes that do not answer.
+void refresh_pin(Gateway& gateway) {
+    for (const std::string& url : gateway.nodes().urls()) {
+        tools::Remote node({.nodes = url, .timeout_s = 0});  // the client adds five seconds
+        const auto refreshed =
+            tools::try_call([&] { gateway.node().verifier()->refresh(tools::getter_of(node)); });
+        if (!refreshed && refreshed.error().cause == tools::Cause::unproven) {
+            log("a node has not proven its voters: " + refreshed.error().message);
+        }
+    }
+}
+
+}  // namespace
+
+void add_ledger_pin(Gateway& gateway, FieldReader& settings) {
+    tools::FollowOptions& options = gateway.state<LedgerPin>().options;
+    options.confirmation.is_required = settings.boolean("confirm_signers", false);
+    if (settings.has("confirmed_policy")) {
+        options.confirmation.policy =
+            Hash::from_hex(settings.hex("confirmed_policy", 2 * Hash::length));
+    }
+    options.nodes = gateway.nodes().urls();
+    options.warn = [](const Message& doubt) { log("warning: " + doubt.english); };
+    gateway.daily("ledger_pin", [&gateway] { refresh_pin(gateway); });
+}
+
+bool confirms_signers(Gateway& gateway) {
+    return gateway.state<LedgerPin>().options.confirmation.is_required;
+}
+
+void use_pinned_ledger(Gateway& gateway, const Hash& id) {
+    auto& pin = gateway.state<LedgerPin>();
+    gateway.node().use(id);
+    const auto verifier = gateway.node().verifier();
+    const std::string proven = verifier->proven_policies();
+    if (verifier == pin.verifier && proven != pin.stored) {
+        store_pin(gateway, id, pin.stored, proven);
+    }
+    const std::string stored = pin_mark.of(id.hex()).read_or_default(gateway.db());
+    if (verifier != pin.verifier || (stored != pin.stored && stored != proven)) {
+        verifier->restore(stored, pin.options);
+    }
+    pin.verifier = verifier;
+    pin.stored = stored;
+}
+
+void rewind_pin(Gateway& gateway, const Hash& id, TreeSize size) {
+    const std::string stored = pin_mark.of(id.hex()).read_or_default(gateway.db());
+    std::string kept;
+    for (const ledger::PolicySection& policy : ledger::policy_sections(stored)) {
+        if (policy.from <= size) {
+            kept += policy.text;
+        }
+    }
+    pin_mark.of(id.hex()).write(gateway.db(), kept);
+}
+
+void check_successor(Gateway& gateway, const std::string& url, const Hash& successor) {
+    tools::Remote node({.nodes = url, .timeout_s = 0});
+    const tools::GetText get = tools::with_limits(tools::getter_of(node));
+    const auto genesis = tools::ReceiptVerifier(successor).genesis(get);
+    tools::follow_successor(get, *genesis, gateway.state<LedgerPin>().options);
+}
+
+}  // namespace tanji::gateway
