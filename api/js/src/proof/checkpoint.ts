@@ -30,7 +30,7 @@ const isSigned = (
   key: Uint8Array,
 ): boolean => signature.length === 64 && verifySignature(utf8(text), signature, key);
 
-interface Line {
+export interface Line {
   name: string;
   id: string;
   signature: Uint8Array;
@@ -40,7 +40,7 @@ const latestTime = 253402300799; // the last second of the year 9999
 const notSigned = 'the checkpoint is not a signed note';
 
 /** Splits a note at its last blank line. */
-function readNote(note: string): [string, Line[]] {
+export function readNote(note: string): [string, Line[]] {
   const end = note.lastIndexOf('\n\n') + 1;
   must(end && note.length <= 65536 && note.endsWith('\n'), notSigned);
   const lines = note.slice(end + 1, -1).split('\n');
@@ -54,7 +54,7 @@ function readNote(note: string): [string, Line[]] {
   return [note.slice(0, end), read];
 }
 
-function readText(text: string, policies: Policy[]): [Checkpoint, Policy] {
+export function readText(text: string, policies: Policy[]): [Checkpoint, Policy] {
   const [, origin = '', digits, root = ''] = /^(.+)\n(0|[1-9]\d*)\n(.*)\n$/.exec(text) || [];
   const size = Number(digits);
   must(Number.isSafeInteger(size) && hasLength(fromBase64(root), 32), notSigned);

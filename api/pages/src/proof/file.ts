@@ -8,43 +8,17 @@ import { recall, remember } from '../memory.js';
 import { askText, nodeAddress } from '../node.js';
 import { setZone } from '../zone.js';
 import { withSignatures } from './signature.js';
+import { type Founding, minCosigners, policyOfVoters } from './signers.js';
 import { hashAt } from './tile.js';
 import { type Genesis, recallLedger, trust } from './trust.js';
-
-interface Node {
-  member: string;
-  log: string;
-  cosign: string;
-  voter: boolean;
-}
-
-interface Founding {
-  nodes?: Node[];
-  consensus?: { min_cosigners: number | null };
-  /** Only in the file of a successor, all of whose nodes vote. */
-  plan?: { nodes: Node[] };
-  before?: Founding;
-}
-
-const minCosigners = ({ consensus, before }: Founding): number =>
-  before ? minCosigners(before) : (consensus?.min_cosigners ?? 0);
 
 /** The policy that follows from a genesis file or a successor's file (docs/formats.md, "Checkpoint"). */
 export function policyOfGenesis(text: string): string {
   const genesis = JSON.parse(text) as Founding;
-  const voters = genesis.plan?.nodes ?? (genesis.nodes as Node[]).filter(({ voter }) => voter);
-  voters.sort((a, b) => (a.member < b.member ? -1 : 1));
-  const faulty = Math.floor((voters.length - 1) / 3);
-  const quorum = Math.ceil((voters.length + faulty + 1) / 2);
-  return [
-    '# tanji policy 1 from size 0',
-    `# ledger ${sha256Hex(text)}`,
-    ...voters.map(({ log }) => `log ${log}`),
-    ...voters.map(({ member, cosign }) => `witness ${member} ${cosign}`),
-    `group alliance ${Math.max(quorum, minCosigners(genesis))} ${voters.map(({ member }) => member).join(' ')}`,
-    'quorum alliance',
-    '',
-  ].join('\n');
+  const voters =
+    genesis.plan?.nodes ??
+    (genesis.nodes as Required<Founding>['nodes']).filter(({ voter }) => voter);
+  return `# tanji policy 1 from size 0\n# ledger ${sha256Hex(text)}\n${policyOfVoters(voters, minCosigners(genesis))}`;
 }
 
 /** Keeps what somebody has chosen to believe: a policy, or a genesis file. Returns false for others. */
