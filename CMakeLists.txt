@@ -64,8 +64,9 @@ set(tanji_warnings
     # Several files in one translation unit see one another's constants.
     $<$<BOOL:${CMAKE_UNITY_BUILD}>:-Wno-shadow>
     $<$<AND:$<BOOL:${CMAKE_UNITY_BUILD}>,$<CXX_COMPILER_ID:GNU>>:-Wno-subobject-linkage>
-    # g++ 12 sees overlapping copies in every std::string that is assigned a literal (GCC 105651).
-    $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>>:-Wno-restrict>)
+    # g++ 12 sees overlapping copies in every std::string that is assigned a literal (GCC 105651), and
+    # uninitialised values in empty optionals.
+    $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>>:-Wno-restrict -Wno-maybe-uninitialized>)
 
 # What nearly every file reads. No header of Tanji, so that it hides no layer. Only the preset `quick`
 # precompiles them: unity builds gain little, and ccache could not share their objects between checkouts.
