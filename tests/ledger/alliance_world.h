@@ -49,7 +49,8 @@ public:
             add_member(
                 genesis,
                 member,
-                member == "mall" ? std::vector{enrols_shops} : std::vector<RoleGrant>()
+                member == "mall" && genesis.rules > 1 ? std::vector{enrols_shops}
+                                                      : std::vector<RoleGrant>()
             );
         }
         for (std::uint64_t number = 2; number <= 4; ++number) {

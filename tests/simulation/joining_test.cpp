@@ -39,6 +39,9 @@ protected:
         decision.remove = {1};
         carry_out(decision);
         ASSERT_EQ(life_.judge().membership().voters, NodeList{2});
+        // A node writes alliance.json a second after the change.
+        const Member& node = *life_.nodes().front();
+        ASSERT_TRUE(life_.run(joins_within, [&] { return node.proven_membership() == 5; }));
     }
     void prune_the_first_block() {
         Member& node = *life_.nodes().front();
