@@ -122,7 +122,7 @@ def plans():
         ('["merchant"]', "[]", "/members/cafe/roles"),
         ("深圳市", "北京市", "does not apply"),
         ("log.example", "https://log.example", "origin must be"),
-        ('"sz-ph"', "“sz-ph”", "plan.toml, line 5"),
+        ('"sz-ph"', "“sz-ph”", "plan.toml, line 6"),
         ('"factors", ', "", "earlier versions"),
         (', "factors-4"', "", "has the factors of metro-shenzhen@2"),
         ("", 'programme = "ride-points"\n', "no member ev"),
