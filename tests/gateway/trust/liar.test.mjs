@@ -54,12 +54,15 @@ const lies = {
   hangs: (asked, forward) => (asked.headers.authorization ? once(asked.signal, 'abort').then(() => null) : forward()),
 };
 
+// A gateway avoids a node that lies about its history, beyond the step. With the next liar, two nodes would be faulty.
+const comparesHistory = ({ path, headers }) => !headers.authorization && /^\/(v1\/(ledger|leaves\/\d+)|log\/(checkpoint|consistency))(\?|$)/.test(path);
+
 // A gateway asks a node last once it was outvoted. So in each step, the node that is asked first becomes the liar.
 let liar, lie, liesTold, isFirstLie;
 for (const proxy of others) {
   proxy.intercept = async (asked, forward) => {
     if (lie && asked.headers.authorization && isFirstLie(asked)) liar ??= proxy;
-    if (lie && proxy === liar) return liesTold++, lie(asked, forward);
+    if (lie && proxy === liar && !comparesHistory(asked)) return liesTold++, lie(asked, forward);
     const reply = await forward();
     if (reply.status === 200) earlier.set(routeOf(asked), reply.body);
     return reply;
