@@ -420,6 +420,8 @@ describe('the history of rides', () => {
     ]);
     assert.match(coverage.en, /loaded so far, from \d+ /);
     assert.equal(loaded.size, 0);
+    const { csv } = await service.download('en');
+    assert.deepEqual(csv.match(/,30000,\d+,counted/g).sort(), [',30000,19903,counted', ',30000,30394,counted']);
   });
 
   test("a trip is the last ride before its day's meter reading, and a visit without news makes one request", async () => {

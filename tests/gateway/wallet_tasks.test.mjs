@@ -63,6 +63,12 @@ async function followsFontSetting({ page }) {
   assert.equal(((await sizeAt(1.25)) / (await sizeAt(1))).toFixed(2), '1.25');
 }
 
+/** Shows the mini-program's present page in the elder mode, and then as before. */
+async function hasEverydayWords({ page, does }, { source }) {
+  const switchMode = () => page.evaluate('pageNow().switchMode(); pageNow().onShow()');
+  await does(switchMode, new RegExp(`^(?!.*(核证|报送|验真)).*${source}`), switchMode);
+}
+
 /** Each starts at home, and builds on those before it. wallets.mjs says what a phone does with its steps. */
 const tasks = {
   async 'signs up on an invitation, and joins its group'(phone) {
@@ -86,6 +92,7 @@ const tasks = {
     await phone.page.reload();
     await phone.does({ web: '待核证', mini: '待核证，核证后到账' }, /积分自动到账.*1\.12 公斤.*最迟 \d{4}年/);
     await phone.does({ web: [/首页.*我的/, phone.checkAccessibility] });
+    await phone.does({ mini: () => hasEverydayWords(phone, /已上传.*第三方审核/) });
     await verifier.restart();
     await settle();
     await phone.does(/核证已完成/, phone.goHome, /1\.12\s*公斤.*验真.*1,120.*\+1,120 克/);

@@ -19,6 +19,7 @@ export type { Board } from './app/board.js';
 export type { CheckIn } from './app/daily.js';
 export type { Download } from './app/download.js';
 export type { MonthEmissions } from './app/emissions.js';
+export { inEverydayWords } from './app/everyday.js';
 export { caseTitles, textLengthMax } from './app/help.js';
 export type { Case, Complaint, Help, SupportCode } from './app/help.js';
 export type { Consequences, Effect } from './app/leaving.js';
@@ -27,7 +28,7 @@ export type { MemberReads } from './app/member_reads.js';
 export type { Message, MessageDay, Messages } from './app/messages.js';
 export type { DayOutcome } from './app/outcomes.js';
 export type { Pending } from './app/pending.js';
-export { rideStatus, rideTexts } from './app/ride_texts.js';
+export { rideStatus, rideTexts, usedWh } from './app/ride_texts.js';
 export type { ReadsOfDay, StaffRead } from './app/staff_reads.js';
 export { causeText, monthText, poolingStopPending, poolingTerms } from './app/texts.js';
 

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { get } from 'node:http';
 import { openPages } from './browser.mjs';
-import { keepsPosition, lookAt, redeemCoffee, shows, tap, visit } from './in_wallet.mjs';
+import { keepsPosition, lookAt, redeemCoffee, shows, visit } from './in_wallet.mjs';
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 
@@ -104,7 +104,7 @@ export const tasks = {
       const [reply] = await Promise.all([page.waitForResponse(/\/ride$/), page.click('[data-ride]')]);
       assert.deepEqual((await reply.json()).results, ['accepted'], `ride ${ride}`);
     }
-    await tap(page, 'give');
+    await page.click('[data-demo-give]');
     await page.locator('[data-give]', { hasText: '500' }).click();
     await page.click('[data-give-now]');
     await shows(page, '[data-picture]');

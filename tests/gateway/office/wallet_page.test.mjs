@@ -245,6 +245,10 @@ describe('the wallet with a back office', { skip }, () => {
     await sees(page, '今日已签到');
     await step('没有积分？帮助与反馈');
     await sees(page, '站名或里程未能识别');
+    for (const deadline of ['上传期限', '报送期限']) { // in the elder mode, and back
+      await page.evaluate('pageNow().switchMode(); pageNow().onShow()');
+      await sees(page, deadline);
+    }
     await step('获取服务码');
     await clerk.ok('/v1/people/find', { query: await page.textContent('#support') });
     await picture(page, 'help');

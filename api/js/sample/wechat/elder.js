@@ -1,4 +1,5 @@
-// The size of text. It follows WeChat's font setting, and has at least 18 points in the elder mode (长辈版).
+// The elder mode (长辈版) has everyday words, and text of at least 18 points. Text also follows WeChat's font setting.
+const { inEverydayWords } = require('tanji-kit/service');
 
 /** From WeChat's care mode (关怀模式) on, the elder mode is the default. */
 const careScale = 1.4;
@@ -17,4 +18,10 @@ function switchMode() {
   this.setData(displayData());
 }
 
-module.exports = { displayData, switchMode };
+/**
+ * The text with everyday words in the elder mode. Not for texts that contain a name.
+ * @param {string} text
+ */
+const plainly = (text) => (displayData().isElder ? inEverydayWords(text) : text);
+
+module.exports = { displayData, plainly, switchMode };

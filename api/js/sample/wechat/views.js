@@ -1,6 +1,7 @@
 // Turns the SDK's houses, rides, rewards and pickups into the data that several pages' templates show.
 const { inChinese } = require('tanji-kit/proof');
-const { rideStatus } = require('tanji-kit/service');
+const { rideStatus, usedWh } = require('tanji-kit/service');
+const { plainly } = require('./elder');
 const { dayOf, durationOf, massOf, monthOf, numberOf, say, timeOf, titleOf, zh } = require('./words');
 
 const icons = ['drink', 'food', 'bag', 'ride', 'charge', 'card', 'bike', 'meter', 'voucher'];
@@ -62,11 +63,12 @@ const pickupView = (pickup) => ({
 /** @param {import('tanji-kit/app').Ride} ride */
 function rideView(ride) {
   const { batch, index, metres, energy, grams } = ride;
+  const wh = usedWh(ride);
   const details = [
     energy ? dayOf(ride.day) : timeOf(ride.start),
     metres && `${(metres / 1000).toFixed(1)} ${say('公里', 'km')}`,
-    energy && `${(energy.wh / 1000).toFixed(2)} ${say('度', 'kWh')}`,
-    titleOf(rideStatus(ride)),
+    wh !== null && `${(wh / 1000).toFixed(2)} ${say('度', 'kWh')}`,
+    plainly(titleOf(rideStatus(ride))),
   ];
   return {
     title: titleOf(ride.title),
@@ -92,6 +94,6 @@ function recordsView(waiting) {
 }
 
 /** @param {string | null} [reason] Why a proof failed. */
-const failureText = (reason) => say(`验真未通过：${inChinese(reason || '')}`, `The check failed: ${reason}`);
+const failureText = (reason) => plainly(say('验真未通过：', 'The check failed: ')) + say(inChinese(reason || ''), `${reason}`);
 
 module.exports = { failureText, houseView, pickupView, recordsView, rewardView, rideView };

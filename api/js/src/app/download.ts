@@ -17,6 +17,7 @@ import { linkStatus } from './help.js';
 import { pageAt } from './messages.js';
 import { overviewCalls } from './overview.js';
 import { number } from './points.js';
+import { usedWh } from './ride_texts.js';
 import { type Ride, readBatch } from './rides.js';
 
 export interface Download {
@@ -80,7 +81,7 @@ function csvOf({ stored }: Context, rides: Ride[], unlisted: number, language: k
     columns.map((name) => name[language]),
     ...rides.map((ride) => [
       ...[ride.day, local(ride.start), local(ride.end), ride.title[language]],
-      ...[ride.providerName[language], ride.region, ride.metres, ride.energy?.wh, ride.grams],
+      ...[ride.providerName[language], ride.region, ride.metres, usedWh(ride), ride.grams],
       ...[statusNames[ride.status][language], `${ride.batch}/${ride.index}`],
     ]),
     ...(unlisted ? [[...Array<string>(8).fill(''), unlisted, unlistedName[language], '']] : []),

@@ -42,14 +42,20 @@ export function rideStatus({ status, grams, carriedGrams }: Ride): Bilingual | n
   }[status];
 }
 
-function emissionsOf({ energy, explanation }: RideDetail): Figure[] {
+/** A household's consumption, or what a car was charged with. */
+export const usedWh = ({ energy, mode, usage }: Ride): number | null =>
+  (energy || (mode === 'charging' ? usage : null))?.wh ?? null;
+
+function emissionsOf(ride: RideDetail): Figure[] {
+  const { energy, explanation } = ride;
+  const used = usedWh(ride);
   if (!explanation) return [];
   const { baseline, project, leakage, discount_ppm: ppm, micrograms } = explanation;
   const grams = (ug: string) => gramsText(Number(ug) / 1e6);
   const kwh = (wh: number) => both(`${decimal(wh / 1000, 2)} 度`, `${decimal(wh / 1000, 2)} kWh`);
   return present(
     energy && figure(both('平时用电', 'Usual electricity use'), kwh(energy.usualWh)),
-    energy && figure(both('实际用电', 'Electricity used'), kwh(energy.wh)),
+    used !== null && figure(both('实际用电', 'Electricity used'), kwh(used)),
     figure(both('基准排放', 'Baseline emissions'), grams(baseline)),
     figure(both('实际排放', 'Actual emissions'), grams(project)),
     leakage !== '0' && figure(both('泄漏排放', 'Leakage'), grams(leakage)),
@@ -144,7 +150,7 @@ function stepsOf(ride: RideDetail): (Paragraph & { time?: number | null })[] {
 
 function disputeOf({ energy, mode, providerName: { zh, en } }: Ride): Paragraph {
   const record =
-    mode === 'other'
+    mode === 'other' || mode === 'charging'
       ? both('这不是我的记录', 'This is not my record')
       : both('这不是我的行程', 'This is not my trip');
   return {

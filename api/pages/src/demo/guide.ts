@@ -22,10 +22,7 @@ const tasks = (): { [role in Role]: Task } => ({
     effectAt: 'provider',
   },
   rider: {
-    todo: say(
-      '点“可捐减排量”，为图书馆捐 500 克。',
-      'Open “Savings to give”, and give 500 g to the library.',
-    ),
+    todo: say('为图书馆捐 500 克减排量。', 'Give 500 g of your savings to the library.'),
     effect: say('看公开的注销记录', 'See it in the public retirements'),
     effectAt: 'rider#/retirements',
   },
@@ -154,6 +151,13 @@ function Guide({ role, node, code, app, isDone }: GuideProps): View {
     >
       ${say('扫取货码', 'Scan the code')}
     </button>`}
+    ${!hasEnded && role === 'rider' && html`<a
+      style=${link}
+      data-demo-give
+      href=${to('wallet', 'give')}
+    >
+      ${say('去捐赠', 'Give now')}
+    </a>`}
     ${!hasEnded && app && html`<a
       style=${link}
       data-second-app

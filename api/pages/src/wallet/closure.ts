@@ -6,7 +6,7 @@ import { told, useWork } from '../parts/work.js';
 import { say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer } from '../view.js';
 import { LeaveApp, forgetKey } from './apps.js';
-import { sayPlainly } from './elder.js';
+import { plainly, sayPlainly } from './elder.js';
 import { effectList, saveFirst } from './erase.js';
 import { Screen, go } from './layout.js';
 import { serviceOf } from './service.js';
@@ -18,7 +18,7 @@ function Pending(visit: Visit & { closesAt: number }): View {
   const change = (): void =>
     ask({
       title: say('改用其他账户？', 'Use another account?'),
-      text: titleOf(appTexts.afterClosure),
+      text: plainly(titleOf(appTexts.afterClosure)),
       button: sayPlainly('删除密钥', 'Delete the key'),
       act: async () => forgetKey(visit, 'join'),
     });

@@ -1,4 +1,5 @@
 // The elder mode (长辈版). elder.css enlarges every screen, and hides what has the attribute `data-advanced`.
+import { inEverydayWords } from '../../../js/src/app/everyday.js';
 import { recall, remember } from '../memory.js';
 import { say } from '../text.js';
 import { type View, html, useLayoutEffect } from '../view.js';
@@ -26,20 +27,7 @@ export function ElderSwitch({ redraw }: { redraw: () => void }): View {
   </button>`;
 }
 
-const everydayWords: { [term: string]: string } = {
-  核证: '审核',
-  验真: '核对',
-  报送: '上传',
-  核算: '计算',
-  联盟成员: '参与单位',
-  核销: '领取',
-  密钥: '账户钥匙',
-  'Awaiting verification': 'Being checked',
-};
-const terms = new RegExp(Object.keys(everydayWords).join('|'), 'g');
-
 /** The text with everyday words in the elder mode. Not for texts that contain a name. */
-export const plainly = (text: string): string =>
-  text.replace(terms, (term) => (isOn && everydayWords[term]) || term);
+export const plainly = (text: string): string => (isOn ? inEverydayWords(text) : text);
 
 export const sayPlainly = (zh: string, en: string): string => plainly(say(zh, en));

@@ -1,6 +1,6 @@
 // The holder's trips by day, trips that await verification, and one trip with its arithmetic, settlement and proof.
 import type { Proof, Ride, RideDay, RideDetail } from '../../../js/src/app.js';
-import { type MonthEmissions, rideStatus, rideTexts } from '../../../js/src/service.js';
+import { type MonthEmissions, rideStatus, rideTexts, usedWh } from '../../../js/src/service.js';
 import { AnchorNote } from '../parts/anchor.js';
 import { iconFor, picture, pictureFor } from '../parts/icons.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
@@ -35,7 +35,12 @@ import { dayName, gramsText, isMeterDay, kwhText, modeName, parts, signedGrams }
 
 const clock = (ms: number): string => localTime(ms).slice(11, 16);
 
-const statusOf = (ride: Ride): string => titleOf(rideStatus(ride));
+const statusOf = (ride: Ride): string => plainly(titleOf(rideStatus(ride)));
+
+function usageOf(ride: Ride): string {
+  const wh = usedWh(ride);
+  return wh === null ? '' : say(`用电 ${kwhText(wh)}`, `${kwhText(wh)} used`);
+}
 
 function emissionRow({ title, usage, emittedGrams, savedGrams }: MonthEmissions['rows'][0]): View {
   const [emitted, saved] = [massText(emittedGrams), massText(savedGrams)];
@@ -75,9 +80,8 @@ export function Rides(shown: Shown): View {
       ? ''
       : `${decimal(Math.round(ride.metres / 100), 1, 1)} ${say('公里', 'km')}`}"
     detail=${parts(
-      ride.energy
-        ? say(`用电 ${kwhText(ride.energy.wh)}`, `${kwhText(ride.energy.wh)} used`)
-        : !isMeterDay(ride) && clock(ride.start),
+      !ride.energy && !isMeterDay(ride) && clock(ride.start),
+      usageOf(ride),
       statusOf(ride),
     )}
     end=${html`<b>${signedGrams(ride.grams)}</b>`}

@@ -14,7 +14,7 @@ import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { ConfirmationCode, forgetKey, joinRow } from './apps.js';
 import { DemoRecovery, termsText } from './demo.js';
 import { notEarning, useEarning } from './earning.js';
-import { sayPlainly } from './elder.js';
+import { plainly, sayPlainly } from './elder.js';
 import { AccountForCalls, CodeAfterLogin } from './help.js';
 import { Row, Screen, Sheet, aside, disc, go, head, point, useInterval } from './layout.js';
 import { Rebind } from './rebinding.js';
@@ -479,7 +479,7 @@ function Removed(visit: Visit & { isLoggedIn?: boolean }): View {
   const renew = (): void =>
     ask({
       title: say('重新连接？', 'Connect it again?'),
-      text: titleOf(appTexts.renewing),
+      text: plainly(titleOf(appTexts.renewing)),
       button: sayPlainly('更换密钥', 'Replace the key'),
       async act() {
         renewKey(wallet.account());
@@ -490,7 +490,7 @@ function Removed(visit: Visit & { isLoggedIn?: boolean }): View {
     });
   return html`
     <h1>${titleOf(appTexts.removed)}</h1>
-    <p class="soft">${titleOf(appTexts.comingBack)}</p>
+    <p class="soft">${plainly(titleOf(appTexts.comingBack))}</p>
     ${isLoggedIn
       ? html`<p role="status">
           ${say(

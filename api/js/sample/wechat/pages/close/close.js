@@ -1,6 +1,7 @@
 // Closes the account (注销账号), shows the waiting period, and clears the phone afterwards.
 const { appTexts } = require('tanji-kit/service');
 const { forgetKey, leaveApp } = require('../../apps');
+const { plainly } = require('../../elder');
 const { act, ask, common, commonData } = require('../../page');
 const { clearFiles } = require('../../sharing');
 const { timeOf, titleOf } = require('../../words');
@@ -47,6 +48,6 @@ Page({
   },
 
   useAnother() {
-    return act(this, async () => (await ask(titleOf(appTexts.afterClosure))) && forgetKey('/pages/welcome/welcome?step=join'));
+    return act(this, async () => (await ask(plainly(titleOf(appTexts.afterClosure)))) && forgetKey('/pages/welcome/welcome?step=join'));
   },
 });

@@ -1,6 +1,7 @@
 // Help: why a day has no points, the form for a case, and the support code. The parameter `order` opens the form for
 // that order; `provider` and `day` choose what to explain.
 const { caseTitles, textLengthMax } = require('tanji-kit/service');
+const { plainly } = require('../../elder');
 const { act, common, commonData } = require('../../page');
 const { dayOf, timeOf, titleOf, zh } = require('../../words');
 
@@ -36,7 +37,9 @@ Page({
     });
     if (!link) return;
     const explain = await service.explainDays(link);
-    if (link === this.data.link) this.setData({ outcomes: explain(this.data.day, zh ? 'zh' : 'en') });
+    if (link !== this.data.link) return;
+    const outcomes = explain(this.data.day, zh ? 'zh' : 'en');
+    this.setData({ outcomes: outcomes.map((each) => ({ ...each, title: plainly(each.title), text: plainly(each.text) })) });
   },
 
   /**

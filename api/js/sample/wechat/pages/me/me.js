@@ -1,4 +1,5 @@
 // The linked cards, and the links to the other pages.
+const { plainly } = require('../../elder');
 const { act, ask, common, commonData } = require('../../page');
 const { say, titleOf } = require('../../words');
 
@@ -28,7 +29,7 @@ Page({
     );
     const { link } = currentTarget.dataset;
     return act(this, async ({ gateway }) => {
-      if (!gateway || !(await ask(question))) return;
+      if (!gateway || !(await ask(plainly(question)))) return;
       await gateway.unlink(link).catch(async (refusal) => {
         if (refusal.code !== 'account_frozen') throw refusal;
         await gateway.unlinkByLogin(link, { login: 'wechat', code: (await wx.login()).code });

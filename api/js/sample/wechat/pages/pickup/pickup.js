@@ -1,6 +1,7 @@
 // One redemption: its pickup code with a countdown, also offline, and then its outcome. It reports success only
 // after the SDK has verified the sale's receipt.
 const { showCode } = require('../../canvas');
+const { plainly } = require('../../elder');
 const { act, ask, common, commonData } = require('../../page');
 const { pickupView } = require('../../views');
 const { countdownOf, massOf, numberOf, say } = require('../../words');
@@ -24,7 +25,7 @@ Page({
   ticker: 0,
   isUnloaded: false,
   unwatch: /** @type {(() => void) | null} */ (null),
-  data: { ...commonData, headlines, state: 'reserved', voucher: '' },
+  data: { ...commonData, headline: headlines.reserved, state: 'reserved', voucher: '' },
 
   onLoad({ redemption = '' }) {
     this.redemption = redemption;
@@ -63,7 +64,7 @@ Page({
     if (this.unwatch) return;
     this.unwatch = app.watchOrder(this.redemption, ({ state, redemption }) => {
       this.programme = redemption.programme;
-      this.setData({ state }, () => this.paint(session));
+      this.setData({ state, headline: plainly(headlines[state]) }, () => this.paint(session));
     });
   },
 

@@ -2,6 +2,7 @@
 const { appTexts } = require('tanji-kit/service');
 const { forgetKey } = require('../../apps');
 const { showCode } = require('../../canvas');
+const { plainly } = require('../../elder');
 const { act, ask, common, commonData, phoneCodeOf, refreshLater, stopFollowing, tell } = require('../../page');
 const { cosignAtBackend, forgetSession, logIn, openSession } = require('../../session');
 const { houseView } = require('../../views');
@@ -33,7 +34,6 @@ Page({
     houses: illustration,
     keepCodes: titleOf(appTexts.keepCodes),
     removed: titleOf(appTexts.removed),
-    comingBack: titleOf(appTexts.comingBack),
     policy: { digest: '', text: '' },
     needsPhone: false,
     canRecover: false,
@@ -51,6 +51,7 @@ Page({
 
   /** @param {Session} session */
   async load(session) {
+    this.setData({ comingBack: plainly(titleOf(appTexts.comingBack)) });
     const { wallet, gateway, ticket } = session;
     this.setData({ hasGateway: Boolean(gateway) });
     if (!wallet.account() && /start|rebinding/.test(this.data.step) && wx.getStorageSync('rebinding')) await this.findAccount(session);
@@ -92,7 +93,7 @@ Page({
 
   renewKey() {
     return act(this, async ({ wallet }) => {
-      if (!(await ask(titleOf(appTexts.renewing))) || (await isGranted(wallet.home()))) return;
+      if (!(await ask(plainly(titleOf(appTexts.renewing)))) || (await isGranted(wallet.home()))) return;
       stopFollowing();
       forgetSession();
       await (await openSession()).wallet.join(wallet.account());
@@ -110,7 +111,7 @@ Page({
   startAgain(url) {
     const question = say('本机的密钥和数据将被删除。确定吗？', 'This deletes the key and the data on this phone. Continue?');
     return act(this, async ({ wallet }) => {
-      if (!(await ask(question)) || (await isGranted(wallet.home()))) return;
+      if (!(await ask(plainly(question))) || (await isGranted(wallet.home()))) return;
       await forgetKey(url);
     });
   },

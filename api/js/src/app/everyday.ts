@@ -1,0 +1,16 @@
+// The elder mode (长辈版) of both wallets replaces technical terms.
+const everydayWords: { [term: string]: string } = {
+  核证: '审核',
+  验真: '核对',
+  报送: '上传',
+  核算: '计算',
+  联盟成员: '参与单位',
+  核销: '领取',
+  密钥: '账户钥匙',
+  'Awaiting verification': 'Being checked',
+};
+const terms = new RegExp(Object.keys(everydayWords).join('|'), 'g');
+
+/** Not for texts that contain a name. */
+export const inEverydayWords = (text: string): string =>
+  text.replace(terms, (term) => everydayWords[term] || term);
