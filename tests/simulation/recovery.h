@@ -20,8 +20,9 @@ public:
 
     enum class Excuse : std::uint8_t {
         none,
-        lost,      // data that a majority acknowledged is missing
-        strangers  // the nodes that could continue joined while the others were offline
+        lost,        // data that a majority acknowledged is missing
+        time_ahead,  // only lost voters could confirm the time of a block
+        strangers    // the nodes that could continue joined while the others were offline
     };
     // Ends the faults. Returns a reason if nothing can be required of the core.
     Excuse mend();
@@ -36,6 +37,7 @@ public:
 private:
     std::set<NodeId> draw_core(Draw& draw, bool all);
     bool can_elect(const std::set<NodeId>& core, bool among_strangers);
+    bool awaits_absent_voter(const std::set<NodeId>& core);
     bool has_all(NodeId node);
     consensus::Position claim_of(NodeId node);
     consensus::Position last_of(NodeId node);

@@ -228,6 +228,7 @@ private:
         counts["convictions"] += judge_.convictions();
         counts["early commits"] += judge_.early_commits();
         counts["liveness excused"] += excuse_ == Recovery::Excuse::lost ? 1U : 0U;
+        counts["liveness excused: time"] += excuse_ == Recovery::Excuse::time_ahead ? 1U : 0U;
         counts["liveness excused: strangers"] += excuse_ == Recovery::Excuse::strangers ? 1U : 0U;
         for (const auto& each : members_) {
             counts["snapshots installed"] += each->installed();
