@@ -56,6 +56,7 @@ TEST(TimeColumn, OneTimeInManyPrintsIsOneTime) {
              "4 Jun 2026 13:51:00",
              "04-Jun-2026 13:51",
              "June 4, 2026 1:51 PM",
+             "June 4, 2026 | 13:51",
              "Thu, 4 June 2026, 01:51 pm",
              "4/6/2026 1:51 p. m.",
              "jeu. 4 juin 2026 à 13h51",

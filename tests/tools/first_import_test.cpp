@@ -4,7 +4,10 @@
 #include "tests/tools/fake_node.h"
 #include "tests/tools/terminal.h"
 #include "tools/cmd/tanji/import/import_options.h"
+#include "tools/cmd/tanji/import/methodology_choice.h"
 #include "tools/cmd/tanji/import/secrets.h"
+
+#include <filesystem>
 
 #include <gmock/gmock.h>
 
@@ -88,6 +91,71 @@ TEST_F(FirstImportTest, AnAnswerThatGivesNoMapIsAskedAgain) {
     EXPECT_EQ(message, "nothing was sent");
     EXPECT_THAT(err.str(), HasSubstr("That does not fit here"));
     EXPECT_THAT(read(path("june.map.toml")), HasSubstr("account = \"用户\""));
+}
+
+std::string rides_on(const std::vector<std::string>& days) {
+    std::string table = june.substr(0, june.find('\n') + 1);
+    int number = 77'000;
+    for (const std::string& day : days) {
+        table += fmt::format("u1,{0},2026-{1} 08:00,2026-{1} 08:20,2.4\n", ++number, day);
+    }
+    return table;
+}
+
+TEST_F(FirstImportTest, DatesWhoseDayAndMonthWereSwappedAreAskedAbout) {
+    // From 27 February to 4 March.
+    const std::string rides = rides_on({"02-27", "02-28", "01-03", "02-03", "03-03", "04-03"});
+    const Terminal terminal("1\nSZBIKE\nswapped\n\nn\n");
+    EXPECT_EQ(import("june.csv", rides), Exit::usage);
+    EXPECT_EQ(message, "nothing was sent");
+    EXPECT_THAT(err.str(), HasSubstr("the dates jump by months"));
+    EXPECT_THAT(read(path("june.map.toml")), HasSubstr("dates = \"swapped\""));
+    EXPECT_THAT(out.str(), HasSubstr("2026-03-01"));
+}
+
+TEST_F(FirstImportTest, MonthlyAndOrdinaryDatesAreNotAskedAbout) {
+    for (const std::string& rides :
+         {rides_on({"01-01", "02-01", "03-01", "04-01"}),
+          rides_on({"01-31", "02-28", "03-31", "04-30"}),
+          rides_on({"02-27", "02-28", "03-01", "03-02", "03-03", "03-04"})}) {
+        const Terminal terminal("1\nSZBIKE\n\nn\n");
+        EXPECT_EQ(import("june.csv", rides), Exit::usage);
+        EXPECT_EQ(message, "nothing was sent");
+        EXPECT_THAT(err.str(), Not(HasSubstr("swapped"))) << rides;
+        EXPECT_TRUE(std::filesystem::remove(path("june.map.toml")));
+    }
+}
+
+TEST_F(FirstImportTest, TheDigitsOfADurationAreNoNumberOfAList) {
+    const std::string rides =
+        "用户,订单号,骑行开始时间,骑行时长,里程(公里)\n"
+        "u1,77001,2026-06-04 08:00,12:30,2.4\n"
+        "u2,77002,2026-06-04 08:10,14:05,3.4\n";
+    const Terminal terminal("1\nSZBIKE\na\n4\n1\n6\n\nn\n");  // column 4; 1 digit, then 6
+    EXPECT_EQ(import("june.csv", rides), Exit::usage);
+    EXPECT_EQ(message, "nothing was sent");
+    EXPECT_THAT(err.str(), HasSubstr("That does not fit here"));
+    EXPECT_THAT(read(path("june.map.toml")), HasSubstr("\"骑行时长\" = 6"));
+}
+
+TEST_F(FirstImportTest, AUnitOfLengthIsNoElectricityMeter) {
+    const auto kind_with = [&](const std::string& heading) {
+        const std::string file = write("a.csv", "Date," + heading + "\n2026-06-04,3\n");
+        const ActivityKind* const kind = guess_activity(profile_file(file, "").columns, "a.csv");
+        return kind == nullptr ? "" : std::string(kind->name);
+    };
+    EXPECT_EQ(kind_with("Meter"), "meter");
+    EXPECT_NE(kind_with("pace (/meter)"), "meter");
+    EXPECT_NE(kind_with("distance_meters"), "meter");
+}
+
+TEST_F(FirstImportTest, TheNameOfAFileAloneChoosesNoMethodology) {
+    const auto is_certain_with = [&](const std::string& heading) {
+        const std::string file = write("usage.csv", "Date," + heading + "\n2026-06-04,3\n");
+        return certain_activity(profile_file(file, "").columns, file) != nullptr;
+    };
+    EXPECT_TRUE(is_certain_with("Reading"));
+    EXPECT_FALSE(is_certain_with("Fare"));
 }
 
 TEST_F(FirstImportTest, AWrongRegionGetsAReasonAndACityHasAName) {

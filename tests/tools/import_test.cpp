@@ -255,6 +255,16 @@ TEST_F(RecordTest, ARideThatHasNotEndedIsRejectedAlone) {
     EXPECT_TRUE(std::holds_alternative<ImportedRecord>(RecordMaker(rules).make(row, 0)));
 }
 
+TEST_F(RecordTest, ARideBeforeItsMethodologyIsToldTheFirstDay) {
+    row.start = midnight + 60;
+    ledger::Methodology later = methodology;
+    later.valid_from = Date{.year = 2017, .month = 1, .day = 2};
+    rules.methodology = &later;
+    const auto early = std::get<RejectedRow>(RecordMaker(rules).make(row, 0));
+    EXPECT_EQ(early.reason, "methodology_not_valid");
+    EXPECT_EQ(early.detail.english, later.ref + " holds only from 2017-01-02 on");
+}
+
 TEST_F(RecordTest, ASaltIsDerivedOnlyWhereRecordsAreNeverErased) {
     row.start = midnight + 60;
     rules.ledger_rules = 2;

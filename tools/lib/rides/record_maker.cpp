@@ -159,7 +159,13 @@ std::variant<ImportedRecord, RejectedRow> RecordMaker::make(
         );
     }
     if (!methodology.is_valid_on(civil_from_day(first_day)) || !methodology.is_valid_on(counted)) {
-        return reject("methodology_not_valid", tr("{} does not hold on that day", methodology.ref));
+        const auto& from = methodology.valid_from;
+        return reject(
+            "methodology_not_valid",
+            from && civil_from_day(first_day) < *from
+                ? tr("{} holds only from {} on", methodology.ref, to_text(*from))
+                : tr("{} does not hold on that day", methodology.ref)
+        );
     }
     const std::string* key = rules_.event_key(counted.year, record.end);
     if (key == nullptr) {

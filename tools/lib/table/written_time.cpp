@@ -422,7 +422,7 @@ std::expected<ParsedTime, std::string_view> parse_normalized(std::string_view te
     if (in.done()) {
         return std::unexpected(no_clock);
     }
-    if (!in.blanks(" ,") && in.sign("Tt") == '\0') {
+    if (!in.blanks(" ,|") && in.sign("Tt") == '\0') {
         return std::unexpected(no_time);
     }
     if (!read_clock(in, time)) {

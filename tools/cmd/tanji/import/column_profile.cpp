@@ -82,6 +82,35 @@ void list_statuses(TableProfile& seen) {
     }
 }
 
+// A spreadsheet that expects the month first turns 01/03/2026 into 2026-01-03, but 28/02/2026 into
+// the right date. Neighbouring rows then jump by months, and lie close together once that is
+// undone. Without a day after the 12th, monthly statements would look the same.
+bool has_swapped_dates(const table::Table& table, std::size_t column) {
+    constexpr int rows_read_max = 50'000;
+    constexpr Day closer_by = 3;
+    std::optional<std::pair<Day, Day>> previous;  // as written, and swapped
+    Day written_path = 0;
+    Day swapped_path = 0;
+    bool has_late_day = false;
+    const table::RowsPtr rows = table.rows();
+    table::Row row;
+    for (int read = 0; read < rows_read_max && rows->next(row); ++read) {
+        const auto time = table::parse_time_cell(row.read_error.empty() ? row.cells[column] : "");
+        if (!time || time->form != table::ParsedTime::Form::year_first) {
+            continue;
+        }
+        const auto [year, month, day] = time->date;
+        has_late_day = has_late_day || day > 12;
+        const Day written = day_from_civil({year, month, day});
+        const Day swapped = day > 12 ? written : day_from_civil({year, day, month});
+        const auto before = previous.value_or(std::pair(written, swapped));
+        written_path += std::abs(written - before.first);
+        swapped_path += std::abs(swapped - before.second);
+        previous = {written, swapped};
+    }
+    return has_late_day && closer_by * swapped_path < written_path;
+}
+
 // The columns that look right and have one of the words in their names, in the order of the words.
 template <typename Fits>
 std::vector<const ColumnProfile*> find_like(
@@ -234,6 +263,11 @@ TableProfile profile_file(const std::string& file, const std::string& encoding) 
             }
         }
         list_statuses(seen);
+        for (std::size_t index = 0; index < seen.columns.size(); ++index) {
+            ColumnProfile& column = seen.columns[index];
+            column.seems_swapped =
+                (column.is_time() || column.is_date()) && has_swapped_dates(seen.table, index);
+        }
     });
     return seen;
 }

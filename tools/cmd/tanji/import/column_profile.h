@@ -34,6 +34,7 @@ struct ColumnProfile {
     int unix_times = 0;
     int rises = 0;  // numbers above that of the row before
     int falls = 0;
+    bool seems_swapped = false;               // day and month, in dates such as 2026-01-03
     std::optional<std::int64_t> number = {};  // of the last row, in thousandths
     std::size_t digits =
         0;  // the sheet shows its numbers with zeros in front, up to so many digits

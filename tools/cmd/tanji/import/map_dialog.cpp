@@ -230,6 +230,9 @@ private:
             whole && !answer.empty() && !(line.is_filter() && parse_amount(answer))) {
             return std::vector{names[*whole]};
         }
+        if (line.section == "digits") {
+            return std::nullopt;  // their list has no numbers of its own
+        }
         std::vector<std::string> chosen;
         for (std::size_t at = 0; at < answer.size();) {
             const std::size_t end = std::min(answer.find_first_of(" ,+", at), answer.size());

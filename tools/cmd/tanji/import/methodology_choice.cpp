@@ -79,13 +79,24 @@ bool says(const std::string& text, std::string_view word) {
     return false;
 }
 
+// `pace (/meter)` and `distance_meters` name a unit, and no electricity meter.
+bool is_unit_of_length(const std::string& heading, std::string_view word) {
+    constexpr auto units = std::to_array<std::string_view>(
+        {"meters", "/meter", "(meter)", "[meter]", "per meter", "in meter", "distance"}
+    );
+    return word == "meter" && std::ranges::any_of(units, [&](std::string_view unit) {
+               return heading.contains(unit);
+           });
+}
+
 int score(const ActivityKind& kind, const ColumnProfiles& columns, const std::string& file) {
     int sum = 0;
     for (const auto& [word, key] : table::words(kind.plural)) {
         bool in_name = says(file, word);
         bool in_cell = false;
         for (const ColumnProfile& column : columns) {
-            in_name = in_name || says(table::folded(column.name), word);
+            const std::string heading = table::folded(column.name);
+            in_name = in_name || (says(heading, word) && !is_unit_of_length(heading, word));
             std::size_t left = column.is_number() || column.is_unique() ? 0 : values_read;
             for (auto value = column.values.begin(); value != column.values.end() && left > 0;
                  ++value, --left) {
@@ -174,9 +185,12 @@ const ActivityKind* certain_activity(const ColumnProfiles& columns, std::string_
     };
     const bool generates = names_generation(name) ||
                            std::ranges::any_of(columns, names_generation, &ColumnProfile::name);
-    return !generates && std::ranges::count_if(activity_kinds, is_likely) == 1
-               ? guess_activity(columns, file)
-               : nullptr;
+    if (generates || std::ranges::count_if(activity_kinds, is_likely) != 1) {
+        return nullptr;
+    }
+    // The file's name alone decides nothing: `transit_usage.csv` has no readings of a meter.
+    const ActivityKind* const kind = guess_activity(columns, file);
+    return score(*kind, columns, "") > 0 ? kind : nullptr;
 }
 
 KnownMethodologies known_methodologies(Remote& remote) {

@@ -24,7 +24,8 @@ struct ActivityKind {
 
 // The kind of which the file has most words. Null if none stands out.
 const ActivityKind* guess_activity(const ColumnProfiles& columns, std::string_view file);
-// The same, but null if another kind is also likely, or if the file names generated power.
+// The same, but null if another kind is also likely, if only the name of the file suggests the
+// kind, or if the file names generated power.
 const ActivityKind* certain_activity(const ColumnProfiles& columns, std::string_view file);
 
 // The methodologies that a file could count with.

@@ -555,6 +555,11 @@ private:
         // With four-digit years, an import settles the order from all rows, or asks itself.
         if (const Texts orders = open_date_orders(date); orders.size() > (asks_ ? 0U : 2U)) {
             add_choice("", "dates", {}, orders);
+        } else if (asks_ && date.seems_swapped) {
+            add_choice("", "dates", {}, {"year-first", "swapped"}).about = tr(
+                "the dates jump by months from row to row: swapped if a spreadsheet has exchanged "
+                "day and month, year-first if they are right"
+            );
         }
         if (names.size() == 2 && heading_has(date, "operating day")) {
             add("", "day_starts", {}, true);
