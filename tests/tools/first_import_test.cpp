@@ -158,6 +158,12 @@ TEST_F(FirstImportTest, TheNameOfAFileAloneChoosesNoMethodology) {
     EXPECT_FALSE(is_certain_with("Fare"));
 }
 
+TEST_F(FirstImportTest, AHeaderCanHaveSeveralUnnamedColumns) {
+    const std::string file =
+        write("a.csv", "card;start;end;;;kwh\n7;2026-06-04 08:00;2026-06-04 09:00;1;2;3,5\n");
+    EXPECT_EQ(profile_file(file, "").columns.back().name, "kwh");
+}
+
 TEST_F(FirstImportTest, AWrongRegionGetsAReasonAndACityHasAName) {
     const Terminal terminal("2\nAtlantis\nGB\n北京\nBJBIKE\n\nn\n");
     EXPECT_EQ(import("june.csv", june), Exit::usage);

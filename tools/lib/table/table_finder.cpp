@@ -62,7 +62,11 @@ bool looks_like_header(const std::vector<std::string>& names) {
     const auto is_time = [&](const std::string& name) {
         return !is_name(name) && name.contains(':') && name.contains(' ');
     };
-    return names.size() > 1 && std::ranges::count_if(names, is_name) >= std::ssize(names) - 1 &&
+    const auto named = std::ranges::count_if(names, is_name);
+    // Columns in between can be unnamed. Empty cells at the end are the padding of a title.
+    const bool has_unnamed = named * 2 > std::ssize(names) && !names.back().empty() &&
+                             named + std::ranges::count(names, "") == std::ssize(names);
+    return names.size() > 1 && (named >= std::ssize(names) - 1 || has_unnamed) &&
            std::ranges::none_of(names, is_time);
 }
 
