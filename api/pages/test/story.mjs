@@ -113,8 +113,11 @@ async function lookAt(window, hash, withAxe) {
   for (const { id, nodes } of violations) {
     complaints.push(`${hash}: axe: ${id}: ${nodes[0].html.slice(0, 160)}`);
   }
-  return marked(window, 'checked');
+  return ticked(window);
 }
+
+/** Without a checkpoint's age, which grows during the story. */
+const ticked = async (window) => (await marked(window, 'checked')).map((text) => text.replace(/ ?\([^(]* ago\)$/, ''));
 
 /** Reads every page once. Returns what each of them marks as checked. */
 async function readAll(browser, url, pages, options) {
@@ -144,7 +147,7 @@ async function believe(browser, proxy, hash, truth, what) {
   await window.page.goto(`${proxy.url}/${hash}`);
   await settled(window).catch((error) => complaints.push(`${what}: ${error.message}`));
   const claims = truth.get(hash);
-  for (const text of await marked(window, 'checked')) {
+  for (const text of await ticked(window)) {
     must(claims.has(text) || isOfBicycle(text), `${what}: ${hash} has a tick at: ${text}`);
   }
   const failed = await failures(window);
