@@ -135,10 +135,13 @@ std::string_view name_of_change(AccountGuard::Change change) {
 void write_account_keys(JsonWriter& out, const ledger::View& view, std::string_view account) {
     const TimeMs now = view.head().time;
     const AccountGuard guard = find_guard(view, account).value_or(AccountGuard{});
-    const bool frozen = guard.is_frozen(now);
+    const bool frozen = now < guard.usable_from();
     out.member("state", guard.is_closed(now) ? "closed" : frozen ? "frozen" : "open");
     write_keys(out, view, account);
-    write_time_or_null(out, "frozen_until", frozen ? guard.frozen_until : 0);
+    write_time_or_null(out, "frozen_until", frozen ? guard.usable_from() : 0);
+    if (guard.is_suspended(now)) {
+        write_time(out, "suspended_until", guard.suspended_until);
+    }
     write_time_or_null(out, "closed_at", guard.closed_at);
     write_change(out, guard, now);
 }
@@ -156,8 +159,8 @@ void write_account_warnings(JsonWriter& out, const ledger::View& view, std::stri
     if (guard.is_closed(now)) {
         write_warning(out, "closed", 0);
     } else {
-        if (guard.is_frozen(now)) {
-            write_warning(out, "frozen", guard.frozen_until);
+        if (now < guard.usable_from()) {
+            write_warning(out, "frozen", guard.usable_from());
         }
         if (guard.has_change(now)) {
             write_warning(out, name_of_change(guard.change), guard.change_at);

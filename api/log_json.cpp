@@ -1,6 +1,7 @@
 #include "api/log_json.h"
 
 #include "api/json.h"
+#include "api/withholding.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/carbon/parties/account.h"
@@ -68,9 +69,10 @@ std::string leaf_json(const ledger::View& view, LeafIndex leaf, const std::strin
     JsonWriter out;
     const auto value = parse_json(text);
     const auto block = value ? value->find("block") : nullptr;
+    const CurrentOrder* order = order_masking(view, leaf);
     out.open_object()
         .member("leaf_index", leaf)
-        .member("hash", sha256(ByteView("\0", 1), text).hex())
+        .member("hash", (order != nullptr ? order->terms.subject : ledger::leaf_hash(text)).hex())
         .member("text", text)
         .name("value")
         .raw(value ? to_canonical_text(*value) : "null");
@@ -80,6 +82,9 @@ std::string leaf_json(const ledger::View& view, LeafIndex leaf, const std::strin
         out.member("index", *block->integer()).member("hash", row->hash.hex());
         write_time(out, "time", row->time);
     });
+    if (order != nullptr) {
+        out.member("withheld_by", order->index);
+    }
     return out.close_object().take();
 }
 

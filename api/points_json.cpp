@@ -276,7 +276,12 @@ bool is_open(const ledger::View& view, const ledger::Offer& offer) {
            !is_suspended(view, offer.merchant);
 }
 
-std::string offer_json(const ledger::View& view, std::string_view id, const ledger::Offer& offer) {
+std::string offer_json(
+    const ledger::View& view,
+    std::string_view id,
+    const ledger::Offer& offer,
+    std::optional<TimeMs> withheld_until
+) {
     const ledger::OfferTerms& terms = offer.terms;
     JsonWriter out;
     out.open_object()
@@ -300,6 +305,9 @@ std::string offer_json(const ledger::View& view, std::string_view id, const ledg
     write_stock(out, offer);
     out.member("leaf_index", offer.leaf);
     write_time(out, "time", offer.time);
+    if (withheld_until) {
+        write_time(out, "withheld_until", *withheld_until);
+    }
     return out.close_object().take();
 }
 

@@ -50,7 +50,12 @@ std::string_view release_of(const ledger::View& view, const RedemptionSteps& ste
 
 // Whether the offer can be redeemed at ledger time `now`.
 bool is_open(const ledger::View& view, const ledger::Offer& offer);
-std::string offer_json(const ledger::View& view, std::string_view id, const ledger::Offer& offer);
+std::string offer_json(
+    const ledger::View& view,
+    std::string_view id,
+    const ledger::Offer& offer,
+    std::optional<TimeMs> withheld_until = {}
+);
 
 // The reader of a redemption decides what the answer contains. The holder also sees the account.
 // The point of sale (`counter`) sees what it has to hand over. Accounting (`books`) gets amounts

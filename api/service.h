@@ -204,7 +204,8 @@ public:
     };
     using Opened = std::function<void(Result<std::shared_ptr<const ledger::View>>)>;
     virtual void latest(Recent wanted, Opened done) = 0;
-    // The newest state on this node. It may be behind the leader's.
+    // The newest state on this node. It may be behind the leader's. Like that of latest(), it masks
+    // what is withheld (withholding.h).
     virtual std::shared_ptr<const ledger::View> local() = 0;
     // What lies behind the history horizon. Null if this node has no archive.
     virtual Archive* archive() { return nullptr; }

@@ -10,6 +10,7 @@
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
 #include "api/routes/receipts.h"
+#include "api/withholding.h"
 #include "ledger/base/json.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
@@ -208,6 +209,7 @@ Response compact_reply(
 Response show_certificate(Context& context, const Request& request, const ledger::View& view) {
     const FoundRetirement found = find_retirement(request, view);
     const ledger::Retirement& retirement = found.retirement;
+    or_refuse(check_not_withheld(view, retirement.leaf));
     if (retirement.leaf >= certified_size(view)) {
         throw Refused(
             refuse(ErrorCode::not_certified, "leaf {} is not certified yet", retirement.leaf)

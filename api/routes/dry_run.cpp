@@ -80,8 +80,9 @@ private:
             return member &&
                    member->grant(ledger::Role::registrar, {}, view_.head().time) != nullptr;
         };
-        const bool takes_registrar =
-            type_ == "account.settle" || type_ == "account.thaw" || type_ == "account.vouch";
+        const bool takes_registrar = type_ == "account.settle" || type_ == "account.thaw" ||
+                                     type_ == "account.vouch" ||
+                                     (type_ == "account.freeze" && body_.find("until") != nullptr);
         return is_signed_for(account) || (row && is_signed_for(custodian_of(view_, *row))) ||
                (takes_registrar && std::ranges::any_of(signers_, is_registrar)) ||
                may_read_account(request_, view_, account, "account");

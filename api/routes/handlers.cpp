@@ -6,6 +6,7 @@
 #include "api/routes/money.h"
 #include "api/routes/notices.h"
 #include "api/routes/report.h"
+#include "api/withholding.h"
 #include "ledger/base/crypto.h"
 #include "ledger/erasure/erased_history.h"
 #include "ledger/state/execution/parsed_command.h"
@@ -34,11 +35,13 @@ void answer(
         }
         request->shown.clear();  // the second run notes it again
         archive->restore(
-            view,
+            ViewPtr(view, &unmasked(*view)),
             needs->wanted,
-            [request, respond, read](const Result<ViewPtr>& restored) {
+            [request, respond, read, view](const Result<ViewPtr>& restored) {
                 if (restored) {
-                    respond.resume([=] { answer(nullptr, request, respond, read, *restored); });
+                    respond.resume([=] {
+                        answer(nullptr, request, respond, read, masked_like(*view, *restored));
+                    });
                 } else {
                     respond(problem(restored.error(), *request));
                 }

@@ -98,6 +98,7 @@ Object or_404(std::optional<Object> object, fmt::format_string<Args...> message,
 
 struct ApiSettings {
     bool public_cluster = true;
+    bool withholds = false;
     std::string public_url;  // the start of links in certificates; empty: links are paths only
     // The gateways that the pages may call: a role, and a URL or a path on this node's host.
     std::vector<std::pair<std::string_view, std::string>> gateways;

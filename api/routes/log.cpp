@@ -8,8 +8,10 @@
 #include "api/log_json.h"
 #include "api/routes/archived.h"
 #include "api/routes/handlers.h"
+#include "api/routes/read_access.h"
 #include "api/routes/receipts.h"
 #include "api/service.h"
+#include "api/withholding.h"
 #include "ledger/anchor/anchor.h"
 #include "ledger/log/merkle.h"
 #include "ledger/log/witness.h"
@@ -103,16 +105,71 @@ Response tip(Context& context, const Request&, const ledger::View& view) {
     return checkpoint_reply(context.service.sign_checkpoint(view, view.head().size));
 }
 
-Bytes tile_bytes(const ledger::View& view, const ledger::Tile& wanted) {
-    if (wanted.level < 0 && wanted.width <= ledger::tile_width(0, wanted.n, view.head().size)) {
-        const LeafIndex first = wanted.n * ledger::tile_entries;
-        require_leaves(view, first, first + wanted.width);
+// The registrars order withholding, and the verifiers check that it hides nothing else.
+Status authorize_original(const Request& request, const ledger::View& view, std::string_view what) {
+    TRY_ASSIGN(const MemberReader reader, authorize_member(request, view));
+    TRY(check_active(view, reader.member));
+    const auto member = find_member(view, reader.member);
+    const auto has = [&](ledger::Role role) {
+        return member && member->grant(role, {}, view.head().time) != nullptr;
+    };
+    if (!has(ledger::Role::registrar) && !has(ledger::Role::verifier)) {
+        return refuse(ErrorCode::forbidden, "only registrars and verifiers read withheld entries");
     }
-    return wanted.level < 0 ? or_refuse(view.entry_bundle(wanted.n, wanted.width, wanted.level))
-                            : or_404(
-                                  view.tile(wanted.level, wanted.n, wanted.width),
-                                  "the tree does not have this tile yet"
-                              );
+    log_read(request, reader, what);
+    return {};
+}
+
+// Refuses with `withheld` if an entry of the bundle is masked. Throws unless the view has them all.
+Status check_bundle_shown(const ledger::View& view, const ledger::Tile& bundle) {
+    if (bundle.width > ledger::tile_width(0, bundle.n, view.head().size)) {
+        throw Refused(refuse(ErrorCode::not_found, "the tree does not have this tile yet"));
+    }
+    const LeafIndex first = bundle.n * ledger::tile_entries;
+    require_leaves(view, first, first + bundle.width);
+    for (LeafIndex leaf = first; leaf < first + bundle.width; ++leaf) {
+        TRY(check_not_withheld(view, leaf));
+    }
+    return {};
+}
+
+Bytes masked_bundle(const ledger::View& view, const ledger::Tile& wanted) {
+    Bytes bundle;
+    const LeafIndex first = wanted.n * ledger::tile_entries;
+    for (LeafIndex leaf = first; leaf < first + wanted.width; ++leaf) {
+        const CurrentOrder* order = order_masking(view, leaf);
+        const LeafIndex index = order != nullptr ? order->index : 0;
+        const std::string text = view.leaf_text(leaf).value_or("");
+        const std::string its_order = index != 0 ? view.leaf_text(index).value_or("") : "";
+        ledger::append_bundled(bundle, {.text = text, .order_index = index, .order = its_order});
+    }
+    return bundle;
+}
+
+Response bundle_reply(
+    const Request& request, const ledger::View& view, const ledger::Tile& wanted
+) {
+    const auto reply = [&](Bytes bytes) {
+        return static_reply(request, view, std::move(bytes), {}, "application/octet-stream");
+    };
+    Status shown = check_bundle_shown(view, wanted);
+    if (wanted.level == ledger::masked_entries_level) {
+        if (shown) {
+            throw Refused(refuse(ErrorCode::not_found, "no entry of this bundle is withheld"));
+        }
+        return reply(masked_bundle(view, wanted));
+    }
+    if (shown) {
+        return reply(or_refuse(view.entry_bundle(wanted.n, wanted.width, wanted.level)));
+    }
+    if (!authorize_original(request, view, ledger::tile_path(wanted))) {
+        or_refuse(std::move(shown));
+    }
+    Response original = json_reply(
+        view, or_refuse(unmasked(view).entry_bundle(wanted.n, wanted.width, wanted.level))
+    );
+    original.content_type = "application/octet-stream";
+    return original;
 }
 
 Response tile(const Request& request, const ledger::View& view) {
@@ -120,10 +177,14 @@ Response tile(const Request& request, const ledger::View& view) {
         ledger::parse_tile_path("tile/" + request.path_param("tile")),
         "this is not the path of a tile"
     );
-    Response reply =
-        static_reply(request, view, tile_bytes(view, wanted), {}, "application/octet-stream");
-    const bool has_text = wanted.level < 0;  // hashes do not get smaller
-    return has_text ? compressed(request, std::move(reply)) : reply;
+    if (wanted.level < 0) {
+        return compressed(request, bundle_reply(request, view, wanted));
+    }
+    // Hashes do not get smaller by compression.
+    Bytes hashes = or_404(
+        view.tile(wanted.level, wanted.n, wanted.width), "the tree does not have this tile yet"
+    );
+    return static_reply(request, view, std::move(hashes), {}, "application/octet-stream");
 }
 
 Response policy(const Request& request, const ledger::View& view) {
@@ -205,6 +266,12 @@ Response leaf_receipt(Context& context, const Request& request, const ledger::Vi
     }
     add_allowed_parts(receipt, *context.pieces, request, view);
     return compressed(request, json_reply(view, to_text(receipt)));
+}
+
+Response leaf_original(Context& context, const Request& request, const ledger::View& view) {
+    const LeafIndex leaf = path_number(request, "n");
+    or_refuse(authorize_original(request, view, fmt::format("leaf {}", leaf)));
+    return leaf_receipt(context, request, unmasked(view));
 }
 
 Response list_leaves(const Request& request, const ledger::View& view) {
@@ -398,6 +465,8 @@ void add_log_routes(Router& router, Context& context) {
 
     routes.fixed("getLeaf", "/v1/leaves/{n}", show_leaf);
     routes.show("leafReceipt", "/v1/leaves/{n}/receipt", {"size"}, bound(context, leaf_receipt));
+    Routes(router, context, Access::holder)
+        .show("leafOriginal", "/v1/leaves/{n}/original", {"size"}, bound(context, leaf_original));
     routes.list("listLeaves", "/v1/leaves", {"from"}, list_leaves);
     routes.fixed("getBlock", "/v1/blocks/{index}", bound(context, show_block));
     routes.list("listBlocks", "/v1/blocks", {}, bound(context, list_blocks));

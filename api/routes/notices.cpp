@@ -226,6 +226,9 @@ std::string_view news_of(std::string_view type, const JsonValue& body) {
         const bool adds = added != nullptr && added->array() != nullptr && !added->array()->empty();
         return adds ? "added" : "removal";
     }
+    if (const JsonValue* until = body.find("until"); until != nullptr && until->is_null()) {
+        return {};  // a lifted suspension, after which a freeze may go on
+    }
     constexpr auto others = std::to_array<std::pair<std::string_view, std::string_view>>({
         {"account.close", "closing"},
         {"account.erase", "erased"},

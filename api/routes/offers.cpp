@@ -8,6 +8,7 @@
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
 #include "api/routes/sales.h"
+#include "api/withholding.h"
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/member.h"
@@ -23,23 +24,37 @@
 namespace tanji::api {
 namespace {
 
-Response list_offers(const Request& request, const ledger::View& view) {
+// Gateways hide the details that a shop has signed for the offer up to this time.
+std::optional<TimeMs> details_withheld_until(
+    const Context& context, const ledger::View& view, const std::string& id
+) {
+    return context.settings.withholds && is_suspended(view, ledger::merchant_of(id))
+               ? time_ms_max
+               : offer_withheld_at(view, id);
+}
+
+Response list_offers(Context& context, const Request& request, const ledger::View& view) {
     Page page(request, view);
+    const bool only_withheld = flag_parameter(request, "withheld").value_or(false);
+    const auto withheld_until = [&](const std::string& id) {
+        return only_withheld ? details_withheld_until(context, view, id) : std::nullopt;
+    };
     const auto open = flag_parameter(request, "open");
     // An offer's ID begins with its merchant. Later merchants' offers only end the scan.
     const std::string* merchant = request.parameter("merchant");
     const std::string prefix = merchant != nullptr ? *merchant + "." : "";
     const auto wanted = [&](const std::string& id, const ledger::Offer& offer) {
-        return !id.starts_with(prefix) || (admits(request, "programme", offer.programme) &&
-                                           (!open || *open == is_open(view, offer)));
+        return !id.starts_with(prefix) ||
+               (admits(request, "programme", offer.programme) &&
+                (!open || *open == is_open(view, offer)) && (!only_withheld || withheld_until(id)));
     };
     const Bytes& after = std::max(page.after(), prefix);
     for (const auto& [id, offer] : find_offers(view, after, page.limit(), wanted)) {
         if (id.starts_with(prefix)) {
-            page.add(offer_json(view, id, offer), id);
+            page.add(offer_json(view, id, offer, withheld_until(id)), id);
         }
     }
-    return compressed(request, page.reply(open ? Walk::changing : Walk::stable));
+    return compressed(request, page.reply(open || only_withheld ? Walk::changing : Walk::stable));
 }
 
 Response show_offer(const Request& request, const ledger::View& view) {
@@ -346,7 +361,12 @@ Response list_voucher_requests(const Request& request, const ledger::View& view)
 
 void add_offer_routes(Router& router, Context& context) {
     Routes routes(router, context);
-    routes.list("listOffers", "/v1/offers", {"merchant", "programme", "open"}, list_offers);
+    routes.list(
+        "listOffers",
+        "/v1/offers",
+        {"merchant", "programme", "open", "withheld"},
+        bound(context, list_offers)
+    );
     routes.show("getOffer", "/v1/offers/{offer}", {}, show_offer);
 }
 

@@ -3,6 +3,7 @@
 #include "api/http/conditions.h"
 #include "api/log_json.h"
 #include "api/routes/handlers.h"
+#include "api/withholding.h"
 #include "ledger/anchor/anchor.h"
 #include "ledger/anchor/chain_reference.h"
 #include "ledger/governance/successor.h"
@@ -320,6 +321,7 @@ ledger::Receipt make_receipt(
 Result<ledger::Receipt> requested_receipt(
     Service& service, const Request& request, const ledger::View& view, LeafIndex leaf
 ) {
+    TRY(check_not_withheld(view, leaf));
     TRY_ASSIGN(auto size, integer_parameter(request, "size", 1, ledger::tree_size_max));
     return size ? make_receipt_at(service, view, leaf, *size) : make_receipt(service, view, leaf);
 }
@@ -493,6 +495,7 @@ void add_allowed_parts(
 }
 
 Response code_reply(const Request& request, const ledger::View& view, LeafIndex leaf) {
+    or_refuse(check_not_withheld(view, leaf));
     if (leaf >= certified_size(view)) {
         throw Refused(refuse(ErrorCode::not_certified, "leaf {} is not certified yet", leaf));
     }

@@ -26,8 +26,8 @@ ledger::Receipt make_receipt(
 );
 
 // The same with the certified checkpoint of one size and this node's anchors of it, if the request
-// has the parameter `size`. Refuses if there is no such checkpoint, or if its tree does not contain
-// the leaf.
+// has the parameter `size`. Refuses if there is no such checkpoint, if its tree does not contain
+// the leaf, or if the leaf is withheld.
 Result<ledger::Receipt> requested_receipt(
     Service& service, const Request& request, const ledger::View& view, LeafIndex leaf
 );

@@ -44,6 +44,7 @@ enum class ErrorCode : std::uint8_t {
     not_found,
     erased,
     pruned,
+    withheld,
     not_certified,
     outcome_unknown,
     internal,

@@ -82,6 +82,8 @@ TANJI_CODE(erased, 410, final, "已依法删除", "The content was erased at the
            "The content was erased as the law demands. Its digests can still be proven.")
 TANJI_CODE(pruned, 410, final, "已归档", "This node no longer keeps data that old",
            "Ask a node that keeps older blocks.")
+TANJI_CODE(withheld, 451, final, "内容已屏蔽", "A registrar has withheld this entry's text",
+           "Read the masked entry at /v1/leaves/{n}. Registrars and verifiers can get the original.")
 TANJI_CODE(not_certified, 409, again, "尚未完成联署", "This is not certified yet",
            "Ask again in a moment, or accept a committed receipt.")
 TANJI_CODE(outcome_unknown, 503, again, "结果未知，请用相同内容重试",

@@ -13,13 +13,16 @@
 namespace tanji {
 
 // The newest version that this program knows.
-inline constexpr std::uint64_t newest_rules = 5;
+inline constexpr std::uint64_t newest_rules = 6;
 // The newest version whose results never change any more. A later one is open: only ledgers for
 // trials begin with it, and governors cannot activate it.
-inline constexpr std::uint64_t closed_rules = 5;
+inline constexpr std::uint64_t closed_rules = 6;
 // A ledger begins with this version unless its founders choose one. Scripts of released versions
 // rely on it, because rules 3 refuse batches of few people and verdicts without a draw.
 inline constexpr std::uint64_t default_rules = 2;
+// The newest version that all programs since release 0.4.0 accept in a genesis file. A city begins
+// with it, and activates later ones by a vote.
+inline constexpr std::uint64_t city_genesis_rules = 5;
 
 constexpr bool are_open(std::uint64_t rules) {
     return rules > closed_rules;
@@ -157,6 +160,16 @@ constexpr bool rate_by_activity_day(std::uint64_t rules) {
 // Rules 5: a venue can assign its credits to a member, if a registrar cosigns.
 constexpr bool let_venues_sell(std::uint64_t rules) {
     return rules >= 5;
+}
+
+// Rules 6: a revocation takes the points of the batch's own sponsor first
+// (ledger/carbon/points/lot.h).
+constexpr bool take_own_points_first(std::uint64_t rules) {
+    return rules >= 6;
+}
+// Rules 6: a custodian can suspend an account, and no recovery ends that.
+constexpr bool have_suspensions(std::uint64_t rules) {
+    return rules >= 6;
 }
 
 // --- The version that a ledger needs ---

@@ -318,10 +318,53 @@ Status AccountFreeze::apply(Execution& execution) const {
             "neither a key of the account nor its custodian with an instruction signed"
         );
     }
-    TRY(require_usable(execution, account));
+    TRY(require_open(editor.guard(), execution.now));
+    if (editor.guard().is_frozen(execution.now)) {
+        return require_usable(execution, account);
+    }
     const bool is_recovered =
         editor.guard().change == Change::recovery || editor.guard().change == Change::disputed;
     editor.freeze(is_recovered ? editor.guard().change_at : execution.now + freeze_ms);
+    editor.save();
+    return {};
+}
+
+AccountSuspend AccountSuspend::read(JsonReader& body) {
+    AccountSuspend suspend;
+    suspend.account = read_personal_account(body);
+    suspend.instructed = read_instructed(body);
+    if (!body.is_null("until")) {
+        suspend.until = body.time("until");
+    }
+    return suspend;
+}
+
+Status AccountSuspend::apply(Execution& execution) const {
+    constexpr std::int64_t days_max = 366;
+    TRY(require_account(execution, account));
+    KeyEditor editor(execution, account);
+    // The leaf of a venue is open, and older programs could not replay it.
+    if (editor.row().kind != AccountKind::user) {
+        return refuse(ErrorCode::account_unknown, "{} is not a user's account", account.text());
+    }
+    const bool by_custodian = instructed && custodian_signed(execution, editor.row());
+    if (!by_custodian && (until || registrars_of(execution).empty())) {
+        return refuse(
+            ErrorCode::signatures_insufficient,
+            "the custodian did not sign with an instruction; a registrar can only lift a suspension"
+        );
+    }
+    TRY(require_open(editor.guard(), execution.now));
+    if (until && (*until <= execution.now || *until > execution.now + days_max * ms_per_day)) {
+        return refuse_at(
+            ErrorCode::time_invalid,
+            "/body/until",
+            "{} is not in the next {} days",
+            *until,
+            days_max
+        );
+    }
+    editor.suspend(until.value_or(0));
     editor.save();
     return {};
 }

@@ -93,6 +93,15 @@ struct AccountFreeze : PersonalCommand {
     Status apply(Execution& execution) const;
 };
 
+// Version 2 of account.freeze, from rules 6 on: the custodian's sanction, or its end.
+struct AccountSuspend : PersonalCommand {
+    bool instructed = false;
+    std::optional<TimeMs> until;  // nothing lifts the suspension
+
+    static AccountSuspend read(JsonReader& body);
+    Status apply(Execution& execution) const;
+};
+
 struct AccountThaw : PersonalCommand {
     static AccountThaw read(JsonReader& body);
     Status apply(Execution& execution) const;

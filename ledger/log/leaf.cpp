@@ -439,7 +439,7 @@ Status check_payload(const Leaf& leaf, const Hash& ledger, const KnownKeys& keys
         return {};
     }
     const Bytes message = dsse_message(command_payload_type, leaf.payload);
-    if (sha256(message) != leaf.digest) {
+    if (!leaf.is_masked && sha256(message) != leaf.digest) {
         return bad_payload("the digest does not match the payload");
     }
     const auto command = read_command(leaf.payload);
@@ -455,7 +455,7 @@ Status check_payload(const Leaf& leaf, const Hash& ledger, const KnownKeys& keys
     for (std::size_t i = 0; i < leaf.signers.size(); ++i) {
         const auto keyid = KeyId::from_hex(leaf.signers[i]);
         const auto key = keyid ? keys(*keyid) : std::nullopt;
-        if (!key) {
+        if (!key || leaf.is_masked) {
             continue;
         }
         const bool is_grouped = !leaf.groups.empty() && leaf.groups.at(i);

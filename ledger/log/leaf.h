@@ -51,6 +51,9 @@ struct Leaf {
     std::optional<std::string> reason;
     std::optional<std::uint64_t> index;  // of the invalid record
     Effects effects;
+
+    // Not part of the text: the reader has proven an order that names this masked form (mask.h).
+    bool is_masked = false;
 };
 
 struct Envelope;
@@ -71,7 +74,8 @@ Result<Leaf> read_simulated_leaf(ByteView text);
 using KnownKeys = std::function<std::optional<PublicKey>(const KeyId&)>;
 
 // Checks the payload of an open leaf. Its digest, id, type and ledger must match the leaf and
-// `ledger`, and signatures by known keys must be valid. Other leaves always pass.
+// `ledger`, and signatures by known keys must be valid. Other leaves always pass. A masked payload
+// has neither its digest nor its signatures.
 Status check_payload(const Leaf& leaf, const Hash& ledger, const KnownKeys& keys);
 
 }  // namespace tanji::ledger

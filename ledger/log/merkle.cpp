@@ -50,9 +50,10 @@ std::string group_digits(std::uint64_t n) {
 }
 
 std::string name_of_level(int level) {
-    return level == entries_level        ? "entries"
-           : level == long_entries_level ? "long-entries"
-                                         : fmt::to_string(level);
+    return level == entries_level          ? "entries"
+           : level == long_entries_level   ? "long-entries"
+           : level == masked_entries_level ? "masked-entries"
+                                           : fmt::to_string(level);
 }
 
 // Reads a decimal number without leading zeros.
@@ -346,6 +347,8 @@ std::optional<Tile> parse_tile_path(std::string_view path) {
         tile.level = entries_level;
     } else if (level_text == name_of_level(long_entries_level)) {
         tile.level = long_entries_level;
+    } else if (level_text == name_of_level(masked_entries_level)) {
+        tile.level = masked_entries_level;
     } else {
         const auto level = read_number(level_text);
         if (!level || *level > tile_level_max) {

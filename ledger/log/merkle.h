@@ -99,12 +99,15 @@ inline constexpr int entries_level = -1;  // the level of entry bundles
 // The level of bundles with room for longer leaves. Only rules 1 and 2 make such leaves, when
 // points of hundreds of programmes expire together. C2SP does not know these bundles.
 inline constexpr int long_entries_level = -2;
+// The level of bundles in which a node has masked an entry (mask.h). C2SP does not know them
+// either.
+inline constexpr int masked_entries_level = -3;
 inline constexpr int tile_level_max = 6;                       // 256^7 > 2^53
 inline constexpr std::size_t leaf_bytes_max = 65'535;          // in an entry bundle
 inline constexpr std::size_t long_leaf_bytes_max = 1U << 20U;  // in a bundle of long entries
 
 struct Tile {
-    int level = 0;  // or entries_level, long_entries_level
+    int level = 0;  // or one of the levels of bundles
     std::uint64_t n = 0;
     std::uint32_t width = tile_entries;  // 1..256; below 256 it is a partial tile
 

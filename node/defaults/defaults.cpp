@@ -12,6 +12,7 @@ constexpr auto safer_settings = std::to_array<SaferSetting>({
     {SettingsFile::node, "clock", "confirm_after_days", "45"},
     {SettingsFile::node, "node", "confirm_signers", "true"},
     {SettingsFile::node, "api", "strict_text", "true"},
+    {SettingsFile::node, "api", "withhold", "true"},
     {SettingsFile::gateway, "", "confirm_signers", "true"},
     {SettingsFile::gateway, "", "careful_recovery", "true"},
     {SettingsFile::gateway, "", "careful_copies", "true"},

@@ -312,13 +312,28 @@ void ClusterStatus::measure() {
 
 std::shared_ptr<const ledger::View> CurrentView::get() {
     const std::lock_guard lock(mutex_);
+    refresh();
+    return view_;
+}
+
+std::shared_ptr<const ledger::View> CurrentView::served() {
+    const std::lock_guard lock(mutex_);
+    refresh();
+    if (masked_ == nullptr) {
+        masked_ = withholds_ ? withholder_.mask(view_) : view_;
+    }
+    return masked_;
+}
+
+// REQUIRES: mutex_ is held.
+void CurrentView::refresh() {
     // Read before the view is made. A change in between then only causes one extra view.
     const std::uint64_t version = version_;
     if (made_at_ != version) {
         view_ = make_();
+        masked_ = nullptr;
         made_at_ = version;
     }
-    return view_;
 }
 
 bool NodeHistory::is_due(TimeMs now) const {

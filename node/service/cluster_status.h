@@ -7,6 +7,7 @@
 
 #include "api/routes/admin.h"
 #include "api/service.h"
+#include "api/withholding.h"
 #include "ledger/view.h"
 #include "node/peers/disconnection.h"
 #include "node/peers/peer_messenger.h"
@@ -30,19 +31,28 @@ namespace tanji::node {
 class CurrentView {
 public:
     using Make = std::function<std::shared_ptr<const ledger::View>()>;
-    explicit CurrentView(Make make) : make_(std::move(make)) {}
+    explicit CurrentView(Make make, bool withholds = false)
+        : make_(std::move(make)),
+          withholds_(withholds) {}
 
     // Call this after every write that readers have to see. Any thread may call.
     void changed() { ++version_; }
     // The view contains at least every change that was reported before the call.
     std::shared_ptr<const ledger::View> get();
+    // The same for the API: with `withholds`, the entries of current orders are masked.
+    std::shared_ptr<const ledger::View> served();
 
 private:
+    void refresh();
+
     Make make_;
+    const bool withholds_;
     std::atomic<std::uint64_t> version_ = 1;
     std::mutex mutex_;
     std::uint64_t made_at_ = 0;
     std::shared_ptr<const ledger::View> view_;
+    api::Withholder withholder_;
+    std::shared_ptr<const ledger::View> masked_;  // null until somebody asks for that of `view_`
 };
 
 std::map<consensus::NodeId, NodeName> names_of_nodes(

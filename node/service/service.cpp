@@ -92,6 +92,7 @@ std::optional<NodeService::Entering> NodeService::admit_command(
 Status NodeService::may_enter(const api::CheckedCommand& command) const {
     TRY(dependencies_.reading.check_guards(*command.parsed, now_ms()));
     TRY(dependencies_.check_entry(*command.parsed));
+    TRY(api::check_copies_no_title(*dependencies_.current_view.served(), *command.parsed));
     if (draining_ && !command.request.dry_run) {
         return refuse(ErrorCode::draining, "the node is shutting down");
     }

@@ -83,7 +83,7 @@ public:
     Status check_signatures(const api::SignedCommand& command) override;
     void latest(Recent wanted, Opened done) override;
     std::shared_ptr<const ledger::View> local() override {
-        return dependencies_.current_view.get();
+        return dependencies_.current_view.served();
     }
     api::Archive* archive() override { return dependencies_.archive; }
     bool has_large_store() const override { return dependencies_.has_large_store(); }

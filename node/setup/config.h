@@ -61,6 +61,7 @@ struct Config {
         std::vector<std::pair<std::string, std::string>> footer;  // text, and its URL or nothing
         std::string public_text = "anyone";                       // anyone, organisations
         bool strict_text = false;
+        bool withhold = false;
         std::int64_t threads = 2;
         std::int64_t verify_threads = 0;  // 0: one per core
         std::int64_t submit_timeout_ms = 10'000;

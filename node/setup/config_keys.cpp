@@ -209,6 +209,10 @@ std::vector<ConfigKey> make_keys() {
          "Keeps text out of the public log that only a till's key has signed, or a service key "
          "outside its types. Set it on every node.",
          BooleanKey{AT(api.strict_text)}},
+        {"api.withhold",
+         "Masks the entries that a registrar has ordered to be withheld. Set it on every node that "
+         "the public can reach.",
+         BooleanKey{AT(api.withhold)}},
         {"api.threads", "Threads for sockets.", whole(1, 256, AT(api.threads))},
         {"api.verify_threads",
          "Threads that verify signatures. 0: one per core.",

@@ -11,7 +11,7 @@ namespace {
 
 TEST(Problem, EveryCodeHasAStatusAndATitleInBothLanguages) {
     const std::set<int> known = {
-        400, 401, 403, 404, 405, 406, 408, 409, 410, 413, 414, 415, 422, 429, 431, 500, 503
+        400, 401, 403, 404, 405, 406, 408, 409, 410, 413, 414, 415, 422, 429, 431, 451, 500, 503
     };
     for (const ProblemKind& kind : problem_kinds()) {
         EXPECT_EQ(&problem_kind(kind.code), &kind) << name_of(kind.code);

@@ -266,6 +266,7 @@ private:
             {"{n}/debts",
              std::to_string(node_.local()->command(*CommandId::from_hex(id_of(31)))->leaf) +
                  "/debts"},
+            {"{n}/original", "1/original"},  // its private parts would be those of leafReceipt
             {"anchors/{id}", "anchors/" + ledger::id_of(node_.anchored.front())},
             {"anchors/{file}", "anchors/days"},
             {"commands/{id}", "commands/" + id_of(200)},
@@ -315,6 +316,7 @@ private:
             target.contains(alice) || name == "leafReceipt" || name == "commandReceipt";
         const std::string credential = is_holder                     ? grant_of(alice)
                                        : query.contains("merchant=") ? mall_token_
+                                       : name == "leafOriginal"      ? verifier_token_
                                                                      : token_;
         return {
             .target = target,

@@ -60,6 +60,7 @@ async function readEverything(stage) {
     '/v1/declarations',
     '/v1/declaration-kinds',
     '/v1/offers?merchant=shop&open=true',
+    '/v1/offers?withheld=true',
     '/v1/offers?programme=ride-points&consistency=local',
   ]) {
     await stage.get(path);

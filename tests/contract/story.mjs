@@ -19,6 +19,7 @@ async function checkReceipts(stage) {
   for (const path of [`?from=${leaf}&limit=2`, `/${leaf}`, `/${leaf}/receipt`]) {
     await stage.get(`/v1/leaves${path}`);
   }
+  await stage.get(`/v1/leaves/${leaf}/original`, { bearer: stage.alliance.token('verico') });
   for (const id of stage.applied) {
     await stage.get(`/v1/commands/${id}`);
     const path = `/v1/commands/${id}/receipt`;

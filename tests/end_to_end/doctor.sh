@@ -103,4 +103,7 @@ finds 3 'factors verifier merchant offer paid_again? wallet_gateway?'
 has factors-2.json
 follow '.code == "paid_again"'
 [ "$(tanji status --json | jq .rules)" = 5 ] || fail "the advice did not activate rules 5"
+finds 3 'factors verifier merchant offer rules_6? wallet_gateway?'
+follow '.code == "rules_6"'
+[ "$(tanji status --json | jq .rules)" = 6 ] || fail "the advice did not activate rules 6"
 echo "doctor: ok"

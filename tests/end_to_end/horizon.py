@@ -100,7 +100,8 @@ class Story(City):
         self.processes.pop(name).wait()
 
     def launch(self, member, *more):
-        settings = ["rate.ip=[0,0]", "rate.member=[0,0]", "storage.log_keep_blocks=1", "storage.min_free_mb=64"]
+        settings = ["rate.ip=[0,0]", "rate.member=[0,0]", "storage.log_keep_blocks=1", "storage.min_free_mb=64",
+                    "api.withhold=true"]
         if member in ARCHIVING:
             settings += self.archive_settings(member)
         self.spawn(member, [self.programs / "tanjid", "start", "-c", f"city/{member}/node.toml",

@@ -134,6 +134,7 @@ def at_end(story):
     story.signer.facts["ledger"] = hashlib.sha256((story.folder / "successor.json").read_bytes()).hexdigest()
     story.resubmit_old_batch()
     assert story.points(card) == points
+    story.hook("on_successor")
 
 
 def play_with_backlog(story):

@@ -88,9 +88,10 @@ def decide(kind, body):
 
 
 def findings():
-    """Without those about the shop, the gateways and anchors, which this story does not start, and retention."""
+    """Without those about the shop, the gateways and anchors, which this story lacks, retention, and rules 6."""
     said = subprocess.run("tanji doctor --json".split(), stdout=subprocess.PIPE, cwd="metro").stdout
-    ignored = ("history_unarchived", "short_corrections", "merchant", "offer", "gateway", "unchecked", "anchor_missing")
+    ignored = ("history_unarchived", "short_corrections", "merchant", "offer", "gateway", "unchecked", "anchor_missing",
+               "rules_6")
     return [each for each in json.loads(said)["findings"] if each["code"] not in ignored]
 
 

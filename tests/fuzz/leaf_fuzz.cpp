@@ -1,4 +1,6 @@
 #include "ledger/log/leaf.h"
+#include "ledger/log/mask.h"
+#include "ledger/log/merkle.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace tanji;
@@ -12,9 +14,31 @@ void check_entry(const Result<Entry>& entry, ByteView input) {
     require(!entry || to_text(*entry) == input);
 }
 
+// Readers accept only a masked entry that masking leaves unchanged.
+void check_mask(ByteView input) {
+    if (const auto masked = mask_entry(input)) {
+        const auto again = mask_entry(masked->text);
+        require(again && again->text == masked->text && again->hidden.empty());
+    }
+}
+
+void check_masked_bundle(ByteView input) {
+    const auto entries = read_masked_bundle(input, 0);
+    if (!entries) {
+        return;
+    }
+    Bytes written;
+    for (const BundledEntry& entry : *entries) {
+        require(entry.order_index != 0 || entry.hash == leaf_hash(entry.text));
+        append_bundled(written, entry);
+    }
+    require(written == input);
+}
+
 }  // namespace
 
-// A leaf of the public log, and the entries below it. Each has exactly one text.
+// A leaf of the public log, the entries below it, and a bundle of masked entries. Each has exactly
+// one text.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const ByteView input = tanji::fuzz::bytes_of(data, size);
     if (const auto leaf = read_leaf(input)) {
@@ -25,6 +49,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             require(leaf->leaf_class != LeafClass::open || leaf->payload.find(Hash{}.hex()) != 0);
         }
     }
+    check_mask(input);
+    check_masked_bundle(input);
     check_entry(read_line(input), input);
     check_entry(read_allocation(input), input);
     check_entry(read_result(input), input);

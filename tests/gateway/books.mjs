@@ -104,9 +104,9 @@ export class Books {
   }
 }
 
-/** One account's points under rules 5, from "Points" and "Shortfall" in docs/rules.md. Days are numbers. */
+/** One account's points under rules 6, from "Points" and "Shortfall" in docs/rules.md. Days are numbers. */
 export class Purse {
-  /** Each has points, its last day, and while it is pending the day `from`. Oldest first. */
+  /** Each has points, its sponsor, its last day, and while it is pending the day `from`. Oldest first. */
   lots = [];
   shortfall = 0;
   held = 0;
@@ -121,7 +121,7 @@ export class Purse {
     Object.assign(this, { terms, today });
   }
 
-  #lotsIn = (isPending) => this.lots.filter(({ from }) => Boolean(from) === isPending).sort((a, b) => a.last - b.last);
+  #lotsIn = (isPending) => this.lots.filter(({ from }) => Boolean(from) === isPending).sort((a, b) => a.last - b.last || a.sponsor.localeCompare(b.sponsor));
   available = () => sum(this.#lotsIn(false).map(({ points }) => points));
   pending = () => sum(this.#lotsIn(true).map(({ points }) => points));
 
@@ -131,30 +131,31 @@ export class Purse {
       const taken = Math.min(lot.points, points);
       points -= taken;
       lot.points -= taken;
-      return { points: taken, last: lot.last };
+      return { points: taken, last: lot.last, sponsor: lot.sponsor };
     });
   }
 
-  #receive({ points, last }) {
+  #receive({ points, last, sponsor }) {
     const settled = Math.min(points, this.shortfall);
     this.shortfall -= settled;
-    this.lots.push({ points: points - settled, last });
+    this.lots.push({ points: points - settled, last, sponsor });
   }
 
-  /** An award, or if negative a loss. */
-  change(points) {
+  /** An award, or if negative a loss. That takes the sponsor's own points, then the expired ones, then all others. */
+  change(points, sponsor = 'metro') {
     const [from, last] = [this.today + this.terms.delay_days, this.today + this.terms.validity_days];
-    if (points >= 0) return from > this.today ? this.lots.push({ points, last, from }) : this.#receive({ points, last });
-    const taken = this.#take(-points, [...this.#lotsIn(false), ...this.#lotsIn(true)].reverse());
-    const rest = -points - sum(taken.map((part) => part.points));
-    this.shortfall += Math.max(0, rest - this.expired);
+    if (points >= 0) return from > this.today ? this.lots.push({ points, last, sponsor, from }) : this.#receive({ points, last, sponsor });
+    const lots = [...this.#lotsIn(false), ...this.#lotsIn(true)].reverse();
+    const restAfter = (wanted, some) => wanted - sum(this.#take(wanted, some).map((part) => part.points));
+    const rest = restAfter(-points, lots.filter((lot) => lot.sponsor === sponsor));
+    this.shortfall += restAfter(Math.max(0, rest - this.expired), lots);
     this.expired = Math.max(0, this.expired - rest);
   }
 
   /** A grant, or if negative its revocation. */
   grant(points) {
     this.granted += points;
-    this.change(points);
+    this.change(points, 'wallet');
   }
 
   /** Returns the parts of the purchase, for the next three methods. */
@@ -184,7 +185,7 @@ export class Purse {
 
   nextDay() {
     this.today++;
-    const due = this.lots.filter(({ from }) => from === this.today);
+    const due = this.#lotsIn(true).filter(({ from }) => from === this.today);
     this.expired += sum(this.lots.filter(({ last }) => last < this.today).map(({ points }) => points));
     this.lots = this.lots.filter((lot) => lot.last >= this.today && !due.includes(lot));
     for (const lot of due) this.#receive(lot);

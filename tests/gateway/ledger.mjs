@@ -1,5 +1,5 @@
 // Founds the ledger of the test city: one node under the latest rules with k = 20, and six members with
-// separate keys.
+// separate keys. A test of older rules sets TANJI_FOUNDING_RULES before it imports the city.
 import assert from 'node:assert/strict';
 import { generateKeyPairSync } from 'node:crypto';
 import fs from 'node:fs';
@@ -19,7 +19,7 @@ const url = (env.TANJI_NODE = `http://127.0.0.1:${nodePort}`);
 
 await run(`${programs}/tanjid`, [
   ...['cluster', 'new', '--members', members[0], '--guests', members.slice(1).join(), '--out', 'ledger'],
-  ...['--origin', 'log.example/city', '--loopback', '--port', nodePort, '--rules', 'latest', '--scheme', 'sz-ph'],
+  ...['--origin', 'log.example/city', '--loopback', '--port', nodePort, '--rules', process.env.TANJI_FOUNDING_RULES ?? 'latest', '--scheme', 'sz-ph'],
   ...roles.flatMap((role) => ['--role', role]),
 ]);
 const files = fs.readdirSync(`${folder}/ledger`, { recursive: true }).map((name) => `${folder}/ledger/${name}`);

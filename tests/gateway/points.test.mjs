@@ -72,7 +72,7 @@ class History {
     for (const each of [ride, ...this.ridesOn(ride).filter((other) => other !== ride)]) {
       const others = sum(this.ridesOn(each).map(({ grams }) => grams)) - each.grams;
       const grams = Math.min(this.wholeGrams(each), this.capOf(each) - others);
-      each.owner.purse.change((grams - each.grams) * this.termsOn(each.day).rate);
+      each.owner.purse.change((grams - each.grams) * this.termsOn(each.day).rate, each.provider);
       each.owner.changes++;
       each.grams = grams;
     }

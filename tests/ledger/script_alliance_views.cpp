@@ -96,6 +96,7 @@ Script::Facts Script::view_of_keys(const std::string& holder) const {
              row->keys, [&](const KeyId& key) { return find_key(store, key)->valid_at(world_.now); }
          ))},
         {"frozen", guard.is_frozen(world_.now) ? local_text(guard.frozen_until) : "no"},
+        {"suspended", guard.is_suspended(world_.now) ? local_text(guard.suspended_until) : "no"},
         {"closed", guard.is_closed(world_.now) ? "yes" : "no"},
         {"change", std::string(changes.at(has_change ? static_cast<std::size_t>(guard.change) : 0))
         },

@@ -35,7 +35,8 @@ std::string text_of(const Settle& act) {
 }
 
 std::string text_of(const Freeze& act) {
-    return fmt::format("freeze {}{}", act.account, by_order(act.instructed));
+    const std::string until = act.version == 1 ? "" : fmt::format(" until {}", act.until);
+    return fmt::format("freeze {}{}{}", act.account, until, by_order(act.instructed));
 }
 
 std::string text_of(const Thaw& act) {

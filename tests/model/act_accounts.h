@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -36,6 +37,8 @@ struct Freeze {
     static constexpr std::string_view type = "account.freeze";
     std::string account;
     bool instructed = false;
+    int version = 1;         // 2 is a suspension
+    std::int64_t until = 0;  // version 2, in ms; 0 lifts the suspension
     bool operator==(const Freeze&) const = default;
 };
 struct Thaw {

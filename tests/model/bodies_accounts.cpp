@@ -52,6 +52,9 @@ void write_fields(JsonWriter& out, const Settle& body) {
 void write_fields(JsonWriter& out, const Freeze& body) {
     out.member("account", account_text(body.account));
     put_instruction(out, body.instructed);
+    if (body.version == 2) {
+        out.name("until").raw(body.until == 0 ? "null" : std::to_string(body.until));
+    }
 }
 
 void write_fields(JsonWriter& out, const Thaw& body) {

@@ -30,6 +30,9 @@ inline bool reaches_rules_4() {
 inline bool reaches_rules_5() {
     return city_rules >= 5 || (city_upgrades && city_last_rules >= 5);
 }
+inline bool reaches_rules_6() {
+    return city_rules >= 6 || (city_upgrades && city_last_rules >= 6);
+}
 
 // The city begins with these rules and this crowd until the end of the test. It upgrades if
 // `last_rules` are later ones.

@@ -105,6 +105,9 @@ Facts party_facts(const Books& books) {
         if (account.needs_vouching) {
             facts["card " + name] = "needs vouching";
         }
+        if (account.keys.is_suspended() && !account.keys.is_closed()) {
+            facts["suspension " + name] = time_text(account.keys.suspended_until());
+        }
         const auto& change = account.keys.change();
         // A freeze of a closed account means nothing.
         const bool is_frozen = account.keys.is_frozen() && !account.keys.is_closed();
@@ -175,6 +178,9 @@ Facts party_facts(const ledger::Reader& store, const Books& named) {
                     key.hex() + (std::ranges::count(row->vouched, key) > 0 ? " vouched" : "")
                 );
             }
+        }
+        if (guard.is_suspended(now) && !guard.is_closed(now)) {
+            facts["suspension " + name] = time_text(guard.suspended_until);
         }
         if (row->needs_vouching) {
             facts["card " + name] = "needs vouching";

@@ -120,6 +120,9 @@ std::vector<TimeMs> Generator::due_times() const {
     }
     for (const auto& [name, account] : books().accounts) {
         times.push_back(account.keys.frozen_until());
+        if (account.keys.is_suspended()) {
+            times.push_back(account.keys.suspended_until());
+        }
         times.push_back(account.keys.change() ? account.keys.change()->due : 0);
     }
     for (const auto& [name, proposal] : books().proposals) {
@@ -330,6 +333,9 @@ Generator::Draft Generator::draft_any() {
         return draft_overdraft();  // meets lots that the sweep has left
     }
     // Before the step, the ledger has to refuse these.
+    if (reaches_rules_6() && chance(books().rules >= 6 ? 8 : 1)) {
+        return draft_suspension();
+    }
     if (reaches_rules_5() && chance(books().rules >= 5 ? 50 : 3)) {
         return draft_under_rules_5();
     }

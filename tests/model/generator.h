@@ -133,6 +133,7 @@ private:
     NewKey new_key(const std::string& member, bool shop);
     NewRole new_role();
     Draft draft_account();
+    Draft draft_suspension();
     Draft draft_rekey(const std::string& account);
     Draft draft_recover(const std::string& account);
     Draft draft_erasure();

@@ -1,4 +1,5 @@
 // Generates commands for the keys of people.
+#include "tests/model/calendar.h"
 #include "tests/model/generator.h"
 
 #include <algorithm>
@@ -58,6 +59,47 @@ Generator::Draft Generator::draft_account() {
         default:
             return draft_rekey(account);
     }
+}
+
+// A suspension, its lifting, or a command that must not end one. Few accounts are suspended at
+// once, so that the others still spend.
+Generator::Draft Generator::draft_suspension() {
+    std::string account = user();
+    for (const auto& [name, state] : books().accounts) {
+        if (state.keys.is_suspended() && !state.keys.is_closed() && chance(70)) {
+            account = name;
+        }
+    }
+    const auto found = books().accounts.find(account);
+    if (found == books().accounts.end()) {
+        return {Freeze{.account = account, .version = 2}, {"rideco"}};
+    }
+    const KeyHistory& keys = found->second.keys;
+    const std::string custodian = key_with(found->second.custodian, "command");
+    const std::string holder = hand_of(account, false);
+    if (keys.is_suspended() && chance(65)) {
+        if (keys.change() && keys.change()->kind == KeyHistory::Change::Kind::dispute) {
+            return {Settle{.account = account, .recover = chance(50)}, {"registry"}};
+        }
+        switch (pick(4)) {
+            case 0:
+                return {Freeze{.account = account}, {holder}};
+            case 1:
+                return {Thaw{.account = account}, {custodian}};
+            default:
+                return keys.change() ? Draft(Object{.account = account}, {holder})
+                                     : draft_recover(account);
+        }
+    }
+    const TimeMs edge = chance(50) ? 0 : 366 * day_ms;
+    const TimeMs lasts = chance(25) ? edge + between(0, 1) : between(1, 60 * day_ms);
+    const Freeze body = {
+        .account = account,
+        .instructed = chance(90),
+        .version = 2,
+        .until = chance(keys.is_suspended() ? 70 : 10) ? 0 : books().now + lasts,
+    };
+    return {body, {chance(70) ? custodian : chance(70) ? "registry" : holder}};
 }
 
 Generator::Draft Generator::draft_rekey(const std::string& account) {

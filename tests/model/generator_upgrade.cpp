@@ -10,7 +10,7 @@
 namespace tanji::model {
 
 bool Generator::is_upgrading() const {
-    const std::uint64_t steps = books().rules == 4 && city_rules < 4 ? 2 : 1;
+    const std::uint64_t steps = books().rules >= 4 && city_rules < books().rules ? 2 : 1;
     return city_upgrades && books().rules < city_last_rules && blocks_ > steps * upgrade_after_;
 }
 

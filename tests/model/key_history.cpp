@@ -114,7 +114,10 @@ void KeyHistory::apply(const Act& act, TimeMs wait, bool by_custodian) {
         }
         change_.reset();
         frozen_until_ = 0;
-    } else if (std::holds_alternative<Freeze>(act.body)) {
+    } else if (const auto* freeze = std::get_if<Freeze>(&act.body);
+               freeze != nullptr && freeze->version == 2) {
+        suspended_until_ = freeze->until;
+    } else if (freeze != nullptr) {
         const bool decides = change_ && (change_->kind == Change::Kind::recovery ||
                                          change_->kind == Change::Kind::dispute);
         frozen_until_ = decides ? change_->due : now_ + freeze_ms;

@@ -9,8 +9,8 @@
 
 namespace tanji::model {
 
-// The keys of one account, a freeze, and a change that is under way. They follow from the commands
-// that were applied, and from the waiting times in docs/rules.md, "Keys of people".
+// The keys of one account, a freeze, a suspension, and a change that is under way. They follow from
+// the commands that were applied, and from the waiting times in docs/rules.md, "Keys of people".
 class KeyHistory {
 public:
     using Keys = std::set<std::string>;
@@ -49,6 +49,8 @@ public:
     }
     bool is_frozen() const { return now_ < frozen_until_; }
     TimeMs frozen_until() const { return frozen_until_; }
+    bool is_suspended() const { return now_ < suspended_until_; }
+    TimeMs suspended_until() const { return suspended_until_; }
     // Whether the key ends when the open change is due.
     bool will_end(const std::string& key) const;
 
@@ -63,6 +65,7 @@ private:
     std::map<std::string, TimeMs> since_;
     TimeMs now_ = 0;
     TimeMs frozen_until_ = 0;
+    TimeMs suspended_until_ = 0;
     std::optional<Change> change_;
     bool closed_ = false;
 };

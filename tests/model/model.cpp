@@ -65,6 +65,10 @@ bool needs_rules_5(const Act& act) {
     return (type == "scheme.publish" || type == "programme.publish") && version_of(act) == 2;
 }
 
+bool needs_rules_6(const Act& act) {
+    return type_of(act) == "account.freeze" && version_of(act) == 2;
+}
+
 }  // namespace
 
 bool BatchState::any_live() const {
@@ -95,7 +99,7 @@ void Model::reach(const std::string& what, bool is_reached) {
 
 std::string Model::apply(const Act& act) {
     if (malformed(act.body) || (books_.rules < 4 && needs_rules_4(act)) ||
-        (books_.rules < 5 && needs_rules_5(act))) {
+        (books_.rules < 5 && needs_rules_5(act)) || (books_.rules < 6 && needs_rules_6(act))) {
         return "command_malformed";
     }
     if (const auto known = books_.commands.find(act.name); known != books_.commands.end()) {

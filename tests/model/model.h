@@ -199,6 +199,7 @@ private:
     std::string check_object(const Act& act, const Object& body) const;
     std::string check_settle(const Act& act, const Settle& body) const;
     std::string check_freeze(const Act& act, const Freeze& body) const;
+    std::string check_suspension(const Act& act, const Freeze& body) const;
     std::string check_thaw(const Act& act, const Thaw& body) const;
     std::string check_close(const Act& act, const CloseAccount& body) const;
     std::string check_erase(const Act& act, const EraseAccount& body) const;
@@ -264,6 +265,11 @@ private:
     void sweep_lots_of_crowds();
     // Takes what unexpired lots have of these points of the batch, and returns how many.
     Amount take_back(const BatchState& batch, const std::string& account, Amount points);
+    // The same from the lots of the batch's own sponsor, of the other sponsors, or of all.
+    enum class Lots { own, others, all };
+    Amount take_from_lots(
+        const BatchState& batch, const std::string& account, Amount points, Lots whose
+    );
 
     void lose_in_full(const BatchState& batch, const std::string& account, Amount points);
     // Returns the points that are left after the shortfall.

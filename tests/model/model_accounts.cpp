@@ -51,8 +51,13 @@ std::string Model::change_account(const Act& act, const std::string& name) {
         std::holds_alternative<Rekey>(act.body) || std::holds_alternative<Recover>(act.body);
     account.needs_vouching |= books_.rules >= 4 && brings_keys && account.keys.keys().empty();
     const bool at_once = mistake_ == Mistake::removal_at_once;
+    const bool was_suspended = account.keys.is_suspended();
     account.keys.apply(
         act, at_once ? 0 : waiting_time(), signed_by(act.signers, account.custodian)
+    );
+    reach(
+        account.keys.is_suspended() ? "suspended_after_" + type_of(act) : "suspension_lifted",
+        was_suspended
     );
     return "ok";
 }
@@ -100,7 +105,7 @@ std::string Model::check_account_change(const Act& act, const std::string& name)
             } else if constexpr (std::is_same_v<Kind, Settle>) {
                 return check_settle(act, each);
             } else if constexpr (std::is_same_v<Kind, Freeze>) {
-                return check_freeze(act, each);
+                return each.version == 1 ? check_freeze(act, each) : check_suspension(act, each);
             } else if constexpr (std::is_same_v<Kind, Thaw>) {
                 return check_thaw(act, each);
             } else if constexpr (std::is_same_v<Kind, CloseAccount>) {
@@ -201,7 +206,26 @@ std::string Model::check_freeze(const Act& act, const Freeze& body) const {
     if (!by_custodian && !holder_signed(act.signers, body.account, body.instructed)) {
         return "signatures_insufficient";
     }
-    return check_open(body.account);
+    const KeyHistory& keys = books_.accounts.at(body.account).keys;
+    return keys.is_closed() ? "account_closed" : keys.is_frozen() ? "account_frozen" : "ok";
+}
+
+std::string Model::check_suspension(const Act& act, const Freeze& body) const {
+    const AccountState& account = books_.accounts.at(body.account);
+    if (account.venue) {
+        return "account_unknown";
+    }
+    const bool lifts = body.until == 0;
+    const bool by_custodian = body.instructed && signed_by(act.signers, account.custodian);
+    const bool by_registrar = books_.has_role(member_of(act.signers.front()), "registrar");
+    if (!by_custodian && !(lifts && by_registrar)) {
+        return "signatures_insufficient";
+    }
+    if (account.keys.is_closed()) {
+        return "account_closed";
+    }
+    const bool is_in_time = body.until > books_.now && body.until <= books_.now + 366 * day_ms;
+    return lifts || is_in_time ? "ok" : "time_invalid";
 }
 
 std::string Model::check_thaw(const Act& act, const Thaw& body) const {

@@ -63,9 +63,9 @@ std::string Model::check_erase(const Act& act, const EraseAccount& body) const {
     if (!holder_signed(act.signers, body.account, body.instructed)) {
         return "signatures_insufficient";
     }
-    return account.keys.is_frozen() ? "account_frozen"
-           : account.keys.change()  ? "change_open"
-                                    : "ok";
+    return check_open(body.account) != "ok" ? "account_frozen"
+           : account.keys.change()          ? "change_open"
+                                            : "ok";
 }
 
 // A request counts from the next block on.

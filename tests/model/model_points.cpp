@@ -294,6 +294,17 @@ std::vector<Part> Model::take(
 }
 
 Amount Model::take_back(const BatchState& batch, const std::string& account, Amount points) {
+    if (books_.rules < 6) {
+        return take_from_lots(batch, account, points, Lots::all);
+    }
+    const Amount own = take_from_lots(batch, account, points, Lots::own);
+    reach("older_batch_takes_own_lots", own > 0);
+    return own + take_from_lots(batch, account, points - own, Lots::others);
+}
+
+Amount Model::take_from_lots(
+    const BatchState& batch, const std::string& account, Amount points, Lots whose
+) {
     const std::string& programme = batch.programme;
     std::map<LotKey, Lot>& lots = books_.lots[{account, programme}];
     Amount left = points;
@@ -302,7 +313,10 @@ Amount Model::take_back(const BatchState& batch, const std::string& account, Amo
     std::map<LotKey, Lot>& aside =
         books_.waits_for_crowds() ? books_.lots[{purse_aside(account), programme}] : unused;
     const auto take_from = [&](const LotKey& key, Amount& there) {
-        const Amount taken = std::min(left, there);
+        const Lots kind = key.sponsor == books_.sponsor_of(batch) ? Lots::own : Lots::others;
+        const bool is_spared = whose != Lots::all && whose != kind;
+        reach("other_sponsor_spared", is_spared && whose == Lots::own && left > 0 && there > 0);
+        const Amount taken = is_spared ? 0 : std::min(left, there);
         count_for(programme, key.sponsor, &SponsorSums::taken, taken);
         count_for(programme, books_.sponsor_of(batch), &SponsorSums::revoked, taken);
         there -= taken;

@@ -57,7 +57,8 @@ Amount Model::uncapped_part(const Books::Purse& purse, Int128 points) const {
     return static_cast<Amount>(std::min<Int128>(points, std::max<Amount>(open, 0)));
 }
 
-// The four steps.
+// Overdue lots expire. Then come lots, lapsed points and the shortfall. From rules 6 on, other
+// sponsors' lots follow the lapsed points.
 void Model::lose_in_full(const BatchState& batch, const std::string& account, Amount points) {
     if (points == 0) {
         return;
@@ -70,11 +71,18 @@ void Model::lose_in_full(const BatchState& batch, const std::string& account, Am
         books_.late_lots.erase({purse, lots.begin()->first});
         lots.erase(lots.begin());
     }
-    Amount left = points - take_back(batch, account, points);
+    Amount left =
+        points - take_from_lots(batch, account, points, books_.rules >= 6 ? Lots::own : Lots::all);
     PurseState& state = books_.purses[purse];
     const Amount covered = mistake_ == Mistake::lapsed_forgotten ? 0 : std::min(left, state.lapsed);
     state.lapsed -= covered;
     left -= covered;
+    if (books_.rules >= 6) {
+        reach("lapsed_before_other_sponsors", covered > 0 && !lots.empty());
+        const Amount of_others = take_from_lots(batch, account, left, Lots::others);
+        reach("other_sponsor_pays", of_others > 0);
+        left -= of_others;
+    }
     state.shortfall += left;
     books_.totals[batch.programme].revoked += left;
     count_for(batch.programme, books_.sponsor_of(batch), &SponsorSums::revoked, left);

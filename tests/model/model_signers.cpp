@@ -285,10 +285,13 @@ bool Model::holder_signed(const Signers& signers, const std::string& account, bo
 
 std::string Model::check_open(const std::string& account) const {
     const auto user = books_.accounts.find(account);
-    return user == books_.accounts.end()   ? "ok"
-           : user->second.keys.is_closed() ? "account_closed"
-           : user->second.keys.is_frozen() ? "account_frozen"
-                                           : "ok";
+    if (user == books_.accounts.end()) {
+        return "ok";
+    }
+    const KeyHistory& keys = user->second.keys;
+    return keys.is_closed()                          ? "account_closed"
+           : keys.is_frozen() || keys.is_suspended() ? "account_frozen"
+                                                     : "ok";
 }
 
 }  // namespace tanji::model

@@ -16,7 +16,7 @@
 
 // Random commands against a model that was written from the docs alone. Every result, balance
 // and lot must match. TANJI_MODEL_SEED plays one seed again, TANJI_MODEL_RULES under other rules,
-// TANJI_MODEL_CROWD with so many people behind a public sum, and TANJI_MODEL_UPGRADE=4 or 5 with
+// TANJI_MODEL_CROWD with so many people behind a public sum, and TANJI_MODEL_UPGRADE=4 to 6 with
 // the steps from these rules to those. TANJI_MODEL_COMMANDS continues until that many commands were
 // played (tests/model/run).
 namespace tanji::model {
@@ -252,6 +252,30 @@ TEST(UpgradeFromRules3To5, ModelAndLedgerAgreeAboutEverything) {
     const Under rules(3, 3, 5);
     Target();
     play_until_reached(15'000, 1'500, "shortfall");
+}
+
+TEST(Rules6, ModelAndLedgerAgreeAboutEverything) {
+    const Under rules(6, 3);
+    Target();
+    play_until_reached(
+        16'000,
+        3'000,
+        "other_sponsor_spared lapsed_before_other_sponsors other_sponsor_pays shortfall "
+        "suspension_lifted suspended_after_account.freeze suspended_after_account.recover "
+        "suspended_after_account.settle suspended_after_account.thaw",
+        {"account.freeze time_invalid", "redemption.reserve account_frozen"}
+    );
+}
+
+TEST(UpgradeFromRules4To6, ModelAndLedgerAgreeAboutEverything) {
+    const Under rules(4, 1, 6);
+    Target();
+    play_until_reached(
+        17'000,
+        1'500,
+        "other_sponsor_spared lapsed_before_other_sponsors suspension_lifted",
+        {"account.freeze command_malformed"}
+    );
 }
 
 TEST(ChosenSeed, ModelAndLedgerAgreeAboutEverything) {

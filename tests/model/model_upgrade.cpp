@@ -35,7 +35,7 @@ void Model::begin_next_rules() {
         }
         return;
     }
-    if (books_.rules == 5) {
+    if (books_.rules >= 5) {
         return;  // nothing is converted
     }
     for (auto& [name, supply] : books_.classes) {

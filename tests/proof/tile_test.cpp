@@ -96,6 +96,7 @@ TEST(Tile, ReadsExactlyThePathsThatItWrites) {
         {.level = 0, .n = 1'234'067, .width = 256},
         {.level = entries_level, .n = 7, .width = 12},
         {.level = long_entries_level, .n = 1'007, .width = 256},
+        {.level = masked_entries_level, .n = 7, .width = 12},
     };
     for (const Tile& tile : tiles) {
         EXPECT_EQ(parse_tile_path(tile_path(tile)), tile) << tile_path(tile);

@@ -251,6 +251,10 @@ std::vector<Draft> drafts_for(std::uint64_t rules) {
     if (refund_by_units(rules)) {
         drafts.push_back(RedemptionRefund{some_id, 200, 1, "return", "cold"}.draft());
     }
+    if (have_suspensions(rules)) {
+        drafts.push_back(AccountSuspension{some_id, digest, 1}.draft());
+        drafts.push_back(AccountSuspension{some_id}.draft());
+    }
     const auto pack = [](const std::string& name) {
         return tools::read_file(tests_folder / "../packs" / name);
     };

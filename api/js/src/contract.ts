@@ -145,7 +145,13 @@ export interface AccountView {
      */
     vouched?: boolean;
   }[];
+  /** The end of the freeze or of the suspension, whichever is later */
   frozen_until: Time | null;
+  /**
+   * From rules 6 on, and only while the custodian has suspended the account. No recovery ends a
+   * suspension
+   */
+  suspended_until?: Time;
   /** May be in the future: until then a key can object */
   closed_at: Time | null;
   /**
@@ -956,6 +962,11 @@ export interface Leaf {
   text: string;
   value: LeafContent | null;
   block: { index: Index; hash: Digest; time: Time } | null;
+  /**
+   * Only for a withheld entry: the leaf of the registrar's order. `text` and `value` are then
+   * masked, and `hash` is that of the original
+   */
+  withheld_by?: Index;
 }
 
 /**
@@ -1248,6 +1259,11 @@ export interface Offer {
   } | null;
   leaf_index: Index;
   time: Time;
+  /**
+   * Only with `withheld=true`: the time of the newest order about this offer, or the greatest
+   * time while its merchant is suspended
+   */
+  withheld_until?: Time;
 }
 
 /** Signed by its merchant */
@@ -1407,6 +1423,7 @@ export type ProblemCode =
   | 'not_found'
   | 'erased'
   | 'pruned'
+  | 'withheld'
   | 'not_certified'
   | 'outcome_unknown'
   | 'internal'
@@ -2972,12 +2989,12 @@ export interface AccountEraseCommand {
 
 export interface AccountFreezeCommand {
   type: 'account.freeze';
-  v: 1;
+  v: 1 | 2;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: AccountFreeze;
+  body: AccountFreeze | AccountFreeze2;
 }
 
 export interface AccountObjectCommand {
@@ -4761,11 +4778,23 @@ export interface SchemePublish2 {
   recovery_days: number;
 }
 
+/**
+ * A suspension, from rules 6 on. Signed by the custodian. Nothing leaves the account
+ * meanwhile, and no recovery or thaw ends it
+ */
+export interface AccountFreeze2 {
+  account: Id;
+  /** Digest of the decision. The custodian must give one */
+  instruction: Digest | null;
+  /** Within the next 366 days. null lifts the suspension, which a registrar may also sign */
+  until: Time | null;
+}
+
 /** Each command with its body and with the `result` of the answer to it. */
 export interface Commands {
   'account.close': { body: AccountClose; result: AccountResult };
   'account.erase': { body: AccountErase; result: AccountResult };
-  'account.freeze': { body: AccountFreeze; result: AccountResult };
+  'account.freeze': { body: AccountFreeze | AccountFreeze2; result: AccountResult };
   'account.object': { body: AccountObject; result: AccountResult };
   'account.open': { body: AccountOpen; result: AccountResult };
   'account.recover': { body: AccountRecover; result: AccountResult };
@@ -5535,6 +5564,11 @@ export interface Routes {
     query: { size?: Index; consistency?: 'linearizable' | 'local' };
     answer: Receipt;
   };
+  'GET /v1/leaves/{n}/original': {
+    path: { n: Index };
+    query: { size?: Index; consistency?: 'linearizable' | 'local' };
+    answer: Receipt;
+  };
   'GET /v1/leaves/{n}/debts': {
     path: { n: Index };
     query: { consistency?: 'linearizable' | 'local' };
@@ -5585,6 +5619,7 @@ export interface Routes {
       merchant?: Slug;
       programme?: Slug;
       open?: boolean;
+      withheld?: boolean;
       limit?: number;
       cursor?: string;
       consistency?: 'linearizable' | 'local';

@@ -41,6 +41,8 @@ export interface About {
   logins: string[];
   /** Sign-up needs a verified phone number. */
   phone?: boolean;
+  /** Of customer service. */
+  hotline?: string | null;
   policy: { digest: string; text: string };
   providers: { provider: string; url: string }[];
   /** The other operators' gateways, by member. */
@@ -114,6 +116,12 @@ export interface CheckInState {
   last_day?: string | null;
 }
 
+export interface Suspension {
+  reason: string;
+  /** Unix seconds. */
+  until: number;
+}
+
 export interface Me {
   account: string;
   /** The ways of the account's logins, such as `wechat`. */
@@ -131,6 +139,8 @@ export interface Me {
   /** This or another new phone can use the account from `at` on, unless that is disputed. */
   recovery: { at: number; disputed: boolean } | null;
   closes_at: number | null;
+  /** Show `suspensionText`, and offer neither recovery nor linking. */
+  suspension?: Suspension | null;
   /** Digests. `accepted` is null if this gateway has no record of the sign-up. */
   policy?: { accepted: string | null; current: string };
   /** The gateway has not added up this account's months yet. */

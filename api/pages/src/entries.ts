@@ -1,6 +1,8 @@
 // What happened, in words that everybody understands.
 import type { Activity, Counts, Event, Figure } from '../../js/src/contract.js';
+import type { Leaf } from '../../js/src/proof/verify.js';
 import { askJson } from './node.js';
+import { orderIn } from './proof/mask.js';
 import { to } from './route.js';
 import { type Bilingual, say } from './text.js';
 
@@ -10,7 +12,7 @@ type EntryType = Event['type'] | 'ledger.continues';
 const titles: { [type in EntryType]: [string, string] } = {
   'account.close': ['账户关闭', 'Account closed'],
   'account.erase': ['行为数据删除', 'Activity data deleted'],
-  'account.freeze': ['账户冻结', 'Account frozen'],
+  'account.freeze': ['账户冻结或封禁变更', 'Account frozen, suspended or reinstated'],
   'account.object': ['账户找回异议', 'Account recovery contested'],
   'account.open': ['账户开通', 'Account opened'],
   'account.recover': ['账户找回申请', 'Account recovery started'],
@@ -127,6 +129,9 @@ export async function explainEntry(entry: {
     const why = code && (await lookUp<{ title: Bilingual }>(`v1/problems/${code}`));
     return why ? () => say(`已拒绝：${why.title.zh}`, `Rejected: ${why.title.en}`) : plain;
   }
+  const about = orderIn(entry as Leaf)?.about;
+  if (about !== undefined)
+    return () => say(`屏蔽决定：第 ${about} 条`, `Order to withhold entry ${about}`);
   const [{ batch, figures }, bonus] = [{ ...(entry.effects as Effects) }, bonusTitles[type]];
   if (!bonus || !batch || figures) return plain;
   const activity = await lookUp<Activity>(`v1/activities/${batch.id}`);

@@ -32,6 +32,9 @@ export class Refused extends Error {
   }
 }
 
+export const isWithheld = (fault: unknown): boolean =>
+  fault instanceof Refused && fault.problem.status === 451;
+
 /** Where the node is: an address that ends with a slash. Empty if nobody has named one yet. */
 export const nodeAddress = (): string =>
   isSaved ? (recall('node') ?? '') : new URL('.', document.baseURI).href;

@@ -10,6 +10,7 @@
 #include "ledger/base/time.h"
 #include "ledger/carbon/parties/execution.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -71,9 +72,13 @@ struct AccountGuard {
     TimeMs change_at = 0;
     std::vector<KeyId> coming;  // keys that the change brings
     std::vector<KeyId> leaving;
+    TimeMs suspended_until = 0;  // by its custodian, from rules 6 on; no change of keys ends it
 
     bool is_closed(TimeMs now) const { return closed_at != 0 && closed_at <= now; }
     bool is_frozen(TimeMs now) const { return now < frozen_until; }
+    bool is_suspended(TimeMs now) const { return now < suspended_until; }
+    // Before this time, the account cannot be used for either reason.
+    TimeMs usable_from() const { return std::max(frozen_until, suspended_until); }
     // Whether a change is under way. After its time it has happened, without any further step.
     bool has_change(TimeMs now) const { return change != Change::none && now < change_at; }
 
@@ -81,6 +86,7 @@ struct AccountGuard {
     void serialize(Archive& archive) {
         archive(closed_at, frozen_until, change, change_at);
         archive(counted<std::uint8_t>(coming, 255), counted<std::uint8_t>(leaving, 255));
+        trailing(archive, suspended_until);
     }
 };
 std::optional<AccountGuard> find_guard(const Reader& reader, std::string_view account);

@@ -207,7 +207,7 @@ void KeyEditor::save() {
         state.put(schema::recovery(recovers_at_, account_.text()), Bytes(account_.text()));
     }
     ledger::save(state, schema::account(account_.text()), row_);
-    const bool is_plain = guard_.closed_at == 0 && !has_change() && guard_.frozen_until == 0;
+    const bool is_plain = guard_.closed_at == 0 && !has_change() && guard_.usable_from() == 0;
     if (is_plain) {
         state.erase(schema::account_guard(account_.text()));
     } else {

@@ -52,6 +52,7 @@ public:
     // Completes a disputed recovery now.
     void complete();
     void freeze(TimeMs until) { guard_.frozen_until = until; }
+    void suspend(TimeMs until) { guard_.suspended_until = until; }
     // The account closes at this time, barring an objection.
     void schedule_closure(TimeMs at);
     void save();

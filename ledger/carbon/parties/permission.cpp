@@ -207,9 +207,9 @@ Status require_usable(const Execution& execution, const Account& account) {
     if (guard && guard->is_closed(execution.now)) {
         return refuse(ErrorCode::account_closed, "the account is closed");
     }
-    if (guard && guard->is_frozen(execution.now)) {
+    if (guard && execution.now < guard->usable_from()) {
         return refuse(
-            ErrorCode::account_frozen, "the account is frozen until {}", guard->frozen_until
+            ErrorCode::account_frozen, "the account is frozen until {}", guard->usable_from()
         );
     }
     return {};

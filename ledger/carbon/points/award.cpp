@@ -100,7 +100,7 @@ TakenBack claw_back_points(
         take_back_in_full(execution, account, programme.slug, sponsor, wanted);
         return {.points = retained};
     }
-    const Amount taken = take_back(execution, account, programme.slug, wanted);
+    const Amount taken = take_back(execution, account, programme.slug, sponsor, wanted);
     count_for_sponsor(execution, programme.slug, sponsor, &SponsorPoints::revoked, taken);
     return {.points = retained, .unbacked = wanted - taken};
 }

@@ -189,6 +189,62 @@ Lots lots_in(const Reader& reader, const Bytes& prefix) {
     return lots;
 }
 
+// Pending points first, then available ones, each from the lot that would be spent last.
+Amount take_from_lots(Execution& execution, const Lots& lots, Amount points) {
+    const bool is_booked = books_at_once(execution);
+    Amount missing = points;
+    const auto take = [&](const LotId& id, Amount max, PointsBucket from, TimeMs available_at) {
+        const Amount taken = std::min(missing, max);
+        missing -= taken;
+        if (taken > 0 && is_booked) {
+            move_points(execution, id, from, PointsBucket::revoked, taken);
+        } else if (taken > 0) {
+            set_aside(execution, id, from, available_at, taken);
+        }
+        return taken;
+    };
+    for (const auto& [id, lot] : std::views::reverse(lots)) {
+        if (execution.now >= id.expires_at) {
+            continue;
+        }
+        LotEditor editor(execution.state, id);
+        while (missing > 0 && !editor.lot().pending.empty()) {
+            const auto latest = std::prev(editor.lot().pending.end());
+            latest->points -= take(id, latest->points, PointsBucket::pending, latest->available_at);
+            if (latest->points == 0) {
+                editor.remove_pending(latest);
+            }
+        }
+        editor.save_changes();
+    }
+    for (const auto& [id, lot] : std::views::reverse(lots)) {
+        if (execution.now >= id.expires_at) {
+            continue;
+        }
+        LotEditor editor(execution.state, id);
+        editor.lot().available -=
+            take(id, editor.lot().available, PointsBucket::available, execution.now);
+        editor.save_changes();
+    }
+    return points - missing;
+}
+
+// Takes nothing before rules 6.
+Amount take_own_points(
+    Execution& execution,
+    const Account& account,
+    std::string_view programme,
+    std::string_view sponsor,
+    Amount points
+) {
+    if (!take_own_points_first(execution.rules)) {
+        return 0;
+    }
+    Lots own = lots_of(execution.state, account, programme);
+    std::erase_if(own, [&](const auto& each) { return each.first.sponsor != sponsor; });
+    return take_from_lots(execution, own, points);
+}
+
 }  // namespace
 
 Amount Lot::pending_points() const {
@@ -319,45 +375,15 @@ void return_redeemed(
 }
 
 Amount take_back(
-    Execution& execution, const Account& account, std::string_view programme, Amount points
+    Execution& execution,
+    const Account& account,
+    std::string_view programme,
+    std::string_view sponsor,
+    Amount points
 ) {
-    const bool is_booked = books_at_once(execution);
-    Amount missing = points;
-    const auto lots = lots_of(execution.state, account, programme);
-    const auto take = [&](const LotId& id, Amount max, PointsBucket from, TimeMs available_at) {
-        const Amount taken = std::min(missing, max);
-        missing -= taken;
-        if (taken > 0 && is_booked) {
-            move_points(execution, id, from, PointsBucket::revoked, taken);
-        } else if (taken > 0) {
-            set_aside(execution, id, from, available_at, taken);
-        }
-        return taken;
-    };
-    for (const auto& [id, lot] : std::views::reverse(lots)) {
-        if (execution.now >= id.expires_at) {
-            continue;
-        }
-        LotEditor editor(execution.state, id);
-        while (missing > 0 && !editor.lot().pending.empty()) {
-            const auto latest = std::prev(editor.lot().pending.end());
-            latest->points -= take(id, latest->points, PointsBucket::pending, latest->available_at);
-            if (latest->points == 0) {
-                editor.remove_pending(latest);
-            }
-        }
-        editor.save_changes();
-    }
-    for (const auto& [id, lot] : std::views::reverse(lots)) {
-        if (execution.now >= id.expires_at) {
-            continue;
-        }
-        LotEditor editor(execution.state, id);
-        editor.lot().available -=
-            take(id, editor.lot().available, PointsBucket::available, execution.now);
-        editor.save_changes();
-    }
-    return points - missing;
+    const Amount own = take_own_points(execution, account, programme, sponsor, points);
+    return own +
+           take_from_lots(execution, lots_of(execution.state, account, programme), points - own);
 }
 
 void take_back_in_full(
@@ -375,21 +401,24 @@ void take_back_in_full(
             expire(execution, id);
         }
     }
-    const Amount missing = points - take_back(execution, account, programme, points);
+    const auto take_any = [&](Amount wanted) {
+        return take_from_lots(execution, lots_of(execution.state, account, programme), wanted);
+    };
+    const bool is_own_first = take_own_points_first(execution.rules);
+    Amount missing = points;
+    missing -= is_own_first ? take_own_points(execution, account, programme, sponsor, points)
+                            : take_any(points);
     Purse purse = find_purse(execution.state, account, programme);
     const Amount covered = std::min(missing, purse.lapsed);
     if (covered > 0) {
         purse.lapsed -= covered;
         save(execution.state, schema::purse(account.text(), programme), purse);
     }
-    if (missing > covered) {
+    missing -= covered;
+    missing -= is_own_first ? take_any(missing) : 0;
+    if (missing > 0) {
         const auto posted = post_points(
-            execution,
-            programme,
-            account,
-            PointsBucket::available,
-            PointsBucket::revoked,
-            missing - covered
+            execution, programme, account, PointsBucket::available, PointsBucket::revoked, missing
         );
         assert(posted.has_value());
     }

@@ -121,15 +121,21 @@ void return_redeemed(
 
 // Takes back points after a revocation, as far as lots that have not expired have them: pending
 // points first, then available ones, each from the lot that would be spent last. Returns how many.
-// They are revoked, or set aside if public totals have to be k-anonymous.
+// They are revoked, or set aside if public totals have to be k-anonymous. From rules 6 on, it first
+// empties the lots of the batch's `sponsor` in that way.
 Amount take_back(
-    Execution& execution, const Account& account, std::string_view programme, Amount points
+    Execution& execution,
+    const Account& account,
+    std::string_view programme,
+    std::string_view sponsor,
+    Amount points
 );
 
 // From rules 5 on: takes back exactly that many points of a batch that `sponsor` pays for. What the
 // lots lack is covered by the points that the account has let expire, so nobody owes for points
 // that they never used. The rest becomes its shortfall. The result does not depend on whether the
-// sweep of expired lots is late.
+// sweep of expired lots is late. From rules 6 on, other sponsors' lots come only after the expired
+// points, because their sponsors must reimburse what is taken from them.
 void take_back_in_full(
     Execution& execution,
     const Account& account,

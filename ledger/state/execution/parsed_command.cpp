@@ -110,6 +110,7 @@ constexpr std::array types = {
     since_rules_2<AccountClose>("account.close"),
     since_rules_3<AccountErase>("account.erase"),
     since_rules_2<AccountFreeze>("account.freeze"),
+    CommandType{"account.freeze", read_body<AccountSuspend>, 2, 6},
     since_rules_2<AccountObject>("account.object"),
     CommandType{"account.open", read_body<AccountOpen>},
     since_rules_2<AccountRecover>("account.recover"),

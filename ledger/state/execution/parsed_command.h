@@ -88,6 +88,7 @@ using Body = std::variant<
     AccountSettle,
     AccountVouch,
     AccountFreeze,
+    AccountSuspend,
     AccountThaw,
     AccountClose,
     RedemptionUnpaid,

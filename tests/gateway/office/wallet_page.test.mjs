@@ -155,7 +155,7 @@ describe('the wallet with a back office', { skip }, () => {
     await visit('me');
     await press('Who has read my data');
     await shows('li', new RegExp(`Staff member 0*${clerk.number} .*your support code.*daily counts`, 's'));
-    await shows('li', `your request #${opened.case}`);
+    await shows('li', `case #${opened.case}`);
     const shown = await page.$$eval('[data-staff-reads]', (all) => all.reduce((sum, each) => sum + Number(each.dataset.staffReads), 0));
     assert.equal(shown, 5);
     await look('readers');

@@ -521,7 +521,7 @@ void DemoCity::wait_until_ready(std::size_t gateway) {
     }
 }
 
-void DemoCity::start() {
+void DemoCity::start(bool votes_for_rules) {
     const std::string program = path_of_program("tanji-gateway");
     if (::access(program.c_str(), X_OK) != 0) {
         throw StartError{.message = "--city needs the program tanji-gateway beside tanjid"};
@@ -530,6 +530,10 @@ void DemoCity::start() {
     DemoSender sender(ledger, nodes_.alliance(), read_u64(random_bytes(8)));
     if (has_grants()) {
         allow_grants(sender);
+    }
+    if (votes_for_rules) {
+        const auto vote = fmt::format(R"({{"rules":{},"block":null}})", sender.genesis().rules + 1);
+        must(sender.send({.type = "rules.activate", .body = vote}, sender.governors()));
     }
     for (std::size_t gateway = 0; gateway < demo_gateways.size(); ++gateway) {
         const DemoGateway& own = demo_gateways.at(gateway);

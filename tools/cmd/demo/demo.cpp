@@ -133,7 +133,7 @@ void Demo::start_chain() {
 
 void Demo::start_city() {
     const DemoProgress progress(options_, "Starting the gateways, with a task for each role");
-    city_->start();
+    city_->start(options_.votes_for_rules);
 }
 
 // Waits until everything can be proven.

@@ -13,7 +13,8 @@ int main(int argc, char** argv) {
     CLI11_PARSE(app, argc, argv);
     options.lan = app.count("--lan") > 0;
     if (options.city && app.count("--rules") == 0) {
-        options.rules = newest_rules;
+        options.rules = city_genesis_rules;
+        options.votes_for_rules = true;
     }
     return node::run_demo(options);
 }

@@ -55,7 +55,8 @@ const std::vector<HelpSection>& help_sections() {
           "scheme",
           "event-key",
           "threshold",
-          "rules"}},
+          "rules",
+          "withhold"}},
         {"Keys and raw commands", {"key", "send", "cosign", "submit", "resume"}},
         {"Tools", {"bench", "completion", "man", "version"}},
         {"Older names", {"keys"}},
@@ -202,7 +203,7 @@ CommandLine::CommandLine(CliContext& tool)
           register_nodes,         register_rules,      register_reading,  register_verify,
           register_dossier,       register_audit,      register_watch,    register_mirror,
           register_replica,       register_anchors,    register_bench,    register_inventories,
-          register_declarations}) {
+          register_declarations,  register_withhold}) {
         describe(all);
     }
     register_doctor(all);

@@ -96,7 +96,7 @@ void add_demo(CLI::App& app, int& status, char** arguments) {
     // The program reads the same words again.
     sub->callback([&status, options, arguments, sub] {
         if (sub->count("--rules") == 0 && options->city) {
-            options->rules = newest_rules;
+            options->rules = city_genesis_rules;
         } else if (sub->count("--rules") == 0) {
             warn_of_default_rules();
         }

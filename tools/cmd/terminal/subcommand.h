@@ -148,6 +148,7 @@ void register_opening(Group& top);
 void register_credits(Group& top);
 void register_inventories(Group& top);
 void register_declarations(Group& top);
+void register_withhold(Group& top);
 void register_offers(Group& top);
 void register_redeem(Group& top);
 void register_pickup(Group& top);

@@ -98,7 +98,7 @@ void resolve_campaign_list(
             ++invalid;
         } else if (!user && (!is_account || gateway.has("wallet"))) {
             ++unknown;
-        } else if (user && user->is_closing) {
+        } else if (user && (user->is_closing || user->is_suspended())) {
             ++closing;
         } else if (!plan.accounts.insert(account).second) {
             ++repeated;

@@ -119,12 +119,14 @@ void pay_sign_up_bonuses(Gateway& gateway) {
 }
 
 // The day's grant is the only record of a check-in.
-Json check_in_json(Gateway& gateway, const std::string& account, bool pays) {
+Json check_in_json(Gateway& gateway, const User& user, bool pays) {
+    const std::string& account = user.account;
     const Day day = today();
     const Grant grant = check_in_grant(account, day);
     const bool has_grants = gateway.has("grants");
-    auto campaign =
-        has_grants ? campaign_between(gateway.db(), "check-in", day, day) : std::nullopt;
+    auto campaign = has_grants && !user.is_suspended()
+                        ? campaign_between(gateway.db(), "check-in", day, day)
+                        : std::nullopt;
     if (pays && campaign) {
         try {
             const GrantTermsPtr terms = need_grant_terms(gateway);
@@ -163,9 +165,9 @@ Json check_in_json(Gateway& gateway, const std::string& account, bool pays) {
 }
 
 Json answer_check_in(Gateway& gateway, bool pays, const Call& call) {
-    const std::string account = user_of_token(gateway, call).account;
+    const User user = user_of_token(gateway, call);
     call.fields().finish();
-    return check_in_json(gateway, account, pays);
+    return check_in_json(gateway, user, pays);
 }
 
 // Only its tag tells a campaign's grant from that of a program. It may have waited for some days.
@@ -375,8 +377,8 @@ void note_issued_rides(
     }
 }
 
-Json todays_check_in(Gateway& gateway, const std::string& account) {
-    return check_in_json(gateway, account, false);
+Json todays_check_in(Gateway& gateway, const User& user) {
+    return check_in_json(gateway, user, false);
 }
 
 void forget_in_campaigns(Gateway& gateway, const std::string& account) {

@@ -23,7 +23,7 @@ void note_issued_rides(
 );
 
 // The answer to GET /v1/me/check-in.
-Json todays_check_in(Gateway& gateway, const std::string& account);
+Json todays_check_in(Gateway& gateway, const User& user);
 
 // Takes the account off all lists that wait. REQUIRES: inside a transaction.
 void forget_in_campaigns(Gateway& gateway, const std::string& account);

@@ -45,7 +45,8 @@ std::set<std::string> prize_winners(
     const auto best = [&](Amount grams_min, std::int64_t count) {
         return gateway.db().all(
             "SELECT account, grams FROM earned JOIN users USING (account) WHERE month = $1"
-            " AND grams >= $2 AND closes_at IS NULL ORDER BY grams DESC LIMIT $3",
+            " AND grams >= $2 AND closes_at IS NULL AND suspension IS NULL"
+            " ORDER BY grams DESC LIMIT $3",
             {month, grams_min, count}
         );
     };

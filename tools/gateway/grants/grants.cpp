@@ -318,7 +318,7 @@ std::string_view give_grant(
         return "account_unknown";
     }
     const auto user = user_of_account(gateway, grant.account);
-    if (user && user->is_closing) {
+    if (user && (user->is_closing || user->is_suspended())) {
         return "account_closed";
     }
     if (grant.points > room) {

@@ -218,6 +218,7 @@ void store_link_answer(Gateway& gateway, const Answer& answer, const std::string
 }
 
 Json send_consent(Gateway& gateway, const User& user, const Consent& consent) {
+    need_unsuspended(user);
     need(!user.is_closing, 409, "account_closed", tr("this account is being closed"));
     const std::string id = link_of_ticket(consent.ticket);
     const std::string message = "link " + id;

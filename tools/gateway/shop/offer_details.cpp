@@ -3,10 +3,11 @@
 // check the key on the ledger and serve them to anyone. So a wallet reads all shops from one
 // origin, depends on no shop's server, and its operator needs no list of shops. The latest signed
 // time wins, so a replay cannot restore older details. A photograph travels beside the envelope,
-// which has its digest.
+// which has its digest. A job hides the details that the node names as withheld.
 
 #include "ledger/base/text.h"
 #include "ledger/carbon/points/offer.h"
+#include "tools/gateway/core/jobs.h"
 #include "tools/gateway/looks/image.h"
 #include "tools/gateway/looks/looks.h"
 #include "tools/gateway/shop/shop.h"
@@ -41,6 +42,11 @@ CREATE TABLE offer_photos (offer TEXT PRIMARY KEY, digest TEXT NOT NULL, image B
 CREATE INDEX photos_by_digest ON offer_photos (digest);
 CREATE TABLE banned_photos (digest TEXT PRIMARY KEY)
 )";
+
+// The details are hidden if they were signed up to this time.
+constexpr std::string_view withheld_details =
+    "ALTER TABLE offer_details ADD COLUMN withheld_ms BIGINT NOT NULL DEFAULT 0";
+constexpr TimeS withheld_check_s = 30;
 
 // Empty if the request has none.
 Bytes read_image_field(FieldReader& in) {
@@ -221,7 +227,7 @@ Json list_details(Gateway& gateway, const Call& call) {
     for (const std::string& offer : offers) {
         const auto row = gateway.db().one(
             "SELECT details, digest, length(image) AS size FROM offer_details "
-            "LEFT JOIN offer_photos USING (offer) WHERE offer = $1",
+            "LEFT JOIN offer_photos USING (offer) WHERE offer = $1 AND signed_ms > withheld_ms",
             {offer}
         );
         if (!row) {
@@ -246,7 +252,9 @@ std::string image_in_path(const Call& call) {
 // A logo or a photograph.
 Json send_image(Gateway& gateway, Call& call) {
     const std::string digest = image_in_path(call);
-    constexpr std::string_view select = "SELECT image FROM offer_photos WHERE digest = $1 LIMIT 1";
+    constexpr std::string_view select =
+        "SELECT image FROM offer_photos JOIN offer_details USING (offer) "
+        "WHERE digest = $1 AND signed_ms > withheld_ms LIMIT 1";
     std::string image;
     if (const auto& logos = gateway.state<WalletLooks>().logos; logos.contains(digest)) {
         image = logos.at(digest);
@@ -292,11 +300,43 @@ Json take_photo_down(Gateway& gateway, const Call& call) {
     return json_object({{"offers", offers}});
 }
 
+// A shop can date its details ahead by the tolerated skew, so an order covers those too.
+void follow_withheld_offers(Gateway& gateway) {
+    Database& db = gateway.db();
+    if (!db.one("SELECT offer FROM offer_details LIMIT 1")) {
+        return;
+    }
+    const std::string first = "/v1/offers?withheld=true&consistency=local" +
+                              (gateway.has("wallet") ? "" : "&merchant=" + gateway.member());
+    const auto get = [&](const std::string& target) {
+        const Answer page = gateway.node().get(target);
+        if (!page.ok() && page.code() != "query_invalid") {  // as from a node of release 0.6.0
+            throw page.problem();
+        }
+        return page.ok() ? page.json : json_of(R"({"data":[],"next":null})");
+    };
+    std::map<std::string, TimeMs> wanted;
+    tools::each_element(first, get, [&](const JsonValue& offer) {
+        wanted[text_of(offer, "offer")] =
+            required_number(offer, "withheld_until") + details_clock_skew_ms;
+    });
+    for (const Row& row :
+         db.all("SELECT offer, withheld_ms FROM offer_details WHERE withheld_ms > 0")) {
+        if (wanted[row.text("offer")] == row.integer("withheld_ms")) {
+            wanted.erase(row.text("offer"));
+        }
+    }
+    for (const auto& [offer, until] : wanted) {
+        db.run("UPDATE offer_details SET withheld_ms = $2 WHERE offer = $1", {offer, until});
+    }
+}
+
 void add_offer_details(Gateway& gateway, FieldReader&) {
     if (gateway.has("wallet") || gateway.has("shop")) {
         gateway.route("GET /v1/offer-details?offers", anyone, [&gateway](const Call& call) {
             return list_details(gateway, call);
         });
+        every(gateway, withheld_check_s, "withheld_details", follow_withheld_offers);
     }
     if (gateway.has("wallet")) {
         const WalletUrls others =
@@ -328,7 +368,9 @@ void add_offer_details(Gateway& gateway, FieldReader&) {
 
 Part offer_details_part() {
     return {
-        .name = "offer_details", .schema = {details_table, photo_table}, .add = add_offer_details
+        .name = "offer_details",
+        .schema = {details_table, photo_table, withheld_details},
+        .add = add_offer_details
     };
 }
 

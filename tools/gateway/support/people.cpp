@@ -289,6 +289,7 @@ void add_people(Gateway& gateway, FieldReader&) {
     }
     gateway.route("GET /v1/me/reads?after", anyone, bound(list_staff_reads));
     gateway.outbox().on("staff_froze", bound(end_staff_freeze));
+    add_sanctions(gateway);
     if (!gateway.has("office")) {
         return;
     }

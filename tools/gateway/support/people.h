@@ -25,5 +25,6 @@ Json person_link_days(Gateway& gateway, const User& user, const Call& call);
 User person_in_path(Gateway& gateway, Call& call);
 
 void add_privacy_requests(Gateway& gateway);
+void add_sanctions(Gateway& gateway);
 
 }  // namespace tanji::gateway

@@ -8,6 +8,7 @@
 #include "tools/gateway/support/people.h"
 #include "tools/gateway/users/partners.h"
 #include "tools/gateway/users/phones.h"
+#include "tools/gateway/wallet/suspensions.h"
 #include "tools/gateway/wallet/wallet.h"
 
 #include <algorithm>
@@ -125,6 +126,7 @@ Json person_state(Gateway& gateway, const std::string& account) {
         {"partner", or_null(partner_of(user.login))},
         {"state", text_of(view, "state")},
         {"frozen_until", is_frozen ? ledger_day_in(view, "frozen_until") : nullptr},
+        {"suspension", suspension_json(user)},
         {"change", or_null(text_of(member_of(view, "change"), "kind"))},
         {"has_keys", !list_of(view, "keys").empty()},
     });

@@ -11,6 +11,15 @@ void need_unfrozen(const std::optional<client::AccountView>& account) {
     );
 }
 
+void need_unsuspended(const User& user, const std::optional<client::AccountView>& account) {
+    need(
+        !user.is_suspended() && !(account && account->suspended_until),
+        409,
+        "account_suspended",
+        tr("This account is suspended. To object, contact customer service")
+    );
+}
+
 void need_right_to_withdraw(Gateway& gateway, const Call& call, const User& user) {
     if (call.key != nullptr) {
         return;

@@ -11,8 +11,12 @@ namespace tanji::gateway {
 // Throws 409 `account_frozen`. The argument is what read_account() has returned.
 void need_unfrozen(const std::optional<client::AccountView>& account);
 
-// The same for the withdrawal of a consent, which the first login and the counter may always make.
-// REQUIRES: outside a transaction.
+// Throws 409 `account_suspended`. A restore can lose the suspension in the user's row, so whatever
+// would undo the sanction also passes what read_account() has returned.
+void need_unsuspended(const User& user, const std::optional<client::AccountView>& account = {});
+
+// need_unfrozen() for the withdrawal of a consent, which the first login and the counter may always
+// make. REQUIRES: outside a transaction.
 void need_right_to_withdraw(Gateway& gateway, const Call& call, const User& user);
 
 }  // namespace tanji::gateway

@@ -2,6 +2,7 @@
 
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/cases.h"
+#include "tools/gateway/users/freezes.h"
 #include "tools/gateway/users/partners.h"
 #include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/user_table.h"
@@ -87,6 +88,7 @@ Json request_rebinding(Gateway& gateway, const Call& call) {
         "rebinding_impossible",
         tr("No account can be moved with this number. Contact the operator")
     );
+    need_unsuspended(need_user(user_of_account(gateway, account)));
     db.transaction([&] {
         const auto last = lock_rebinding(gateway, account);
         db.lock("login " + session.login);

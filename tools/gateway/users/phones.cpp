@@ -22,6 +22,8 @@ CREATE TABLE held_phones (digest TEXT PRIMARY KEY, since BIGINT NOT NULL);
 CREATE INDEX held_phones_by_age ON held_phones (since)
 )";
 
+constexpr TimeS offender_hold_s = TimeS{365} * 86'400;
+
 std::string digest_of_phone(Gateway& gateway, std::string_view number) {
     return gateway.mac({"phone", number});
 }
@@ -31,11 +33,23 @@ std::string phone_reservation(Gateway& gateway, std::string_view number) {
     return "phone " + digest_of_phone(gateway, number);
 }
 
-void hold_digest(Gateway& gateway, const std::string& digest) {
+void hold_digest(Gateway& gateway, const std::string& digest, TimeS since = now()) {
     gateway.db().run(
         "INSERT INTO held_phones (digest, since) VALUES ($1, $2) "
         "ON CONFLICT (digest) DO UPDATE SET since=excluded.since",
-        {digest, now()}
+        {digest, since}
+    );
+}
+
+// A hold with this start ends a year from now.
+TimeS offender_hold_since(Gateway& gateway) {
+    return now() + offender_hold_s - gateway.state<PhoneCheck>().wait_seconds;
+}
+
+void hold_number_of(Gateway& gateway, const std::string& account, const std::string& digest) {
+    const auto user = user_of_account(gateway, account);
+    hold_digest(
+        gateway, digest, user && user->is_suspended() ? offender_hold_since(gateway) : now()
     );
 }
 
@@ -54,7 +68,7 @@ void store_phone(
     const std::string digest = digest_of_phone(gateway, number);
     const auto* const sql = "SELECT * FROM phones WHERE account=$1 AND digest<>$2 AND is_proven=1";
     if (const auto old = gateway.db().one(sql, {account, digest})) {
-        hold_digest(gateway, old->text("digest"));
+        hold_number_of(gateway, account, old->text("digest"));
     }
     gateway.db().run("UPDATE phones SET digest=NULL, number=NULL WHERE digest=$1", {digest});
     gateway.db().run(
@@ -257,7 +271,7 @@ bool delete_phone(Gateway& gateway, const std::string& account) {
     if (digest.empty()) {
         return false;
     }
-    hold_digest(gateway, digest);
+    hold_number_of(gateway, account, digest);
     gateway.db().run(
         "UPDATE phones SET digest=NULL, number=NULL, is_proven=0 WHERE account=$1", {account}
     );
@@ -265,9 +279,21 @@ bool delete_phone(Gateway& gateway, const std::string& account) {
 }
 
 void release_phone(Gateway& gateway, const User& user) {
+    const std::string number = phone_digest(gateway, user.account);
     delete_phone(gateway, user.account);
     if (!user.name.empty() && gateway.state<PhoneCheck>().is_required) {
         hold_digest(gateway, gateway.mac({"held", user.name}));
+    }
+    if (user.is_suspended()) {
+        const TimeS since = offender_hold_since(gateway);
+        for (const std::string& name : {user.login, user.name}) {
+            if (!name.empty()) {
+                hold_digest(gateway, gateway.mac({"held", name}), since);
+            }
+        }
+        if (!number.empty()) {
+            hold_digest(gateway, number, since);
+        }
     }
     gateway.db().run("DELETE FROM phones WHERE account=$1", {user.account});
 }

@@ -43,7 +43,7 @@ void need_free_phone(
     std::string_view account,
     std::string_view login = {}
 );
-// Throws 409 `phone_held` during the waiting time of a number, or of a counter's name.
+// Throws 409 `phone_held` during the waiting time of a number, a login or a counter's name.
 void need_no_hold(Gateway& gateway, std::string_view number, std::string_view name = {});
 // Keeps the session's number for an opening or claim that the ledger has yet to answer. Throws like
 // need_free_phone() and need_no_hold().
@@ -56,6 +56,7 @@ void record_at_counter(
 );
 // Deletes the account's number, and starts its waiting time. Returns false if it had none.
 bool delete_phone(Gateway& gateway, const std::string& account);
+// The number, login and name of a suspended user are held for a year.
 // REQUIRES: inside the transaction that deletes a closed account's user.
 void release_phone(Gateway& gateway, const User& user);
 

@@ -84,6 +84,19 @@ void finish_user_review(Database& db, const std::string& account, const UserRevi
     );
 }
 
+void store_user_suspension(
+    Database& db, const std::string& account, const std::string& reason, TimeS until
+) {
+    db.run(
+        "UPDATE users SET suspension=$2, suspended_until=$3 WHERE account=$1",
+        {account, reason, until}
+    );
+}
+
+void clear_user_suspension(Database& db, const std::string& account) {
+    db.run("UPDATE users SET suspension=NULL WHERE account=$1", {account});
+}
+
 void doubt_accounts_since(Database& db, TimeS time) {
     db.run(
         "INSERT INTO doubtful_accounts (account) SELECT account FROM users WHERE joined>=$1 "

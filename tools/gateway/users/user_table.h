@@ -71,6 +71,13 @@ struct UserReview {
 };
 void finish_user_review(Database& db, const std::string& account, const UserReview& review);
 
+// --- Suspensions (wallet/suspensions.h) ---
+
+void store_user_suspension(
+    Database& db, const std::string& account, const std::string& reason, TimeS until
+);
+void clear_user_suspension(Database& db, const std::string& account);
+
 // --- After the ledger went back ---
 
 // The accounts of users who joined since then are doubtful, until the ledger shows them.

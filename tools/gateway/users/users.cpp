@@ -24,6 +24,8 @@ User user_of_row(const Row& row) {
         .is_closing = !row.is_null("closes_at"),
         .login_key = row.text("login_key"),
         .login_bound = row.integer("login_bound"),
+        .suspension = row.text("suspension"),
+        .suspended_until = row.integer("suspended_until"),
     };
 }
 
@@ -69,7 +71,16 @@ Json user_json(const User& user) {
 
 std::optional<client::AccountView> read_account(Gateway& gateway, const std::string& account) {
     static constexpr auto fields = std::to_array<std::string_view>(
-        {"account", "kind", "state", "points", "credits", "erasure", "keys", "change", "closed_at"}
+        {"account",
+         "kind",
+         "state",
+         "points",
+         "credits",
+         "erasure",
+         "keys",
+         "change",
+         "closed_at",
+         "suspended_until"}
     );
     const Answer answer = gateway.agreed().get("/v1/accounts/" + account, fields);
     if (answer.status == 403 || answer.status == 404) {

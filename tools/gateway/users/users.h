@@ -26,7 +26,10 @@ struct User {
     // keys.
     std::string login_key = {};
     TimeMs login_bound = 0;
+    std::string suspension = {};  // its reason; empty if there is none
+    TimeS suspended_until = 0;    // of the last one, also after it was lifted
 
+    bool is_suspended() const { return !suspension.empty(); }
     // Whether this login of the user can end with a key.
     bool rests_on_key(const std::string& own) const { return own != login || !login_key.empty(); }
 };

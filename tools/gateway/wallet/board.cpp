@@ -36,11 +36,14 @@ BoardHistogram board_histogram_of(const std::vector<Row>& rows) {
     return histogram;
 }
 
-// The inner query follows the index, so the database sorts only the distinct totals.
+// The inner query follows the index, so the database sorts only the distinct totals. The few
+// suspended accounts are subtracted.
 BoardHistogram count_board(Database& db, const std::string& month) {
     return board_histogram_of(db.all(
         "SELECT grams / $2 AS step, CAST(SUM(n) AS BIGINT) AS people FROM (SELECT grams, COUNT(*)"
-        " AS n FROM earned WHERE month = $1 GROUP BY grams) AS totals GROUP BY 1",
+        " AS n FROM earned WHERE month = $1 GROUP BY grams UNION ALL SELECT grams, -1 FROM earned"
+        " WHERE month = $1 AND account IN (SELECT account FROM users WHERE suspension IS NOT NULL))"
+        " AS totals GROUP BY 1 HAVING SUM(n) > 0",
         {month, place_step_grams}
     ));
 }
@@ -110,9 +113,9 @@ void update_boards(Gateway& gateway) {
 }
 
 // The place is that of the user's present total among the published ones.
-Json board_json(Database& db, const std::string& month, const std::string& account) {
+Json board_json(Database& db, const std::string& month, const User& user) {
     const auto own =
-        db.one("SELECT grams FROM earned WHERE account = $1 AND month = $2", {account, month});
+        db.one("SELECT grams FROM earned WHERE account = $1 AND month = $2", {user.account, month});
     const Amount grams = own ? own->integer("grams") : 0;
     const auto board = db.one(
         "SELECT updated, best, (SELECT reached FROM board_steps WHERE month = $1 AND step > $2"
@@ -124,7 +127,8 @@ Json board_json(Database& db, const std::string& month, const std::string& accou
         {"updated_at", board ? Json(board->integer("updated")) : Json(nullptr)},
         {"best", json_of(board ? board->text("best") : "[]")},
         {"grams", grams},
-        {"place", board && own ? Json(board->integer("ahead") + 1) : Json(nullptr)},
+        {"place",
+         board && own && !user.is_suspended() ? Json(board->integer("ahead") + 1) : Json(nullptr)},
     });
 }
 
@@ -148,7 +152,7 @@ void add_board(Gateway& gateway) {
         const User user = user_of_token(gateway, call);
         std::vector<Json> months;
         for (const std::string& month : recent_months(board_months)) {
-            months.push_back(board_json(gateway.db(), month, user.account));
+            months.push_back(board_json(gateway.db(), month, user));
         }
         return json_object({{"months", months}});
     });

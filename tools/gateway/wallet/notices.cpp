@@ -16,6 +16,7 @@
 #include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/support_codes.h"
 #include "tools/gateway/users/user_table.h"
+#include "tools/gateway/wallet/suspensions.h"
 #include "tools/gateway/wallet/wallet.h"
 
 #include <algorithm>
@@ -262,7 +263,8 @@ void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
         page.earnings.flush();
         erase_user(gateway, user, required_number(notice, "time"));
         page.read_users(db, {account});
-    } else if (kind == "closing" || kind == "recovery" || kind == "objected" || kind == "settled") {
+    } else if (kind == "closing" || kind == "recovery" || kind == "objected" || kind == "settled" ||
+               kind == "frozen") {
         request_user_review(db, account);
     }
     if (kind == "closing") {
@@ -509,6 +511,9 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
         }
         if (closes != 0) {
             end_links_of(gateway, user.account);
+        }
+        if (view) {
+            adopt_suspension(gateway, *view);
         }
         if (view && view->state == "closed") {
             delete_user(gateway, user);

@@ -12,6 +12,7 @@
 #include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/user_table.h"
 #include "tools/gateway/users/wechat.h"
+#include "tools/gateway/wallet/suspensions.h"
 #include "tools/gateway/wallet/wallet.h"
 
 #include <algorithm>
@@ -65,7 +66,8 @@ void compute_group_sums(Gateway& gateway) {
     for (std::string after; !gateway.is_stopping();) {
         const std::vector<Row> page = gateway.db().all(
             "SELECT id, (SELECT COALESCE(SUM(e.grams), 0) FROM group_members m CROSS JOIN earned e "
-            "WHERE m.group_id=g.id AND e.account=m.account AND e.month=$1) AS grams "
+            "WHERE m.group_id=g.id AND e.account=m.account AND e.month=$1 AND m.account NOT IN "
+            "(SELECT account FROM users WHERE suspension IS NOT NULL)) AS grams "
             "FROM user_groups g WHERE id>$2 ORDER BY id LIMIT 500",
             {month, after}
         );
@@ -113,9 +115,13 @@ void check_older_group_names(Gateway& gateway) {
     }
 }
 
+bool has_hidden_name(const Row& group) {
+    return group.text("verdict") == "refused" || group.text("verdict") == "suspended";
+}
+
 Json group_json(const Row& group) {
     return json_object({
-        {"name", group.text("verdict") == "refused" ? "***" : group.text("name")},
+        {"name", has_hidden_name(group) ? "***" : group.text("name")},
         {"kind", group.text("kind")},
         {"people", group.integer("people")},
     });
@@ -168,9 +174,9 @@ void create_group(
     if (std::ranges::none_of(groups_of(gateway, account), is_same)) {
         const std::string id = random_id();
         gateway.db().run(
-            "INSERT INTO user_groups (id, name, kind, people, verdict) "
-            "VALUES ($1, $2, $3, 0, NULLIF($4, ''))",
-            {id, name, kind, checks_texts(gateway) ? "passed" : ""}
+            "INSERT INTO user_groups (id, name, kind, people, verdict, founder) "
+            "VALUES ($1, $2, $3, 0, NULLIF($4, ''), $5)",
+            {id, name, kind, checks_texts(gateway) ? "passed" : "", account}
         );
         join_group(gateway, account, id);
     }
@@ -252,10 +258,11 @@ Json profile_of(Gateway& gateway, const User& user) {
         {"lifetime_grams", total + undated},
         {"undated_grams", undated},
         {"months", months},
-        {"ahead_of_percent", rank_of(gateway, month, this_month)},
+        {"suspension", suspension_json(user)},
+        {"ahead_of_percent", user.is_suspended() ? nullptr : rank_of(gateway, month, this_month)},
         {"has_board", true},
-        {"board", newest_board_place(gateway.db(), user.account)},
-        {"check_in", todays_check_in(gateway, user.account)},
+        {"board", user.is_suspended() ? nullptr : newest_board_place(gateway.db(), user.account)},
+        {"check_in", todays_check_in(gateway, user)},
         {"groups", groups},
         {"looks", or_null(gateway.state<WalletLooks>().digest)},
         {"links", links_of(gateway, user.account)},
@@ -311,6 +318,9 @@ Json change_profile(Gateway& gateway, const Call& call, const User& user) {
     // Only the counter can check a person's age.
     const bool is_over_14 = call.key != nullptr && in.boolean("over_14", false);
     in.finish();
+    if (creates_group || !invitation.empty()) {
+        need_unsuspended(user);
+    }
     if (creates_group && checks_texts(gateway)) {
         need_allowed_group_name(gateway, user, name);
     }
@@ -340,6 +350,7 @@ Json change_profile(Gateway& gateway, const Call& call, const User& user) {
 
 void leave_all_groups(Gateway& gateway, const std::string& account) {
     gateway.db().lock("groups " + account);
+    gateway.db().run("UPDATE user_groups SET founder=NULL WHERE founder=$1", {account});
     for (const Row& group : groups_of(gateway, account)) {
         leave_group(gateway, account, group.text("id"));
     }
@@ -347,8 +358,7 @@ void leave_all_groups(Gateway& gateway, const std::string& account) {
 
 Json groups_for_clerk(Gateway& gateway, const std::string& account) {
     return json_array(groups_of(gateway, account), [](const Row& group) {
-        return group_json(group).add(
-            {{"id", group.text("id")}, {"hidden", group.text("verdict") == "refused"}}
+        return group_json(group).add({{"id", group.text("id")}, {"hidden", has_hidden_name(group)}}
         );
     });
 }
@@ -359,6 +369,20 @@ bool hide_group_name(Database& db, const std::string& account, const std::string
                "(SELECT group_id FROM group_members WHERE account=$1)",
                {account, group}
            ) > 0;
+}
+
+void hide_founded_groups(Database& db, const std::string& account) {
+    db.run(
+        "UPDATE user_groups SET verdict='suspended' WHERE founder=$1 AND COALESCE(verdict, "
+        "'')<>'refused'",
+        {account}
+    );
+}
+
+void show_founded_groups(Database& db, const std::string& account) {
+    db.run(
+        "UPDATE user_groups SET verdict=NULL WHERE founder=$1 AND verdict='suspended'", {account}
+    );
 }
 
 void add_profiles(Gateway& gateway) {

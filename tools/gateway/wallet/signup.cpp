@@ -7,6 +7,7 @@
 #include "ledger/log/command.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/users/credentials.h"
+#include "tools/gateway/users/freezes.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/partners.h"
 #include "tools/gateway/users/phones.h"
@@ -127,11 +128,11 @@ void report_user_recovery(Gateway& gateway, RecoveryReport& report) {
     if (open_restore(gateway)) {
         add_untraced(
             tr("signing a user up at the counter, moving an account to a new login, recording a "
-               "withdrawn consent, or deleting a phone number")
+               "withdrawn consent, deleting a phone number, or lifting a suspension")
         );
     }
     if (open_rewind(gateway)) {
-        add_untraced(tr("opening or freezing an account"));
+        add_untraced(tr("opening, freezing or suspending an account"));
         report.afterwards.push_back(
             tr("Publish a notice that asks users to repeat in their wallets what they did {}: "
                "signing up, freezing, changing the phone, objecting, erasing or closing.",
@@ -211,6 +212,7 @@ Submission opening_submission(
         need_signable(holder->login == request.session.login);
     } else {
         need_no_account(gateway, request.session.login);
+        need_no_hold(gateway, "", request.session.login);
     }
     need_age(request.is_over_14);
     Submission submission = signup_submission(gateway, request);
@@ -248,9 +250,11 @@ Submission claim_submission(Gateway& gateway, const CosignRequest& request) {
     const std::string& account = request.account;
     need_signable(claimed_account(gateway, request.session, request.claim) == account);
     const auto user = user_of_account(gateway, account);
-    if (!user || !is_keyless(read_account(gateway, account))) {
+    const auto view = user ? read_account(gateway, account) : std::nullopt;
+    if (!user || !is_keyless(view)) {
         throw claim_unknown();
     }
+    need_unsuspended(*user, view);
     need_age(request.is_over_14 || user->is_child);
     Submission submission = signup_submission(gateway, request);
     submission.alongside = [&gateway, &request] {
@@ -307,8 +311,9 @@ Submission recovery_submission(Gateway& gateway, const CosignRequest& request) {
     const auto user = user_of_login(gateway, request.session.login);
     need_signable(user && user->account == request.account);
     // A recovery would supersede the removal of a lost phone, whose finder may own this login.
-    const auto view = user->login_key.empty() ? std::nullopt : read_account(gateway, user->account);
-    const bool is_ending = view && is_login_key_removed(*user, *view);
+    const auto view = read_account(gateway, user->account);
+    need_unsuspended(*user, view);
+    const bool is_ending = view && !user->login_key.empty() && is_login_key_removed(*user, *view);
     need(
         request.session.is_fresh && request.session.login == user->login && !is_ending,
         403,

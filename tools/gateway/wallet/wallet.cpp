@@ -4,6 +4,7 @@
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/other_operators.h"
 #include "tools/gateway/users/phones.h"
+#include "tools/gateway/wallet/suspensions.h"
 #include "tools/lib/base/files.h"
 
 #include <vector>
@@ -73,6 +74,15 @@ constexpr std::string_view group_name_verdicts = "ALTER TABLE user_groups ADD CO
 constexpr std::string_view first_login_keys = R"(
 ALTER TABLE users ADD COLUMN login_key TEXT;
 ALTER TABLE users ADD COLUMN login_bound BIGINT
+)";
+
+// See User::suspension. The verdict of a group is `suspended` while its founder is.
+constexpr std::string_view suspension_columns = R"(
+ALTER TABLE users ADD COLUMN suspension TEXT;
+ALTER TABLE users ADD COLUMN suspended_until BIGINT;
+CREATE INDEX suspended_users ON users (account) WHERE suspension IS NOT NULL;
+ALTER TABLE user_groups ADD COLUMN founder TEXT;
+CREATE INDEX groups_by_founder ON user_groups (founder)
 )";
 
 constexpr std::string_view wallet_example = R"([wallet]
@@ -147,6 +157,7 @@ void add_wallet(Gateway& gateway, FieldReader& in) {
     add_notice_jobs(gateway);
     add_profiles(gateway);
     add_board(gateway);
+    add_suspension_job(gateway);
     add_pooling(gateway, in);
 }
 
@@ -165,7 +176,8 @@ Part wallet_part() {
              pooling_times,
              board_tables,
              group_name_verdicts,
-             first_login_keys},
+             first_login_keys,
+             suspension_columns},
         .example = wallet_example,
         .files =
             [](const JsonValue*) {

@@ -27,6 +27,9 @@ void leave_all_groups(Gateway& gateway, const std::string& account);
 Json groups_for_clerk(Gateway& gateway, const std::string& account);
 // From then on, everybody sees `***`. Returns false unless the account is in that group.
 bool hide_group_name(Database& db, const std::string& account, const std::string& group);
+// The same for the groups that a suspended account has founded, and the end of that.
+void hide_founded_groups(Database& db, const std::string& account);
+void show_founded_groups(Database& db, const std::string& account);
 // Also deletes the waiting assignments. Returns false if there was no consent. REQUIRES: inside a
 // transaction.
 bool withdraw_pooling(Database& db, const std::string& account);

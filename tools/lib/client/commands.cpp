@@ -60,6 +60,11 @@ Draft AccountFreeze::draft() const {
     return with_body("account.freeze", body);
 }
 
+Draft AccountSuspension::draft() const {
+    Json body = json_object({{"account", account}, {"instruction", or_null(instruction)}});
+    return with_body("account.freeze", body.add("until", until), 2);
+}
+
 Draft CreditRetire::draft() const {
     Json body = json_object({{"account", account}, {"class", credit_class}});
     body.add("amount", json_amount(amount)).add("purpose", purpose);

@@ -65,6 +65,15 @@ struct AccountFreeze {
     Draft draft() const;
 };
 
+// From rules 6 on.
+struct AccountSuspension {
+    std::string account;
+    std::optional<Hash> instruction = {};
+    std::optional<TimeMs> until = {};  // nothing lifts it
+
+    Draft draft() const;
+};
+
 struct CreditRetire {
     std::string account;
     std::string credit_class;

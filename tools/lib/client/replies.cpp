@@ -215,6 +215,7 @@ AccountView read_account(const JsonValue& reply, std::uint64_t rules) {
         }
         view.closed_at = in.nullable("closed_at", &ReplyReader::time);
     }
+    view.suspended_until = in.nullable("suspended_until", &ReplyReader::time, false);
     throw_first(errors, "AccountView");
     return view;
 }

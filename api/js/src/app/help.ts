@@ -1,7 +1,7 @@
 // What the operator's back office offers a holder: why a day has no points, cases, the support code, the list of
 // staff's reads, and the check-in.
 import type { Bilingual } from '../contract.js';
-import type { About, Gateway, Link, LinkStatus } from '../gateway.js';
+import type { Gateway, Link, LinkStatus } from '../gateway.js';
 import { refuse } from '../refusal.js';
 import type { Page } from '../types.js';
 import { type Context, nullIf } from './context.js';
@@ -134,7 +134,7 @@ export function helpCalls(context: Context) {
     async help(): Promise<Help> {
       const [me, { hotline = null }] = await Promise.all([
         operator().me(),
-        operator().about() as Promise<About & { hotline?: string }>,
+        operator().about(),
         context.loadTimeZone(),
       ]);
       const since = wallet.now() / 1000 - explainedDays * 86_400;

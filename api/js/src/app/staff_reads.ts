@@ -28,7 +28,7 @@ const actions: { [kind: string]: Bilingual } = {
   account: { zh: '查看积分、兑换和绑定', en: 'read your points, orders and links' },
   state: { zh: '查看账户状态', en: "read your account's state" },
   days: { zh: '查看每天的记录条数和结果', en: 'read your daily counts and outcomes' },
-  case: { zh: '查看您的反馈', en: 'read your request' },
+  case: { zh: '查看工单', en: 'read the case' },
   freeze: { zh: '冻结账户', en: 'froze your account' },
   change: { zh: '办理业务', en: 'acted on your account' },
   refused: { zh: '请求被系统拒绝', en: 'was refused a request' },
@@ -37,7 +37,7 @@ const actions: { [kind: string]: Bilingual } = {
 const grounds: { [ground: string]: Bilingual } = {
   search: { zh: '仅凭查找', en: 'a search alone' },
   code: { zh: '您提供的服务码', en: 'your support code' },
-  case: { zh: '您的反馈', en: 'your request' },
+  case: { zh: '工单', en: 'case' },
   approval: { zh: '复核', en: 'an approval' },
 };
 

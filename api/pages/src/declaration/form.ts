@@ -18,6 +18,7 @@ import { keyIn } from '../parts/key.js';
 import { Instead } from '../parts/marks.js';
 import { Signing, sendSigned } from '../parts/signing.js';
 import { useWork } from '../parts/work.js';
+import { withheldKind } from '../proof/mask.js';
 import { to } from '../route.js';
 import { say, short, titleOf } from '../text.js';
 import { type View, html, useAll, useAnswer, useJson, useState } from '../view.js';
@@ -251,10 +252,12 @@ export function DeclarationForm({
   } = useAnswer(`${action} ${target}`, () => readPreset(action, target));
   if (!preset) return Instead({ check, problem });
   const kind = kinds.get(preset.kind);
+  const withdrawal =
+    preset.kind === withheldKind
+      ? say('解除屏蔽：原文将重新公开', 'Lift the order: the text becomes public again')
+      : say('撤回声明', 'Withdraw a declaration');
   const heading = html`<h1>
-    ${preset.withdrawn
-      ? say('撤回声明', 'Withdraw a declaration')
-      : titleOf(kind?.label, preset.kind)}
+    ${preset.withdrawn ? withdrawal : titleOf(kind?.label, preset.kind)}
   </h1>`;
   if (rules && rules < 4) {
     return html`<article>

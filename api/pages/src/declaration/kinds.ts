@@ -13,6 +13,7 @@ import productFootprint from '../../../../packs/declarations/product-footprint.j
 import target from '../../../../packs/declarations/target.json';
 import verification from '../../../../packs/declarations/verification.json';
 import wanted from '../../../../packs/declarations/wanted.json';
+import withheld from '../../../../packs/declarations/withheld.json';
 import type { DeclarationKind as Kind } from '../../../js/src/contract.js';
 import { recallJson, remember } from '../memory.js';
 import { nodeAddress, readAll } from '../node.js';
@@ -37,6 +38,7 @@ const shipped: Kind[] = [
   target,
   verification,
   wanted,
+  withheld,
 ];
 const jsonBytesMax = 4 << 20;
 const decimalLengthMax = 40;

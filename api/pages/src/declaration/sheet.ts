@@ -20,7 +20,9 @@ import { chosen } from '../parts/files.js';
 import { Instead, Mark, Waiting, troubleOf } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
 import { SyntheticLabel, useSynthetic } from '../parts/synthetic.js';
+import { Withheld } from '../parts/withheld.js';
 import { proveLeaf } from '../proof/leaf.js';
+import { orderIn } from '../proof/mask.js';
 import { withSignatures } from '../proof/signature.js';
 import { fail, mustHold, trust } from '../proof/trust.js';
 import { to } from '../route.js';
@@ -41,6 +43,8 @@ interface Shown {
   leaf: Leaf;
   /** Null without an answer from the node. */
   told: Declaration | null;
+  /** The ID of the order that withholds its text. */
+  order?: string;
   names?: Map<string, Bilingual>;
   isSynthetic?: boolean;
   children?: View;
@@ -177,13 +181,18 @@ function factsOf({ leaf, names }: Shown, kind: Kind | undefined): [name: string,
       body.replaces &&
         html`<a href=${to('declarations', body.replaces)}><code>${body.replaces}</code></a>`,
     ],
-    [say('文件哈希', 'File SHA-256'), body.digest && html`<code>${body.digest}</code>`],
+    [
+      orderIn(leaf)
+        ? say('屏蔽后条目的哈希', 'Hash of the masked entry')
+        : say('文件哈希', 'File SHA-256'),
+      body.digest && html`<code>${body.digest}</code>`,
+    ],
     [say('编号', 'ID'), html`<code>${leaf.id}</code>`],
   ];
 }
 
 function Sheet(shown: Shown): View {
-  const { leaf, told, isSynthetic, children } = shown;
+  const { leaf, told, order, isSynthetic, children } = shown;
   const body = bodyOf(leaf);
   const kind = useKinds().get(body.kind);
   const { field, conflict } = useFileCheck(body, kind);
@@ -195,9 +204,16 @@ function Sheet(shown: Shown): View {
   }
   return html`<div class="declaration">
     <${Status} ...${shown} conflict=${conflict} />
+    ${order && html`<${Withheld} order=${order} />`}
     <section class="sheet">
       ${isSynthetic && html`<${SyntheticLabel} />`}
       <h1><span><bdi>${body.title}</bdi></span> <span>${titleOf(kind?.label, body.kind)}</span></h1>
+      ${orderIn(leaf) && html`<p>
+        ${say(
+          `本决定撤回前，节点将第 ${body.about} 条记录的文字显示为 ***，并保留原文作为证据。`,
+          `Until this order is withdrawn, nodes show *** for the text of entry ${body.about}. They keep the original as evidence.`,
+        )}
+      </p>`}
       ${warnings.length > 0 && html`<div class="alarm">
         ${warnings.map((warning) => html`<p data-finding><strong>${warning}</strong></p>`)}
       </div>`}
@@ -213,7 +229,7 @@ function Sheet(shown: Shown): View {
       </dl>
       ${children}
     </section>
-    ${body.digest && field}
+    ${body.digest && !order && !orderIn(leaf) && field}
   </div>`;
 }
 
@@ -276,11 +292,11 @@ function PrintedCode({ id, leaf }: Declaration): View {
   </figure>`;
 }
 
-async function readProven(id: string): Promise<{ leaf: Leaf; told: Declaration }> {
+async function readProven(id: string): Promise<Shown & { told: Declaration }> {
   const told = await askJson<Declaration>(pathOf(id));
-  const { leaf } = await proveLeaf(told.leaf);
+  const { leaf, order } = await proveLeaf(told.leaf);
   mustDeclare(leaf, id);
-  return { leaf, told };
+  return { leaf, told, order };
 }
 
 export function OneDeclaration({ id }: { id: string }): View {
@@ -291,7 +307,7 @@ export function OneDeclaration({ id }: { id: string }): View {
   const { told } = value;
   return html`<article class="declaration">
     <${Sheet} ...${value} names=${names} isSynthetic=${isSynthetic}>
-      <${PrintedCode} ...${told} id=${id} />
+      ${!value.order && html`<${PrintedCode} ...${told} id=${id} />`}
     <//>
     <p class="below">
       <button onClick=${() => print()}>${say('打印', 'Print')}</button>
@@ -299,7 +315,7 @@ export function OneDeclaration({ id }: { id: string }): View {
         class="button quiet"
         href=${to('declarations', 'withdraw', id)}
       >
-        ${say('撤回', 'Withdraw')}
+        ${orderIn(value.leaf) ? say('解除屏蔽', 'Lift the order') : say('撤回', 'Withdraw')}
       </a>`}
       <a href=${to('leaf', `${told.leaf}`)}>${say('日志条目与回执', 'Log entry and receipt')}</a>
     </p>

@@ -3,6 +3,7 @@ import type { InventoryView } from '../../../js/src/contract.js';
 import { Contradiction, Sources as Entries, standingOf, useProof } from '../parts/facts.js';
 import { Instead, Mark } from '../parts/marks.js';
 import { isMember, linkTo, useMembers } from '../parts/names.js';
+import { withheldIn } from '../parts/withheld.js';
 import { regionName } from '../regions.js';
 import { to } from '../route.js';
 import { type Bilingual, count, massText, say } from '../text.js';
@@ -113,6 +114,7 @@ function Proven({ inventory, names }: { inventory: InventoryView; names: Names }
   const wasLate = state === 'neutral' && coveredAt !== undefined && isLate(due, coveredAt);
   return html`<article class="inventory">
     <${Contradiction} facts=${[filed, covered]} proof=${proof} />
+    ${withheldIn(proof)}
     <section>
       <h1><bdi>${title}</bdi></h1>
       <p class="soft">

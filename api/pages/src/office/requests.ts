@@ -9,6 +9,7 @@ import { invitationLink, staffPreview } from './staff/staff.js';
 import { stationPreview } from './deliveries/stations.js';
 import { cardRequests } from './support/cards.js';
 import { privacyRequests } from './support/privacy.js';
+import { suspensionRequests } from './support/suspension.js';
 
 export const requestKinds = (): Record<string, RequestKind | undefined> => ({
   ...deliveryRequests(),
@@ -17,6 +18,7 @@ export const requestKinds = (): Record<string, RequestKind | undefined> => ({
   ...goodwillRequests(),
   ...cardRequests(),
   ...privacyRequests(),
+  ...suspensionRequests(),
   station: { title: say('修改车站里程', "Change a station's distances"), preview: stationPreview },
   staff_invitation: {
     title: say('邀请员工', 'Invite staff'),

@@ -10,6 +10,7 @@ import { Photos } from './photos.js';
 import { StaffAndAudit } from './staff/staff.js';
 import { Support } from './support/support.js';
 import { Today } from './today/today.js';
+import { Withholding } from './withholding.js';
 
 export const sections = (): Section[] => [
   {
@@ -57,6 +58,13 @@ export const sections = (): Section[] => [
     roles: ['clerk', 'manager'],
     parts: ['wallet'],
     Screen: Photos,
+  },
+  {
+    name: 'withholding',
+    title: say('屏蔽内容', 'Withhold text'),
+    icon: 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18zM5.6 5.6l12.8 12.8',
+    roles: ['manager'],
+    Screen: Withholding,
   },
   {
     name: 'budget',

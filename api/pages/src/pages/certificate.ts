@@ -9,6 +9,7 @@ import { FailedCheck, Problems, Waiting } from '../parts/marks.js';
 import { useFounders } from '../parts/names.js';
 import { Sheet, certifiedBy } from '../parts/sheet.js';
 import { useSynthetic } from '../parts/synthetic.js';
+import { WithheldCertificate } from '../parts/withheld.js';
 import { withSignatures } from '../proof/signature.js';
 import { fail, mustHold, trust } from '../proof/trust.js';
 import { type Place, to } from '../route.js';
@@ -118,6 +119,7 @@ export default function Certificate({ rest: [given = ''], query }: Place): View 
     read(id, name, salt),
   );
   if (!value && !check && !problem) return Waiting();
+  if (problem?.code === 'withheld') return html`<${WithheldCertificate} id=${id} />`;
   const certified = value && certifiedBy(value.verdict);
   return html`<article>
     ${check && html`<${FailedCheck} check=${check} />`}

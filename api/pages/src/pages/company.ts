@@ -16,6 +16,7 @@ import {
 } from '../inventory/year.js';
 import { yearSheets } from '../inventory/year_book.js';
 import { Contradiction, standingOf, useProof } from '../parts/facts.js';
+import { withheldIn } from '../parts/withheld.js';
 import { Instead, Mark } from '../parts/marks.js';
 import { Targets } from '../parts/related_declarations.js';
 import { saveXlsx } from '../parts/save.js';
@@ -118,6 +119,7 @@ function Year({ name, year, all }: { name: string; year: string; all: CompanyYea
   const store = (): Promise<void> => saveXlsx(`${name} ${year}`, yearSheets(name, year, all));
   return html`<div>
     <${Contradiction} facts=${facts} proof=${proof} />
+    ${withheldIn(proof)}
     <section>
       <p class="finding" data-fact data-mark=${is} title="${count(now.emitted)} g">
         <b>${figure}<span>${unit}</span></b> <span>${say('二氧化碳排放', 'of CO₂ emitted')}</span>

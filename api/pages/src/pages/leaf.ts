@@ -9,6 +9,7 @@ import { type Fact, FactList, Sources, fromEntry, useProof } from '../parts/fact
 import { Instead } from '../parts/marks.js';
 import { signersText } from '../parts/signers.js';
 import { save } from '../parts/tables.js';
+import { withheldIn } from '../parts/withheld.js';
 import { placeName } from '../places.js';
 import type { ProvenLeaf } from '../proof/leaf.js';
 import { regionName } from '../regions.js';
@@ -149,18 +150,19 @@ export default function Entry({ rest: [text = ''] }: Place): View {
     <p class="soft" data-fact data-mark=${proven ? 'checked' : 'told'}>
       ${say(`第 ${count(index)} 条 · ${moment(at)}`, `No. ${count(index)} · ${moment(at)}`)}
     </p>
+    ${withheldIn(proof)}
     ${links.map(([title, link]) => html`<p><a href=${link}>${title}</a></p>`)}
     ${proven && html`<${FactList} facts=${plainFacts(proven, members)} proof=${proof} />`}
     ${proven && html`<details class="opens">
-      <summary>${say('查看原文', 'Raw entry')}</summary>
+      <summary>${say(proven.order ? '查看条目数据' : '查看原文', 'Raw entry')}</summary>
       <${FactList} facts=${exactFacts(proven)} proof=${proof} />
     </details>`}
     ${proven && html`<${AnchorNote} entry=${index} />`}
     <${Sources} proof=${proof} indexes=${[index]} />
     <p class="below">
-      <button class="quiet" onClick=${() => saveReceipt(index)}>
+      ${!proven?.order && html`<button class="quiet" onClick=${() => saveReceipt(index)}>
         ${say('保存回执', 'Save the receipt')}
-      </button>
+      </button>`}
       ${index > 0 && html`<a class="button quiet" href=${to('leaf', `${index - 1}`)}>
         ${say('上一条', 'Previous')}
       </a>`}

@@ -2,7 +2,6 @@
 // is shown only once the browser has proven it against that checkpoint. The page polls: cosigners also change while
 // the log is idle, which no event announces, and a busy ledger would announce many checkpoints a second.
 import type { Ledger, Member } from '../../../js/src/contract.js';
-import type { Leaf } from '../../../js/src/proof/verify.js';
 import { type Effects, explainEntry } from '../entries.js';
 import { askJson } from '../node.js';
 import { Checkpoint, type Newest } from '../parts/checkpoint.js';
@@ -10,7 +9,7 @@ import { Instead, Mark } from '../parts/marks.js';
 import { signersText } from '../parts/signers.js';
 import { Cosigned } from '../parts/trust_bar.js';
 import { useVisible } from '../parts/window.js';
-import { proveRange } from '../proof/range.js';
+import { type RangeLeaf, proveRange } from '../proof/range.js';
 import { renewTrust, trust } from '../proof/trust.js';
 import { type Place, to } from '../route.js';
 import { count, massText, moment, say, sum } from '../text.js';
@@ -32,7 +31,7 @@ interface Part extends Newest {
   wanted: number | null;
   from: number;
   end: number;
-  leaves: Leaf[];
+  leaves: RangeLeaf[];
   titles: (() => string)[];
 }
 
@@ -85,7 +84,7 @@ function amountOf({ batch, counts, figures, credits, points }: Effects): string 
 
 interface Listed {
   index: number;
-  leaf: Leaf;
+  leaf: RangeLeaf;
   title: string;
   signers: string;
   isNew: boolean;
@@ -98,7 +97,16 @@ function Row({ index, leaf, title, signers, isNew }: Listed): View {
       <${Mark} is="checked" /> <code>${index}</code> ${title}
     </a>
     <b class="amount">${isRefused ? '' : amountOf(leaf.effects as Effects)}</b>
-    <p data-signers>${say('签名方：', 'Signer: ')}${signers}</p>
+    <p data-signers>
+      ${say('签名方：', 'Signer: ')}
+      ${signers}
+      ${leaf.order && html`<span data-withheld>
+        ${' · '}
+        <a href=${to('declarations', leaf.order)}>
+          ${say('文字已由登记机构屏蔽', 'Text withheld by a registrar')}
+        </a>
+      </span>`}
+    </p>
     <p>${moment(leaf.time)}</p>
   </li>`;
 }

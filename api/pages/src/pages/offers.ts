@@ -10,6 +10,8 @@ import { linkTo, options, useMembers } from '../parts/names.js';
 import { isPausedForCodes } from '../parts/offer_pause.js';
 import { LowCarbonLabel, useLowCarbonLabels } from '../parts/related_declarations.js';
 import { Nothing, useList } from '../parts/tables.js';
+import { Withheld } from '../parts/withheld.js';
+import { maskedText } from '../proof/mask.js';
 import { type Place, to } from '../route.js';
 import { type Bilingual, count, dayName, massText, say, time, titleOf } from '../text.js';
 import { type View, html, useAll, useAnswer, useJson, useLast } from '../view.js';
@@ -219,6 +221,9 @@ function OneOffer({ id }: { id: string }): View {
         </p>`}
       </div>
     </div>
+    ${(entry?.order || Object.values(offer.title).includes(maskedText)) && html`<${Withheld}
+      order=${entry?.order}
+    />`}
     <section>
       <${Facts} facts=${factsOf(offer, body)} proof=${proof} />
       <details class="opens">

@@ -12,6 +12,7 @@ import { Closure, Erasure } from '../proposals/closure.js';
 import { Draft } from '../proposals/draft.js';
 import { Thaw } from '../proposals/thaw.js';
 import { OneProposal } from '../proposals/vote.js';
+import { Withhold } from '../proposals/withhold.js';
 import { type Place, to } from '../route.js';
 import { dayName, say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
@@ -86,11 +87,14 @@ function Proposals({ query }: Place): View {
 
 function SigningPage(place: Place): View {
   const [id] = place.rest;
-  const [actions, account] = ['actions', 'account'].map((name) => place.query.get(name) ?? '');
+  const [actions, account, leaves] = ['actions', 'account', 'leaves'].map(
+    (name) => place.query.get(name) ?? '',
+  );
   // The keys drop a chosen key file when the address changes.
   if (id === 'new') return html`<${Draft} key=${actions} text=${actions} />`;
   if (id === 'thaw') return html`<${Thaw} key=${account} account=${account} />`;
   if (id === 'erase') return html`<${Erasure} key=${account} account=${account} />`;
+  if (id === 'withhold') return html`<${Withhold} key=${leaves} leaves=${leaves} />`;
   if (id === 'close')
     return html`<${Closure}
       key=${`${place.query}`}

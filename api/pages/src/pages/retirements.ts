@@ -9,6 +9,7 @@ import { hiddenName, nameOn } from '../parts/retired.js';
 import { type Certified, Sheet } from '../parts/sheet.js';
 import { useSynthetic } from '../parts/synthetic.js';
 import { Entry, Nothing, save } from '../parts/tables.js';
+import { WithheldCertificate } from '../parts/withheld.js';
 import { checkFile } from '../proof/file.js';
 import { trust } from '../proof/trust.js';
 import { type Place, to } from '../route.js';
@@ -156,6 +157,7 @@ function Certificate({ id }: { id: string }): View {
   const names = useFounders();
   const isSynthetic = useSynthetic();
   const { value, check, problem } = useAnswer(`certificate ${id}`, () => readCertificate(id));
+  if (problem?.code === 'withheld') return html`<${WithheldCertificate} id=${id} />`;
   if (!value) return Instead({ check, problem });
   const { text, file, verdict } = value;
   const failed = verdict.checks.find(({ ok }) => !ok) ?? null;

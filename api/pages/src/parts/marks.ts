@@ -103,12 +103,18 @@ function advice(problem: Problem): string {
     );
   if (problem.code === 'pruned')
     return say('本节点不再保存这么早的明细。', 'This node no longer keeps details that old.');
+  if (problem.code === 'withheld')
+    return say(
+      '其中含有被屏蔽的文字，因此不再提供。屏蔽决定见“声明公示”。',
+      'It is not served, because it has withheld text. The order is under Declarations.',
+    );
   return say('请稍后重试。', 'Try again later.');
 }
 
 function problemTitle(problem: Problem): string {
   if (isMissing(problem)) return say('未找到', 'Not found');
   if (problem.code === 'pruned') return say('已超出保留期', 'Past the retention period');
+  if (problem.code === 'withheld') return say('登记机构已屏蔽', 'Withheld by a registrar');
   return problem.status === 0
     ? say('无法连接服务器', 'The node does not answer')
     : say('服务器无响应', 'No answer');

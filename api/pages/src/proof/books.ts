@@ -4,8 +4,9 @@ import { fromBase64, toBase64, toHex } from '../../../js/src/bytes.js';
 import type { Figure } from '../../../js/src/contract.js';
 import { leafHash } from '../../../js/src/proof/tree.js';
 import { recallJson, remember } from '../memory.js';
-import { askBytes } from '../node.js';
+import { askBytes, isWithheld } from '../node.js';
 import type { Bilingual } from '../text.js';
+import { proveOrder } from './leaf.js';
 import { append, rootOf } from './root.js';
 import type { Cell } from './savings.js';
 import { tileName, tileWidth as bundleSize } from './tile.js';
@@ -232,15 +233,48 @@ function enter(books: Books, text: string, offsetMinutes: number): void {
   for (const each of effects.points ?? []) move(books.points, each);
 }
 
-/** The entries that a bundle has: `u16 length ‖ text` for each. */
-async function readBundle(n: number, width: number): Promise<Uint8Array[]> {
-  const bytes = await askBytes(`log/tile/entries/${tileName(n, width)}`);
-  const entries: Uint8Array[] = [];
+interface Bundled {
+  text: string;
+  /** In the tree. */
+  hash: Uint8Array;
+}
+
+const decoder = new TextDecoder('utf-8', { fatal: true });
+
+/** `u16 length ‖ text` for each entry. */
+function entriesIn(bytes: Uint8Array): Bundled[] {
+  const entries: Bundled[] = [];
   for (let at = 0; at < bytes.length;) {
     const end = at + 2 + (bytes[at] ?? 0) * 256 + (bytes[at + 1] ?? 0);
-    entries.push(bytes.subarray(at + 2, end));
+    const entry = bytes.subarray(at + 2, end);
+    entries.push({ text: decoder.decode(entry), hash: leafHash(entry) });
     at = end;
   }
+  return entries;
+}
+
+/** `u32 length ‖ text ‖ u64 index of its order` for each entry, and unless that is 0, `u32 length ‖ order`. */
+async function maskedEntriesIn(bytes: Uint8Array, first: number): Promise<Bundled[]> {
+  const numbers = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const entries: Bundled[] = [];
+  for (let at = 0; at < bytes.length;) {
+    const end = at + 4 + numbers.getUint32(at);
+    const entry = bytes.subarray(at + 4, end);
+    const text = decoder.decode(entry);
+    const orderIndex = numbers.getUint32(end) * 2 ** 32 + numbers.getUint32(end + 4);
+    const order = orderIndex ? await proveOrder(orderIndex, first + entries.length, text) : null;
+    entries.push({ text, hash: order?.hash ?? leafHash(entry) });
+    at = end + 8 + (order ? 4 + numbers.getUint32(end + 8) : 0);
+  }
+  return entries;
+}
+
+async function readBundle(n: number, width: number): Promise<Bundled[]> {
+  const read = (kind: string) => askBytes(`log/tile/${kind}/${tileName(n, width)}`);
+  const entries = await read('entries').then(entriesIn, async (fault: unknown) => {
+    if (!isWithheld(fault)) throw fault;
+    return maskedEntriesIn(await read('masked-entries'), n * bundleSize);
+  });
   if (entries.length !== width) fail('total', 'the node left out entries');
   return entries;
 }
@@ -249,8 +283,8 @@ async function readBundle(n: number, width: number): Promise<Uint8Array[]> {
 async function* readBundles(
   from: number,
   size: number,
-): AsyncGenerator<{ first: number; entries: Uint8Array[] }> {
-  const asked: { first: number; answer: Promise<Uint8Array[]> }[] = [];
+): AsyncGenerator<{ first: number; entries: Bundled[] }> {
+  const asked: { first: number; answer: Promise<Bundled[]> }[] = [];
   for (let next = from - (from % bundleSize); next < size || asked.length;) {
     for (; next < size && asked.length < bundlesAhead; next += bundleSize) {
       const answer = readBundle(next / bundleSize, Math.min(bundleSize, size - next));
@@ -302,12 +336,11 @@ export async function addUp(
   const books =
     kept.size > checkpoint.size ? emptyBooks(ledger) : (JSON.parse(JSON.stringify(kept)) as Books);
   const peaks = books.peaks.map((peak) => fromBase64(peak) ?? new Uint8Array());
-  const decoder = new TextDecoder('utf-8', { fatal: true });
   const missing = books.size < checkpoint.size ? readBundles(books.size, checkpoint.size) : [];
   for await (const { first, entries } of missing) {
-    for (const entry of entries.slice(books.size - first)) {
-      append(peaks, books.size, leafHash(entry));
-      enter(books, decoder.decode(entry), genesis.utc_offset_minutes);
+    for (const { text, hash } of entries.slice(books.size - first)) {
+      append(peaks, books.size, hash);
+      enter(books, text, genesis.utc_offset_minutes);
       books.size += 1;
     }
     progress(books.size);

@@ -200,7 +200,7 @@ function ElderTasks({ points: [points], me }: Overview): View {
     ${icon(sign)}
     ${title}
   </a>`;
-  const needsCard = me?.links.every(({ ended }) => ended);
+  const needsCard = !me?.suspension && me?.links.every(({ ended }) => ended);
   return html`
     <p class="w-purse">
       ${say('我的积分', 'My points')} <b data-balance=${points?.programme}>
@@ -219,6 +219,7 @@ const hasOnlyMeters = (me: Overview['me']): boolean =>
   Boolean(me?.links.length && me.links.every(({ kind }) => kind === 'meter'));
 
 function FirstSteps({ me, waiting }: Overview): View {
+  if (me?.suspension) return null;
   const isLinked = !me || me.links.some(({ ended }) => !ended);
   const done = waiting.length ? 2 : Number(isLinked);
   const isHousehold = hasOnlyMeters(me);
@@ -342,7 +343,7 @@ function LastRide({ app, overview, version }: Shown): View {
 }
 
 function Unlinked({ me }: Overview): View {
-  if (!me?.links.length || me.links.some(({ ended }) => !ended)) return null;
+  if (!me?.links.length || me.suspension || me.links.some(({ ended }) => !ended)) return null;
   return html`<${Row}
     data-unlinked
     lead=${disc('phone', true)}
@@ -402,7 +403,7 @@ function Featured({ app, overview, version, isNew }: Shown & { isNew: boolean })
     () => app.featured({ storedDetails: true }),
     version,
   );
-  if (!reward) return null;
+  if (!reward || overview.me?.suspension) return null;
   const [title, missing] = [titleOf(reward.title), pointsText(reward.missingPoints)];
   const [href, image] = [
     to('wallet', 'rewards', reward.offer.offer),

@@ -19,7 +19,7 @@ import { AccountForCalls, CodeAfterLogin } from './help.js';
 import { Row, Screen, Sheet, aside, disc, go, head, point, useInterval } from './layout.js';
 import { Rebind } from './rebinding.js';
 import { type Shown, type Visit, keepNewKey, renewKey } from './session.js';
-import { RebindingWarning } from './warnings.js';
+import { RebindingWarning, SuspensionWarning } from './warnings.js';
 import { Welcome, enter, swapInTab } from './welcome.js';
 
 /** What the sign-up form asked. `claim` is the code for an account that a service desk opened. */
@@ -277,6 +277,11 @@ function Recover(visit: Visit): View {
       awaitRecovery(visit, await pollRecovery(visit));
     });
   };
+  if (me?.suspension)
+    return html`<${Screen} back="signin" heading=${say('登录', 'Sign in')}>
+      <${SuspensionWarning} gateway=${visit.gateway} ...${me.suspension} />
+      <${CodeAfterLogin} ...${visit} />
+    <//>`;
   return html`<${Screen} back="signin">
     <h1>${say('找回您的碳账户', 'Recover your account')}</h1>
     <${RebindingWarning} gateway=${visit.gateway} me=${me} done=${() => setVersion(version + 1)} />

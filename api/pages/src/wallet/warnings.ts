@@ -1,10 +1,12 @@
-// What the holder has to know first: the account is frozen, or somebody changes its keys or its login.
+// What the holder has to know first: the account is frozen or suspended, or somebody changes its keys or its login.
+import { suspensionText } from '../../../js/src/app/suspension.js';
 import type { Home } from '../../../js/src/contract.js';
-import type { Gateway, Me } from '../../../js/src/gateway.js';
+import type { Gateway, Me, Suspension } from '../../../js/src/gateway.js';
 import { useQuestion } from '../parts/question.js';
 import { told } from '../parts/work.js';
+import { to } from '../route.js';
 import { day, say, time, titleOf } from '../text.js';
-import { type View, html, useState } from '../view.js';
+import { type View, html, useAnswer, useState } from '../view.js';
 import type { Shown } from './session.js';
 
 type Warning = Home['warnings'][0];
@@ -21,6 +23,24 @@ function untilWhen(warning: Warning): string {
         `It ends on ${day(until)} at the latest. The operator of the wallet can end it sooner.`,
       )
     : say(`最晚 ${day(until)} 有结果。`, `It is decided by ${day(until)}.`);
+}
+
+export function SuspensionWarning({
+  gateway,
+  reason,
+  until,
+  children,
+}: Suspension & { gateway?: Gateway; children?: View }): View {
+  const hotline = useAnswer('about', async () => gateway && told(gateway.about())).value?.hotline;
+  const { title, text } = suspensionText(reason, day(until * 1000));
+  return html`<div class="alarm" role="alert" data-warning="suspended">
+    <strong>${titleOf(title)}</strong>
+    <p>${titleOf(text)}</p>
+    ${hotline && html`<p>
+      <a href="tel:${hotline}">${say(`拨打 ${hotline}`, `Call ${hotline}`)}</a>
+    </p>`}
+    ${children}
+  </div>`;
 }
 
 export function RebindingWarning({
@@ -87,9 +107,13 @@ export function Warnings({ wallet, gateway, overview: { home, me }, refresh }: S
         return '';
       },
     });
+  const warnings = home.warnings.filter(({ kind }) => kind !== 'frozen' || !me?.suspension);
   return html`<div>
+    ${me?.suspension && html`<${SuspensionWarning} gateway=${gateway} ...${me.suspension}>
+      <p><a href=${to('wallet', 'help')}>${say('帮助与反馈', 'Help')}</a></p>
+    <//>`}
     <${RebindingWarning} gateway=${gateway} me=${me} done=${refresh} />
-    ${home.warnings.map(
+    ${warnings.map(
       (warning) => html`<div class="alarm" role="alert" data-warning=${warning.kind}>
         <strong>${titleOf(warning.text)}</strong>
         <p>${untilWhen(warning)}</p>

@@ -262,10 +262,18 @@ void register_thaw_account(Group& group) {
     );
     const auto& account = command.required("ACCOUNT", "its id, or a member");
     const auto& evidence = command.text("--evidence", evidence_help);
+    const auto& lifts = command.flag("--suspension", "lift the account's suspension instead");
     const auto& send = command.include(add_send_options);
     command.run([&](CliContext& tool) {
         const auto digest = evidence_digest(evidence);
-        send_personal(tool, "account.thaw", account, {{"evidence", digest}}, send);
+        const auto lifting = [&](const std::string& id) {
+            return client::AccountSuspension{id, digest_of(evidence)}.draft();
+        };
+        if (lifts) {
+            send_personal(tool, account, lifting, send);
+        } else {
+            send_personal(tool, "account.thaw", account, {{"evidence", digest}}, send);
+        }
     });
 }
 

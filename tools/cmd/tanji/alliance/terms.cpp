@@ -132,6 +132,11 @@ void print_rules_5_changes(const CliContext& tool) {
     tool.log_info("tell citizens that later points make up for spent points of a cancelled ride");
 }
 
+void print_rules_6_changes(const CliContext& tool) {
+    tool.log_info("under rules 6, a revocation takes the sponsor's own points first");
+    tool.log_info("operators can suspend accounts, with a gateway of Tanji 0.7.0");
+}
+
 void register_activate_rules(Group& group) {
     Subcommand command = group.add(
         "activate", "vote for the next rules version; it activates once enough governors have voted"
@@ -179,6 +184,8 @@ void register_activate_rules(Group& group) {
             print_rules_4_changes(tool);
         } else if (present != 0 && rules == 5) {
             print_rules_5_changes(tool);
+        } else if (present != 0 && rules == 6) {
+            print_rules_6_changes(tool);
         }
         const Json body =
             json_object({{"rules", rules}, {"block", block == 0 ? nullptr : Json(block)}});

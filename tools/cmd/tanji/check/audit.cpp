@@ -17,6 +17,7 @@
 #include "tools/cmd/tanji/check/audit_report.h"
 #include "tools/cmd/tanji/check/audit_scratch.h"
 #include "tools/cmd/tanji/check/audit_statement.h"
+#include "tools/cmd/tanji/check/audit_withheld.h"
 #include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/check/follow.h"
 #include "tools/cmd/tanji/check/log_tree.h"
@@ -45,7 +46,8 @@ namespace {
 struct Bundle {
     std::vector<Hash> hashes;
     std::vector<ledger::Leaf> leaves;
-    std::vector<Hash> sm3_hashes;  // of the leaves that a seal covers
+    std::vector<Hash> sm3_hashes;      // of the leaves that a seal covers
+    std::optional<BundleFile> masked;  // if its orders have yet to be proven
 };
 
 struct BundleReader {
@@ -56,6 +58,7 @@ struct BundleReader {
     TreeSize sealed = 0;         // so many leaves need their SM3 hash
 
     Bundle read(AuditSource& source, std::uint64_t n) const;
+    Hash sealed_hash(AuditSource& source, LeafIndex index) const;
 };
 
 using FetchFile = std::function<std::string(const std::string& name)>;
@@ -66,8 +69,7 @@ void check_hashes(
     const BundleReader& reader,
     AuditSource& source,
     const BundleFile& file,
-    const std::vector<ByteView>& entries,
-    const std::vector<Hash>& hashes
+    const std::vector<ledger::BundledEntry>& entries
 ) {
     const auto [level, n, width] = file.tile;
     const std::string name = ledger::tile_path(0, n, width);
@@ -76,14 +78,14 @@ void check_hashes(
     if (!tile || tile->size() != width) {
         not_proven("{} does not contain {} hashes", name, width);
     }
-    for (std::size_t i = 0; i < hashes.size(); ++i) {
-        const auto offset = static_cast<std::size_t>(entries[i].data() - file.bytes.data());
-        if (hashes[i] != (*tile)[i]) {
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+        const auto offset = static_cast<std::size_t>(entries[i].text.data() - file.bytes.data());
+        if (entries[i].hash != (*tile)[i]) {
             not_proven(
                 "leaf {}: bytes {}-{} of {} do not hash to bytes {}-{} of {}",
                 n * ledger::tile_entries + i,
                 offset,
-                offset + entries[i].size() - 1,
+                offset + entries[i].text.size() - 1,
                 file.name(),
                 i * Hash::length,
                 (i + 1) * Hash::length - 1,
@@ -93,29 +95,32 @@ void check_hashes(
     }
 }
 
+// The SM3 hash of a masked entry cannot be computed. The seal's root covers that in its tile.
+Hash BundleReader::sealed_hash(AuditSource& source, LeafIndex index) const {
+    const std::uint64_t n = index / ledger::tile_entries;
+    const std::string name = "sm3/" + ledger::tile_path(0, n, ledger::tile_width(0, n, sealed));
+    const auto tile = ledger::read_tile(fetch(source, name, copy));
+    if (!tile || tile->size() <= index % ledger::tile_entries) {
+        not_proven("{} is missing or damaged: seal the mirror again with --all", name);
+    }
+    return (*tile)[index % ledger::tile_entries];
+}
+
 Bundle BundleReader::read(AuditSource& source, std::uint64_t n) const {
     const auto file = read_bundle_file(
         [&](const std::string& each) { return fetch(source, each, copy); }, n, size
     );
     const std::string name = file.name();
-    const auto entries = file.entries();
-    if (!entries) {
-        not_proven("{}: {}", name, entries.error().detail);
-    }
-    if (entries->size() != file.tile.width) {
-        not_proven("{} has {} entries, expected {}", name, entries->size(), file.tile.width);
-    }
+    const auto entries = file.read_entries();
+    check_hashes(*this, source, file, entries);
     Bundle bundle;
-    for (const ByteView entry : *entries) {
-        bundle.hashes.push_back(ledger::leaf_hash(entry));
-    }
-    check_hashes(*this, source, file, *entries, bundle.hashes);
-    for (std::size_t i = 0; i < entries->size(); ++i) {
+    for (std::size_t i = 0; i < entries.size(); ++i) {
         const std::uint64_t index = n * ledger::tile_entries + i;
-        auto leaf = ledger::read_leaf((*entries)[i]);
+        auto leaf = ledger::read_leaf(entries[i].text);
         if (!leaf) {
             not_proven("leaf {} in {}: {}", index, name, leaf.error().detail);
         }
+        leaf->is_masked = entries[i].order_index != 0;
         if (auto known = ledger::check_command_known(*leaf); !known) {
             not_proven("leaf {} in {}: {}", index, name, known.error().detail);
         }
@@ -125,9 +130,16 @@ Bundle BundleReader::read(AuditSource& source, std::uint64_t n) const {
             }
         }
         if (index < sealed) {
-            bundle.sm3_hashes.push_back(sm3(ledger::leaf_prefix, (*entries)[i]));
+            bundle.sm3_hashes.push_back(
+                leaf->is_masked ? sealed_hash(source, index)
+                                : sm3(ledger::leaf_prefix, entries[i].text)
+            );
         }
+        bundle.hashes.push_back(entries[i].hash);
         bundle.leaves.push_back(std::move(*leaf));
+    }
+    if (file.tile.level == ledger::masked_entries_level) {
+        bundle.masked = file;
     }
     return bundle;
 }
@@ -264,7 +276,11 @@ public:
     void run();
 
 private:
-    AuditSource open_source() const { return AuditSource::of(tool_, options_.source); }
+    AuditSource open_source() const {
+        AuditSource source = AuditSource::of(tool_, options_.source);
+        source.read_originals(tool_);
+        return source;
+    }
     std::string fetch(AuditSource& source, const std::string& name) const {
         return tools::fetch(source, name, history_.copy().unproven());
     }
@@ -275,7 +291,9 @@ private:
     void replay_log();
     void walk();
     void take(std::uint64_t n, const Bundle& bundle);
+    void take_orders(const BundleFile& file, LogTree& log);
     void check_history();
+    bool check_withheld();
     void open_debts();
     void open_year(AuditSource& source);
     void read_horizon();
@@ -307,6 +325,7 @@ private:
     std::optional<YearAudit> year_;
     std::optional<CustodyAudit> custody_;
     SealAudit seals_;
+    WithheldAudit withheld_;
     ledger::TreeBuilder tree_;
     // Roots of the full tiles of each level, computed from the leaves. Level 1 has one for every
     // 256 leaves.
@@ -319,11 +338,7 @@ void Audit::read_genesis_leaf(AuditSource& source) {
     const auto bundle =
         read_bundle_file([&](const std::string& each) { return fetch(source, each); }, 0, size());
     const std::string name = bundle.name();
-    const auto entries = bundle.entries();
-    if (!entries || entries->empty()) {
-        not_proven("{} is not a bundle of entries", name);
-    }
-    const auto leaf = ledger::read_leaf(entries->front());
+    const auto leaf = ledger::read_leaf(bundle.read_entries().front().text);
     const JsonValue* file = leaf ? leaf->public_part.find("genesis") : nullptr;
     if (file == nullptr || file->string() == nullptr || leaf->type != "ledger.genesis") {
         not_proven("leaf 0 in {} is not a genesis leaf", name);
@@ -446,6 +461,7 @@ void Audit::run() {
     }
     const CheckedSeals seals = seals_.finish(trust_.pinned, history_.trust(), options_.source);
     check_history();
+    const bool lacks_originals = check_withheld();
     if (debts_) {
         debts_->compare(size());
     }
@@ -459,6 +475,8 @@ void Audit::run() {
         .history = history_,
         .covered = covered_,
         .seals = seals,
+        .orders = withheld_.orders(),
+        .lacks_originals = lacks_originals,
         .debts = debts_ ? &*debts_ : nullptr,
         .records = records_ ? &*records_ : nullptr,
         .custody = custody_ ? &*custody_ : nullptr,
@@ -549,6 +567,22 @@ void Audit::check_history() {
     history_.save(tool_, log);
 }
 
+// Returns whether the node refused an original to the token. That fails no audit, because it owes
+// them only to registrars and verifiers, and a token does not show its member's role.
+bool Audit::check_withheld() {
+    withheld_.check_orders(open_source(), size());
+    if (const auto other_size = history_.other_size()) {
+        withheld_.compare(AuditSource::of(tool_, options_.compare), *other_size, options_.compare);
+    }
+    if (!records_ || !withheld_.has_masked()) {
+        return false;
+    }
+    const std::string url = Remote(asking_node()).url();
+    AuditSource node = AuditSource::of(tool_, url);
+    node.read_originals(tool_);
+    return withheld_.compare(std::move(node), size(), url).has_value();
+}
+
 // Checks the checkpoint with the newest policy. Every change of the membership is a leaf, and
 // follows from a decision by the governors in the genesis file.
 void Audit::check_quorum() {
@@ -598,8 +632,12 @@ void Audit::walk() {
     Prefetcher<Caught<Bundle>> bundles(bundle_count(), jobs_, [&](std::size_t n, unsigned thread) {
         return try_call([&] { return reader.read(sources[thread], n); });
     });
+    auto log = LogTree::at(note_, open_source(), options_.source);
     for (std::uint64_t n = 0; n < bundle_count(); ++n) {
         const auto bundle = unwrap(bundles.next());
+        if (bundle.masked) {
+            take_orders(*bundle.masked, log);
+        }
         take(n, bundle);
         if (records_) {
             records_->take(bundle.leaves, *replay_, progress);
@@ -612,6 +650,19 @@ void Audit::walk() {
     if (records_) {
         records_->finish(*replay_);
     }
+}
+
+void Audit::take_orders(const BundleFile& file, LogTree& log) {
+    if (year_) {
+        fail(
+            "{} has withheld entries, and a statement needs their originals: audit a node with a "
+            "verifier's or registrar's token",
+            file.name()
+        );
+    }
+    const auto entries = file.read_entries();
+    log.prove_orders(entries);
+    withheld_.take_masked(tree_.size(), entries);
 }
 
 void Audit::take(std::uint64_t n, const Bundle& bundle) {
@@ -633,6 +684,7 @@ void Audit::take(std::uint64_t n, const Bundle& bundle) {
         if (auto fed = replay_->feed(bundle.leaves[i]); !fed) {
             fail_leaf(index, bundle.leaves[i].type, fed.error());
         }
+        withheld_.take(index, bundle.leaves[i]);
         savings_->take(bundle.leaves[i], *genesis_, *replay_);
         note_batch(covered_, bundle.leaves[i], *replay_);
         if (year_) {

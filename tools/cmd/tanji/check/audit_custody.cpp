@@ -142,7 +142,11 @@ const ledger::CustodyLimits* CustodyAudit::limits_before(
 CustodyAudit::Shown CustodyAudit::ask(Remote& remote, LeafIndex index, const Leaf& leaf) {
     const std::string target = fmt::format("/v1/leaves/{}/receipt?consistency=local", index);
     auto text = remote.try_text(target);
-    if (!text && text.error().code == "pruned") {
+    if (!text && text.error().code == "withheld") {
+        text = remote.try_text(fmt::format("/v1/leaves/{}/original?consistency=local", index));
+    }
+    if (!text &&
+        (text.error().code == "pruned" || (leaf.is_masked && text.error().code == "forbidden"))) {
         return std::nullopt;
     }
     const auto receipt = ledger::read_receipt(unwrap(std::move(text)));

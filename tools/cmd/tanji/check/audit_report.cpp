@@ -289,6 +289,42 @@ void write_custodians(JsonWriter& out, const CustodyAudit& custody) {
     out.close_array();
 }
 
+void write_orders(JsonWriter& out, const std::map<LeafIndex, ListedOrder>& orders) {
+    out.open_array();
+    for (const auto& [index, order] : orders) {
+        out.open_object().member("order", index).member("leaf_index", order.terms.about);
+        out.member("masked", order.is_obeyed).member("fits", order.fits);
+        if (order.lifted_in) {
+            out.member("lifted_in", *order.lifted_in);
+        }
+        out.close_object();
+    }
+    out.close_array();
+}
+
+void print_order(const CliContext& tool, LeafIndex index, const ListedOrder& order) {
+    const LeafIndex about = order.terms.about;
+    Message line = tr("Leaf {} has an order to withhold it in leaf {}.", about, index);
+    if (!order.fits) {
+        line =
+            tr("The order in leaf {} does not fit leaf {}: its registrar has signed other "
+               "contents, which a dishonest node could show.",
+               index,
+               about);
+    } else if (order.is_obeyed) {
+        line =
+            tr("Leaf {} is withheld by the order in leaf {}. Its numbers are as that "
+               "registrar signed them; its own signatures were not checked.",
+               about,
+               index);
+    }
+    tool.out << (order.fits ? "    " : "  ? ") << line.in(tool.language);
+    if (order.lifted_in) {
+        tool.out << ' ' << tr("It was lifted in leaf {}.", *order.lifted_in).in(tool.language);
+    }
+    tool.out << '\n';
+}
+
 RecordedBlock check_recorded(
     const CliContext& tool, const ledger::Observation& recorded, const TrustedChain& chain
 ) {
@@ -390,6 +426,9 @@ void print_audit(const CliContext& tool, const Audited& audited) {
             out.member("conserved", has_figures(replay) || totals.conserved()).close_object();
         }
         out.close_array();
+        if (!audited.orders.empty()) {
+            write_orders(out.name("withheld"), audited.orders);
+        }
         if (audited.pruned_until != 0) {
             out.member("pruned_until", static_cast<std::uint64_t>(audited.pruned_until));
         }
@@ -421,6 +460,15 @@ void print_audit(const CliContext& tool, const Audited& audited) {
                "audited.",
                local_time_text(audited.pruned_until));
         tool.out << "    " << note.in(tool.language) << '\n';
+    }
+    for (const auto& [index, order] : audited.orders) {
+        print_order(tool, index, order);
+    }
+    if (audited.lacks_originals) {
+        const Message doubt =
+            tr("The node refused the originals of withheld entries. If this token is a registrar's "
+               "or verifier's, audit another member's node.");
+        tool.out << "  ? " << doubt.in(tool.language) << '\n';
     }
     if (audited.debts != nullptr) {
         print_debts(tool, *audited.debts);

@@ -15,10 +15,12 @@
 #include "tools/cmd/tanji/check/audit_custody.h"
 #include "tools/cmd/tanji/check/audit_history.h"
 #include "tools/cmd/tanji/check/audit_records.h"
+#include "tools/cmd/tanji/check/audit_withheld.h"
 #include "tools/cmd/tanji/check/seal_check.h"
 #include "tools/cmd/tanji/month/settled.h"
 #include "tools/cmd/terminal/cli_context.h"
 
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -34,6 +36,8 @@ struct Audited {
     const AuditHistory& history;
     const CoveredBatches& covered;
     CheckedSeals seals = {};
+    std::map<LeafIndex, ListedOrder> orders = {};
+    bool lacks_originals = false;           // the node refused those of masked entries to the token
     const DebtsAudit* debts = nullptr;      // null unless they were checked
     const RecordsAudit* records = nullptr;  // null unless records were computed again
     const CustodyAudit* custody = nullptr;  // null without a token

@@ -105,6 +105,29 @@ LogTree::LogPrefix LogTree::beginning(TreeSize size) {
     return found;
 }
 
+bool LogTree::has_leaf(LeafIndex index, ByteView text) {
+    const auto path = ledger::inclusion_proof(index, size(), [this](int level, std::uint64_t n) {
+        return node(level, n);
+    });
+    if (failed_) {
+        throw *std::exchange(failed_, std::nullopt);
+    }
+    const Hash hash = ledger::leaf_hash(text);
+    return ledger::verify_inclusion(index, size(), hash, path, checkpoint_.root).has_value();
+}
+
+void LogTree::prove_orders(std::span<const ledger::BundledEntry> entries) {
+    for (const ledger::BundledEntry& entry : entries) {
+        const LeafIndex order = entry.order_index;
+        if (order >= size()) {
+            fail(Exit::unavailable, "the order in leaf {} is not certified yet: try again", order);
+        }
+        if (order != 0 && !has_leaf(order, entry.order)) {
+            not_proven("{} masks an entry by an order that leaf {} does not have", name_, order);
+        }
+    }
+}
+
 std::optional<ledger::CheckpointFork> fork_from(const std::string& note, LogTree& log) {
     auto older = checkpoint_in(note);
     assert(older.size <= log.size());
@@ -188,9 +211,21 @@ AuditSource AuditSource::of_folder(const std::filesystem::path& folder) {
     return source;
 }
 
+void AuditSource::read_originals(const CliContext& tool) {
+    if (remote_ != nullptr && !tool.token_file.empty()) {
+        CliContext asked = tool;
+        asked.node = remote_->url();
+        with_token_ = std::make_unique<Remote>(asked);
+    }
+}
+
 std::string AuditSource::get(std::string_view name) {
     if (remote_ != nullptr) {
-        auto text = remote_->try_text(path_ + "/log/" + std::string(name));
+        const std::string target = path_ + "/log/" + std::string(name);
+        auto text = remote_->try_text(target);
+        if (!text && text.error().code == "withheld" && with_token_ != nullptr) {
+            text = with_token_->try_text(target);
+        }
         if (!text && text.error().code == "pruned") {
             fail(
                 Exit::not_found,
@@ -227,6 +262,26 @@ std::string fetch(
     return std::move(*bytes);
 }
 
+std::vector<ledger::BundledEntry> BundleFile::read_entries() const {
+    const auto checked = [&](auto read) {
+        if (!read) {
+            not_proven("{}: {}", name(), read.error().detail);
+        }
+        if (read->size() != tile.width) {
+            not_proven("{} has {} entries, expected {}", name(), read->size(), tile.width);
+        }
+        return std::move(*read);
+    };
+    if (tile.level == ledger::masked_entries_level) {
+        return checked(ledger::read_masked_bundle(bytes, tile.n * ledger::tile_entries));
+    }
+    std::vector<ledger::BundledEntry> entries;
+    for (const ByteView text : checked(ledger::read_bundle(bytes, tile.level))) {
+        entries.push_back({.text = text, .hash = ledger::leaf_hash(text)});
+    }
+    return entries;
+}
+
 BundleFile read_bundle_file(const ReadLogFile& read, std::uint64_t n, TreeSize size) {
     BundleFile file;
     file.tile = {
@@ -236,10 +291,13 @@ BundleFile read_bundle_file(const ReadLogFile& read, std::uint64_t n, TreeSize s
     };
     const auto try_read = [&] { return try_call([&] { return read(file.name()); }); };
     auto bytes = try_read();
-    if (!bytes && bytes.error().cause != Exit::unavailable) {
-        file.tile.level = ledger::long_entries_level;
-        if (auto long_entries = try_read()) {
-            bytes = std::move(long_entries);
+    for (const int level : {ledger::long_entries_level, ledger::masked_entries_level}) {
+        if (bytes || bytes.error().cause == Exit::unavailable) {
+            break;
+        }
+        file.tile.level = level;
+        if (auto other = try_read(); other || other.error().cause == Exit::unavailable) {
+            bytes = std::move(other);
         }
     }
     file.bytes = unwrap(std::move(bytes));

@@ -8,6 +8,7 @@
 #include "ledger/base/ids.h"
 #include "ledger/log/checkpoint.h"
 #include "ledger/log/evidence.h"
+#include "ledger/log/mask.h"
 #include "ledger/log/merkle.h"
 #include "ledger/log/policy.h"
 #include "tools/cmd/terminal/cli_context.h"
@@ -20,6 +21,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -37,9 +39,13 @@ public:
 
     // Reads a file by its name in the log: `checkpoint`, `tile/0/000`, `tile/entries/000.p/17`.
     std::string get(std::string_view name);
+    // From now on, asks a node again with the tool's token for a bundle that it withholds. What it
+    // then returns must not be published.
+    void read_originals(const CliContext& tool);
 
 private:
     std::unique_ptr<Remote> remote_;
+    std::unique_ptr<Remote> with_token_;
     std::string path_;  // of the log on its host; empty for a node
     std::filesystem::path folder_;
 };
@@ -55,16 +61,18 @@ std::string fetch(
 
 // An entry bundle as a log publishes it.
 struct BundleFile {
-    ledger::Tile tile;  // the level tells whether it has long entries
+    ledger::Tile tile;  // the level tells whether it has long or masked entries
     std::string bytes;
 
     std::string name() const { return ledger::tile_path(tile); }
-    // The entries are views into `bytes`.
-    Result<std::vector<ByteView>> entries() const { return ledger::read_bundle(bytes, tile.level); }
+    // The entries with their hashes, as views into `bytes`. Fails as unproven unless there are as
+    // many as the tile is wide. The hash of a masked one needs LogTree::prove_orders().
+    std::vector<ledger::BundledEntry> read_entries() const;
 };
 
 // Reads entry bundle `n` of a log of `size` leaves. If a leaf is too long for it, the log has a
-// bundle of long entries instead. `read` gets a file by its name.
+// bundle of long entries instead, and if one is withheld, a bundle of masked entries. `read` gets a
+// file by its name.
 using ReadLogFile = std::function<std::string(const std::string& name)>;
 BundleFile read_bundle_file(const ReadLogFile& read, std::uint64_t n, TreeSize size);
 
@@ -95,6 +103,12 @@ public:
         std::vector<Hash> proof;
     };
     LogPrefix beginning(TreeSize size);
+
+    // Whether the checkpoint has this text at that index. REQUIRES: index < size().
+    bool has_leaf(LeafIndex index, ByteView text);
+    // Fails as unproven unless the checkpoint contains the order of each masked entry, and as
+    // unavailable if an order is newer than the checkpoint.
+    void prove_orders(std::span<const ledger::BundledEntry> entries);
 
 private:
     LogTree(AuditSource source, std::string name)

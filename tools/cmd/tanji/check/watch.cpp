@@ -143,12 +143,7 @@ TimeMs time_of_leaf(const CliContext& tool, const LogTree& log, LeafIndex index)
     const std::uint64_t n = index / ledger::tile_entries;
     const auto file =
         read_bundle_file([&](const std::string& name) { return source.get(name); }, n, log.size());
-    const auto entries = file.entries();
-    const std::size_t place = index % ledger::tile_entries;
-    const auto leaf =
-        entries && place < entries->size()
-            ? ledger::read_leaf((*entries)[place])
-            : Result<ledger::Leaf>(refuse(ErrorCode::bad_request, "the bundle is too short"));
+    const auto leaf = ledger::read_leaf(file.read_entries().at(index % ledger::tile_entries).text);
     if (!leaf) {
         not_proven("{}: {}: {}", log.name(), file.name(), leaf.error().detail);
     }

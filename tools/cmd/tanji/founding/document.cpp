@@ -310,6 +310,10 @@ Document::Document(const JsonValue& body)
     if (const std::uint64_t days = number_of(plan.json, "history_days"); days > 0) {
         decide("history.set", json_object({{"days", days}}), std::to_string(days));
     }
+    if (const std::uint64_t rules = plan.launch_rules; rules > plan.rules()) {
+        const Json vote = json_object({{"rules", rules}, {"block", nullptr}});
+        decide("rules.activate", vote, std::to_string(rules));
+    }
 }
 
 ledger::Envelope Document::command(const Action& action, std::size_t period) const {
@@ -457,7 +461,7 @@ std::string Document::in_words(std::string_view language) const {
     }
     values["city"] = region_text(values["city"]).in(language);
     values["ledger"] = genesis.ledger.hex();
-    values["rules"] = std::to_string(genesis.rules);
+    values["rules"] = std::to_string(std::max(genesis.rules, plan.launch_rules));
     values["nodes"] = std::to_string(genesis.nodes.size());
     values["quorum"] = std::to_string(ledger::cosign_quorum(genesis.nodes.size()));
     values["value"] = exact_money(amount_of(field(plan.programme, "clearing"), "micro_per_point"));

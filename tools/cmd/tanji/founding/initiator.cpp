@@ -13,6 +13,7 @@
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/factor_gaps.h"
 
+#include <algorithm>
 #include <thread>
 
 #include <fmt/ranges.h>
@@ -309,6 +310,11 @@ void launch(CliContext& tool, const Initiator& self) {
         if (const JsonValue* request = approval.find("service_key")) {
             actions.push_back({"key.add", *request, slug, service_key_version});
         }
+    }
+    // Only the vote for newer rules needs every node, so it must not hold up the keys.
+    if (const auto vote = std::ranges::find(actions, "rules.activate", &Action::type);
+        vote != actions.end()) {
+        std::rotate(vote, vote + 1, actions.end());
     }
     if (document.plan.has_chain()) {
         PlannedContract(tool, founding.body).require_funds();

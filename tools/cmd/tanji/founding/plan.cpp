@@ -722,6 +722,9 @@ Plan read_plan(const JsonValue& json) {
         in.integer("expected_users", 1, 100'000'000);
     }
     plan.requires_phone = json.find("phone") != nullptr && in.boolean("phone");
+    if (json.find("rules") != nullptr) {
+        plan.launch_rules = in.integer("rules", plan.rules(), plan.rules() + 1);
+    }
     if (json.find("network_log_days") != nullptr) {
         plan.network_log_days = in.integer("network_log_days", 0, 3'650);
     }

@@ -74,6 +74,7 @@ struct Plan {
     std::string contract;                       // on the chain; only the document knows it
     bool requires_phone = false;                // at sign-up
     std::uint64_t network_log_days = 0;         // 0: nginx keeps no log
+    std::uint64_t launch_rules = 0;  // if above rules(), the launch ends with the vote for them
 
     const JsonValue& anchors() const;  // null without that section
     bool has_chain() const { return anchors().find("chain_url") != nullptr; }

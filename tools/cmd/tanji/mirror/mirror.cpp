@@ -13,6 +13,7 @@
 #include "tools/cmd/tanji/check/follow.h"
 #include "tools/cmd/tanji/check/log_tree.h"
 #include "tools/cmd/tanji/check/trust.h"
+#include "tools/cmd/tanji/mirror/new_orders.h"
 #include "tools/cmd/tanji/mirror/sealing.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
@@ -62,6 +63,9 @@ public:
     bool is_waiting(std::string_view name) const;
     // Adds a file, unless the same one is in place.
     void add(std::string name, std::string_view bytes);
+    // Adds a bundle of masked entries. It replaces all other copies of that bundle, also the
+    // partial ones, because they have the withheld text.
+    void add_masked(const BundleFile& bundle);
 
     // Puts the added files in place, in the order in which they were added. `checkpoint` has to be
     // the last one, because it refers to the others. The partial tiles of the checkpoint before
@@ -74,11 +78,14 @@ private:
     std::filesystem::path waiting() const { return folder_ / ".new"; }
     std::filesystem::path note_before() const { return folder_ / ".before"; }
     void remove_old_partial_tiles() const;
+    void remove_replaced_bundles();
+    void remove_other_copies(const ledger::Tile& kept) const;
 
     std::filesystem::path folder_;
     std::shared_ptr<const int> lock_;  // an open file
     std::optional<ledger::Checkpoint> before_;
     std::vector<std::string> added_;
+    std::set<ledger::Tile> masked_;  // among the added files
 };
 
 // Null if another process has the lock.
@@ -99,8 +106,9 @@ std::set<std::string> partial_tiles(TreeSize size) {
     for (const ledger::Tile& tile : ledger::tiles_of(size)) {
         if (tile.width < ledger::tile_entries) {
             names.insert(ledger::tile_path(tile));
-            if (tile.level == ledger::entries_level) {  // the mirror has one of the two
+            if (tile.level == ledger::entries_level) {  // the mirror has one of the three
                 names.insert(ledger::tile_path(ledger::long_entries_level, tile.n, tile.width));
+                names.insert(ledger::tile_path(ledger::masked_entries_level, tile.n, tile.width));
             }
         }
     }
@@ -145,14 +153,43 @@ void MirrorFolder::add(std::string name, std::string_view bytes) {
     if (const auto there = try_call([&] { return read(name); }); !there || *there != bytes) {
         save_file(waiting() / name, bytes);
     }
-    if (is_waiting(name)) {
+    if (is_waiting(name) && !contains(added_, name)) {
         added_.push_back(std::move(name));
+    }
+}
+
+void MirrorFolder::add_masked(const BundleFile& bundle) {
+    add(bundle.name(), bundle.bytes);
+    masked_.insert(bundle.tile);
+    for (const int level : {ledger::entries_level, ledger::long_entries_level}) {
+        std::erase(added_, ledger::tile_path(level, bundle.tile.n, bundle.tile.width));
+    }
+}
+
+void MirrorFolder::remove_replaced_bundles() {
+    for (const ledger::Tile& kept : std::exchange(masked_, {})) {
+        remove_other_copies(kept);
+    }
+}
+
+void MirrorFolder::remove_other_copies(const ledger::Tile& kept) const {
+    for (int level = ledger::masked_entries_level; level <= ledger::entries_level; ++level) {
+        for (std::uint32_t width = 1; width <= tile_entries; ++width) {
+            const ledger::Tile copy{.level = level, .n = kept.n, .width = width};
+            const fs::path file = log() / ledger::tile_path(copy);
+            if (std::error_code error; copy != kept && !fs::remove(file, error) && error) {
+                fail("cannot write {}: {}", file.string(), error.message());
+            }
+        }
     }
 }
 
 void MirrorFolder::publish() {
     for (const std::string& name : added_) {
         const fs::path place = log() / name;
+        if (name == "checkpoint") {
+            remove_replaced_bundles();
+        }
         if (name == "checkpoint" && before_) {
             remove_old_partial_tiles();
             write_file(note_before(), read_file(place));
@@ -164,6 +201,7 @@ void MirrorFolder::publish() {
             fail("cannot write {}: {}", place.string(), error.message());
         }
     }
+    remove_replaced_bundles();  // --all may have added no new checkpoint
     discard();
 }
 
@@ -171,6 +209,7 @@ void MirrorFolder::discard() {
     std::error_code error;
     fs::remove_all(waiting(), error);
     added_.clear();
+    masked_.clear();
 }
 
 void MirrorFolder::remove_old_partial_tiles() const {
@@ -280,7 +319,7 @@ BundleFile read_stored_bundle(const MirrorFolder& mirror, std::uint64_t n, TreeS
             [&](const std::string& name) { return mirror.read(name); }, n, size
         );
     });
-    if (file && file->entries()) {
+    if (file && try_call([&] { return file->read_entries(); })) {
         return std::move(*file);
     }
     not_proven(
@@ -353,10 +392,9 @@ ledger::MembershipHistory replay_memberships(
     ledger::TreeBuilder tree;
     for (std::uint64_t n = 0; tree.size() < checkpoint.size; ++n) {
         const auto bundle = read(n);
-        const auto entries = bundle.entries();
-        for (const ByteView entry : *entries) {
-            feed_change(replay, genesis, tree.size(), entry);
-            tree.append(ledger::leaf_hash(entry));
+        for (const ledger::BundledEntry& entry : bundle.read_entries()) {
+            feed_change(replay, genesis, tree.size(), entry.text);
+            tree.append(entry.hash);
         }
     }
     if (tree.root() != checkpoint.root) {
@@ -408,9 +446,9 @@ public:
 
 private:
     void read_stored();
-    void read_new();
+    void read_new(LogTree& log);
     std::vector<Hash> stored_tile(std::uint64_t n, std::uint32_t width) const;
-    std::vector<Hash> new_tile(std::uint64_t n);
+    std::vector<Hash> new_tile(std::uint64_t n, LogTree& log);
     void append(const Hash& leaf);
     void add_upper_tiles();
     void add_keys(const std::string& note);
@@ -426,6 +464,7 @@ private:
     std::map<TreeSize, Hash> roots_;  // at the sizes of both checkpoints
     // The entries of all tiles above level 0: the roots of the full tiles below them.
     std::map<int, std::vector<Hash>> upper_;
+    NewOrders orders_;
 };
 
 ledger::Checkpoint LogMirror::run(const MirrorOptions& options) {
@@ -444,7 +483,8 @@ ledger::Checkpoint LogMirror::run(const MirrorOptions& options) {
             return now_;
         }
     }
-    read_new();
+    auto log = LogTree::at(note, AuditSource::of(tool_, options.source), options.source);
+    read_new(log);
     const auto read = [&](std::uint64_t n) { return read_stored_bundle(mirror_, n, now_.size); };
     const auto pinned =
         try_call([&] { return check_certified(tool_, options.source, note, read); });
@@ -453,6 +493,9 @@ ledger::Checkpoint LogMirror::run(const MirrorOptions& options) {
             mirror_.discard();  // or the next run would resume with these leaves
         }
         throw pinned.error();
+    }
+    for (const BundleFile& masked : orders_.carry_out(read)) {
+        mirror_.add_masked(masked);
     }
     add_upper_tiles();
     add_keys(note);
@@ -491,10 +534,10 @@ void LogMirror::read_stored() {
     }
 }
 
-void LogMirror::read_new() {
+void LogMirror::read_new(LogTree& log) {
     Progress progress(tool_, "mirror", "leaves", now_.size);
     for (std::uint64_t n = tree_.size() / tile_entries; tree_.size() < now_.size; ++n) {
-        const auto hashes = new_tile(n);
+        const auto hashes = new_tile(n, log);
         std::ranges::for_each(hashes, [&](const Hash& hash) { append(hash); });
         progress.at(tree_.size());
     }
@@ -534,23 +577,31 @@ std::vector<Hash> LogMirror::stored_tile(std::uint64_t n, std::uint32_t width) c
 }
 
 // Reads a bundle, which may be left by an interrupted run, and makes its tile.
-std::vector<Hash> LogMirror::new_tile(std::uint64_t n) {
+std::vector<Hash> LogMirror::new_tile(std::uint64_t n, LogTree& log) {
     const auto read = [this](const std::string& name) {
         return mirror_.is_waiting(name) ? mirror_.read(name) : source_.get(name);
     };
     const auto file = read_bundle_file(read, n, now_.size);
-    const std::uint32_t width = file.tile.width;
-    const auto entries = file.entries();
-    if (!entries || entries->size() != width) {
+    const auto entries = try_call([&] {
+        auto all = file.read_entries();
+        log.prove_orders(all);
+        return all;
+    });
+    if (!entries) {
         mirror_.discard();
-        not_proven("{} does not contain {} entries", file.name(), width);
+        throw entries.error();
     }
     std::vector<Hash> hashes;
-    for (const ByteView entry : *entries) {
-        hashes.push_back(ledger::leaf_hash(entry));
+    for (const ledger::BundledEntry& entry : *entries) {
+        orders_.take(n * tile_entries + hashes.size(), entry.text);
+        hashes.push_back(entry.hash);
     }
-    mirror_.add(file.name(), file.bytes);
-    mirror_.add(ledger::tile_path(0, n, width), tile_bytes(hashes));
+    if (file.tile.level == ledger::masked_entries_level) {
+        mirror_.add_masked(file);
+    } else {
+        mirror_.add(file.name(), file.bytes);
+    }
+    mirror_.add(ledger::tile_path(0, n, file.tile.width), tile_bytes(hashes));
     return hashes;
 }
 
@@ -625,8 +676,7 @@ bool LogMirror::has_leaf(LeafIndex index, ByteView leaf) const {
         return false;
     }
     const auto bundle = read_stored_bundle(mirror_, index / tile_entries, now_.size);
-    const auto entries = bundle.entries();
-    return std::ranges::count(*entries, leaf) > 0;
+    return std::ranges::count(bundle.read_entries(), leaf, &ledger::BundledEntry::text) > 0;
 }
 
 // Reads what is new in a log, and adds it to the new files of the mirror. Fails as unproven unless
@@ -697,7 +747,7 @@ void bring_up_to_date(CliContext& tool, const MirrorOptions& options) {
 }  // namespace
 
 std::string genesis_file_in(const BundleFile& first) {
-    const auto leaf = ledger::read_leaf(first.entries()->front());
+    const auto leaf = ledger::read_leaf(first.read_entries().front().text);
     const JsonValue* file = leaf ? leaf->public_part.find("genesis") : nullptr;
     if (!(file != nullptr && file->string() != nullptr)) {
         not_proven("leaf 0 is not a genesis leaf");

@@ -4,6 +4,8 @@
 #include "tools/lib/base/external_command.h"
 #include "tools/lib/base/files.h"
 
+#include <algorithm>
+#include <ranges>
 #include <thread>
 
 namespace tanji::tools {
@@ -29,20 +31,50 @@ std::optional<Seal> last_seal(const LogToSeal& log, LogTree& plain) {
     return seal;
 }
 
+// The same bundle as the source shows it to the tool's token. It is never saved.
+BundleFile read_original(
+    const CliContext& tool, const MirrorOptions& options, const ledger::Tile& tile
+) {
+    AuditSource source = AuditSource::of(tool, options.source);
+    source.read_originals(tool);
+    const auto read = [&](const std::string& name) { return source.get(name); };
+    BundleFile original =
+        read_bundle_file(read, tile.n, tile.n * ledger::tile_entries + tile.width);
+    if (original.tile.level == ledger::masked_entries_level) {
+        fail(
+            "a seal needs the withheld entries of {}: mirror a node, with a registrar's or "
+            "verifier's --token-file",
+            original.name()
+        );
+    }
+    return original;
+}
+
 // Compares each leaf with its verified SHA-256 hash, because the mirror does not check old bundles.
-void extend_sm3_tree(const CliContext& tool, const LogToSeal& log, Sm3Tree& tree, TreeSize size) {
+void extend_sm3_tree(
+    const CliContext& tool,
+    const MirrorOptions& options,
+    const LogToSeal& log,
+    Sm3Tree& tree,
+    TreeSize size
+) {
     Progress progress(tool, "seal", "leaves", size);
     while (tree.size() < size) {
-        const BundleFile bundle = log.read(tree.size() / ledger::tile_entries);
-        const auto entries = *bundle.entries();
+        BundleFile bundle = log.read(tree.size() / ledger::tile_entries);
+        const auto is_masked = [](const auto& entry) { return entry.order_index != 0; };
+        const auto first = tree.size() % ledger::tile_entries;
+        if (std::ranges::any_of(bundle.read_entries() | std::views::drop(first), is_masked)) {
+            bundle = read_original(tool, options, bundle.tile);
+        }
+        const auto entries = bundle.read_entries();
         const auto [level, n, width] = bundle.tile;
         const Bytes tile = read_file(log.folder / ledger::tile_path(0, n, width));
-        for (auto i = tree.size() % ledger::tile_entries; i < width && tree.size() < size; ++i) {
+        for (auto i = first; i < width && tree.size() < size; ++i) {
             const ByteView expected = ByteView(tile).substr(i * Hash::length, Hash::length);
-            if (entries.size() != width || ledger::leaf_hash(entries[i]).view() != expected) {
+            if (entries[i].hash.view() != expected) {
                 not_proven("{} is missing or damaged: repair the mirror with --all", bundle.name());
             }
-            tree.append(sm3(ledger::leaf_prefix, entries[i]), log.stage);
+            tree.append(sm3(ledger::leaf_prefix, entries[i].text), log.stage);
         }
         progress.at(tree.size());
     }
@@ -85,11 +117,11 @@ void stage_seal(const CliContext& tool, const MirrorOptions& options, const LogT
     const TreeSize before = last ? last->checkpoint.size : 0;
     const auto read = [&](const std::string& name) { return read_file(log.folder / name); };
     auto tree = Sm3Tree::restore(options.all ? 0 : before, read);
-    extend_sm3_tree(tool, log, tree, before);
+    extend_sm3_tree(tool, options, log, tree, before);
     if (last && tree.root() != last->sm3_root) {
         not_proven("the SM3 tiles do not match the seal: seal the mirror again with --all");
     }
-    extend_sm3_tree(tool, log, tree, plain.size());
+    extend_sm3_tree(tool, options, log, tree, plain.size());
     tree.write_partial_tiles(log.stage);
     if (before == plain.size() && !options.all) {
         return;

@@ -534,6 +534,13 @@ private:
                    rules_);
             note("paid_again", problem, false);
             ask("tanji rules activate latest --key GOVERNOR.key", governors_);
+        } else if (!programmes_.empty() && !have_suspensions(rules_)) {
+            const Message problem =
+                tr("under rules {}, staff cannot suspend a cheat, and a revoked batch can earn its "
+                   "sponsor money; rules 6 correct both",
+                   rules_);
+            note("rules_6", problem, false);
+            ask("tanji rules activate latest --key GOVERNOR.key", governors_);
         }
     }
 

@@ -164,6 +164,9 @@ Rows guard_of(const JsonValue& account) {
     if (number_of(account, "frozen_until") != 0) {
         rows.push_back({"frozen until", time_of(account, "frozen_until")});
     }
+    if (number_of(account, "suspended_until") != 0) {
+        rows.push_back({"suspended until", time_of(account, "suspended_until")});
+    }
     if (const JsonValue* change = account.find("change");
         change != nullptr && change->object() != nullptr) {
         rows.push_back({"change", change_text(*change)});

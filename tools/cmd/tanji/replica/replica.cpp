@@ -61,13 +61,9 @@ public:
         if (!db_.is_pooled()) {  // a pooler could pass the settings on to another client
             db_.override_settings(Postgres::Scope::session);
         }
-        const auto lacks_tables = [&] {
-            return db_.run("SELECT FROM pg_tables WHERE schemaname = 'tanji' AND tablename = 'log'")
-                .empty();
-        };
-        if (lacks_tables()) {
+        if (!has_table("log")) {
             begin();
-            if (lacks_tables()) {
+            if (!has_table("log")) {
                 db_.run(std::string(assets::replica_tables));
             }
             db_.run("COMMIT");
@@ -122,9 +118,14 @@ public:
                 "SELECT unnest(edge) FROM tanji.edges WHERE size = $1", {std::to_string(first)}
             ))
         );
+        // The first masked leaf creates the table with the true hashes.
+        const std::string masked = has_table("masked")
+                                       ? "(SELECT hash FROM tanji.masked WHERE leaf = leaves.leaf)"
+                                       : "NULL";
         const auto rest = hashes_in(db_.run(
-            "SELECT encode(sha256(decode('00', 'hex') || convert_to(text, 'UTF8')), 'hex') "
-            "FROM tanji.leaves WHERE leaf >= $1 AND leaf < $2 ORDER BY leaf",
+            "SELECT coalesce(" + masked +
+                ", encode(sha256(decode('00', 'hex') || convert_to(text, 'UTF8')), 'hex')) "
+                "FROM tanji.leaves WHERE leaf >= $1 AND leaf < $2 ORDER BY leaf",
             {std::to_string(first), std::to_string(size)}
         ));
         if (!tree || first + rest.size() != size) {
@@ -149,7 +150,11 @@ public:
 
     // A certified leaf is canonical JSON, so its columns can be found without parsing it. Only the
     // first leaf of each version is parsed, to stop at one that the views would misread.
-    void add(LeafIndex index, ByteView text) {
+    void add(LeafIndex index, const ledger::BundledEntry& entry) {
+        const ByteView text = entry.text;
+        if (entry.order_index != 0) {
+            masked_.emplace_back(std::to_string(index), entry.hash.hex());
+        }
         const auto between = [&](ByteView before, char after) {
             const std::size_t at = text.find(before);
             const ByteView rest =
@@ -175,6 +180,10 @@ public:
 
     void commit_chunk(const ledger::TreeBuilder& tree, const Hash& id, const LogTree& log) {
         db_.end_copy();
+        for (const auto& [leaf, hash] : std::exchange(masked_, {})) {
+            db_.run("CREATE TABLE IF NOT EXISTS tanji.masked (leaf bigint PRIMARY KEY, hash text)");
+            db_.run("INSERT INTO tanji.masked VALUES ($1, $2)", {leaf, hash});
+        }
         const std::string size = std::to_string(tree.size());
         if (tree.size() % leaves_per_chunk == 0) {
             db_.run(
@@ -253,6 +262,13 @@ private:
         }
     }
 
+    bool has_table(const std::string& name) {
+        return !db_.run(
+                       "SELECT FROM pg_tables WHERE schemaname = 'tanji' AND tablename = $1", {name}
+        )
+                    .empty();
+    }
+
     static std::vector<Hash> hashes_in(const Postgres::Rows& rows) {
         std::vector<Hash> hashes(rows.size());
         std::ranges::transform(rows, hashes.begin(), [](const auto& row) {
@@ -263,6 +279,7 @@ private:
 
     Postgres db_;
     std::set<std::string> versions_;
+    std::vector<std::pair<std::string, std::string>> masked_;  // leaf and hash, in this chunk
 };
 
 class ReplicaLoader {
@@ -437,10 +454,11 @@ void ReplicaLoader::copy_leaves(const ReplicaPosition& stored, LogTree& log) {
         db_->begin_chunk(tree);
         while (tree.size() < end) {
             const auto bundle = read_bundle(tree.size() / ledger::tile_entries, log.size());
-            const auto entries = *bundle.entries();
+            const auto entries = bundle.read_entries();
+            log.prove_orders(entries);
             for (std::size_t i = tree.size() % ledger::tile_entries; i < entries.size(); ++i) {
                 db_->add(tree.size(), entries[i]);
-                tree.append(ledger::leaf_hash(entries[i]));
+                tree.append(entries[i].hash);
             }
         }
         if (tree.root() != root) {
@@ -454,12 +472,7 @@ void ReplicaLoader::copy_leaves(const ReplicaPosition& stored, LogTree& log) {
 }
 
 BundleFile ReplicaLoader::read_bundle(std::uint64_t n, TreeSize size) {
-    auto file =
-        read_bundle_file([&](const std::string& name) { return source_.get(name); }, n, size);
-    if (const auto entries = file.entries(); !entries || entries->size() != file.tile.width) {
-        not_proven("{} does not contain {} entries", file.name(), file.tile.width);
-    }
-    return file;
+    return read_bundle_file([&](const std::string& name) { return source_.get(name); }, n, size);
 }
 
 void ReplicaLoader::print_size(TreeSize before, TreeSize size) const {

@@ -68,7 +68,7 @@ export function outcomesText(rows: Outcomes): string {
     [rows.already_paid ?? 0, say('人此前已领', 'already paid')],
     [rows.repeated, say('行重复', 'repeated')],
     [rows.unknown, say('行没有对应账户', 'without an account')],
-    [rows.closing, say('行正在注销', 'being closed')],
+    [rows.closing, say('行已封禁或正在注销', 'suspended or being closed')],
     [rows.invalid, say('行无法识别', 'unreadable')],
   ];
   const all = count(words.reduce((total, [n]) => total + n, rows.paid));

@@ -193,6 +193,13 @@ const gatewayAlarms = (): Record<string, Advice> => {
         'The old phone objected, and the registrar has 30 days to rule. The claimant will call with the account ID: check their identity, and refer the case as the account’s page says. This case closes when the dispute ends.',
       ),
     ],
+    suspension_refused: [
+      say('封禁或解除封禁未能生效', 'A suspension or its lifting failed'),
+      say(
+        '账本拒绝了已批准的申请。请查看该用户的状态，再重新申请。',
+        "The ledger refused the approved request. Check the account's state, and request it again.",
+      ),
+    ],
     rebinding_not_frozen: [
       say('换绑中的账户未能冻结', 'An account being rebound was not frozen'),
       say(

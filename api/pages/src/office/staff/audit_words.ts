@@ -27,6 +27,8 @@ export const actionNames = (): Record<string, string | undefined> => ({
   'GET /v1/people/{account}': say('查看用户', 'Read a person'),
   'GET /v1/people/{account}/links/{id}': sayRides('查看出行情况', "Read a card's days"),
   'POST /v1/people/{account}/freeze': say('冻结账户', 'Freeze an account'),
+  'POST /v1/people/{account}/suspension': say('封禁账户', 'Suspend an account'),
+  'POST /v1/people/{account}/suspension/lift': say('解除封禁', 'Lift a suspension'),
   'POST /v1/people/{account}/groups/{id}/hide': say('屏蔽小组名称', "Hide a group's name"),
   'POST /v1/people/{account}/withdrawal': say('登记撤回授权', 'Record a withdrawn consent'),
   'GET /v1/people/{account}/closure': say('准备注销账号', 'Prepare a closure'),

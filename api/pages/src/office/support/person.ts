@@ -1,4 +1,5 @@
 // One person, as a clerk sees them: the account's state, and with a support code or an open case also its details.
+import type { Suspension } from '../../../../js/src/gateway.js';
 import { listPath } from '../../node.js';
 import { type Bilingual, count, dayName, say, titleOf } from '../../text.js';
 import { type View, html } from '../../view.js';
@@ -18,6 +19,7 @@ import {
 import { Days, type OpenCase, type PersonLink, caseLink, dateName, endingIn } from './days.js';
 import { type PersonGroup, Groups } from './groups.js';
 import { PrivacyRequests } from './privacy.js';
+import { suspensionButtons, suspensionNote } from './suspension.js';
 
 interface Points {
   programme: string;
@@ -65,6 +67,7 @@ interface Person {
   partner?: string | null;
   state: 'open' | 'frozen' | 'closed';
   frozen_until: string | null;
+  suspension?: Suspension | null;
   change: 'removal' | 'closing' | 'recovery' | 'disputed' | null;
   has_keys: boolean;
   cases: OpenCase[];
@@ -116,7 +119,7 @@ function groundTag({ ground, code_until }: Person): View {
     : tag(say('未核实身份', 'Not identified'));
 }
 
-function stateText({ state, change }: Person): string {
+function stateText({ state, change, suspension }: Person): string {
   const states = {
     open: say('状态正常', 'Active'),
     frozen: say('已冻结', 'Frozen'),
@@ -128,7 +131,8 @@ function stateText({ state, change }: Person): string {
     recovery: say('正在找回，等待期未满', 'Being recovered on a new phone'),
     disputed: say('找回有争议，等待裁定', 'A disputed recovery waits for a ruling'),
   };
-  return change ? `${states[state]} · ${changes[change]}` : states[state];
+  const name = suspension ? say('已封禁', 'Suspended') : states[state];
+  return change ? `${name} · ${changes[change]}` : name;
 }
 
 const partnerNote = (partner: string): View => html`<p class="soft partner">
@@ -287,6 +291,7 @@ function linkItem(link: PersonLink, context: OfficeContext): View {
     user: say('用户自行解绑', 'by the person'),
     provider: say('报送方解绑，如换卡', 'by the provider, as for a changed card'),
     replaced: say('已绑定到其他账户', 'linked to another account'),
+    closed: say('账户封禁或注销', 'by a suspension or closure'),
     lost: say('绑定记录丢失，请重新绑定', 'the link was lost: link it again'),
   };
   const why = reasons[link.reason ?? ''];
@@ -375,11 +380,16 @@ export function PersonDetail({
           ${' '}
           ${groundTag(person)}
         </h1>
-        ${person.state === 'open' && freezeButton(person)}
+        <div class="row">
+          ${person.state === 'open' && freezeButton(person)}
+          ${person.state !== 'closed' && suspensionButtons(path, person.suspension)}
+        </div>
       </div>
       <p class="soft state">${person.phone && `${name} · `}${stateText(person)}</p>
       ${person.partner && partnerNote(person.partner)}
-      ${person.frozen_until && frozenNote(person, context)}
+      ${person.suspension
+        ? suspensionNote(person.suspension)
+        : person.frozen_until && frozenNote(person, context)}
       ${person.change === 'disputed' && disputeNote(person)}
       ${person.details
         ? detailsView(person, person.details, context, pager)

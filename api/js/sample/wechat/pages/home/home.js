@@ -3,6 +3,7 @@ const { newestRide, shortfallText, windowGrams } = require('tanji-kit/app');
 const { shareSavings } = require('../../canvas');
 const { act, ask, common, commonData, refreshLater } = require('../../page');
 const redeeming = require('../../redeeming');
+const { callHotline, showSuspension } = require('../../suspension');
 const { failureText, houseView, pickupView, recordsView, rewardView, rideView } = require('../../views');
 const { massOf, massParts, monthOf, numberOf, say, titleOf, translate, zh } = require('../../words');
 
@@ -31,6 +32,7 @@ function yearView({ year, grams, bestMonth }) {
 Page({
   ...common,
   ...redeeming,
+  callHotline,
   data: { ...commonData, windowGrams, totalGrams: 0, unsent: /** @type {object[]} */ ([]) },
 
   explained: { points: '', texts: /** @type {import('tanji-kit/app').Bilingual[]} */ ([]) },
@@ -84,8 +86,11 @@ Page({
       ? this.explained.texts
       : overview.points.filter(({ shortfall }) => shortfall).map((each) => shortfallText(each));
     const isGuest = Boolean(gateway && gateway.isGuest());
+    const isSuspended = Boolean(me && me.suspension);
+    showSuspension(this, gateway, me);
+    const warnings = overview.home.warnings.filter(({ kind }) => kind !== 'frozen' || !isSuspended);
     const shown = {
-      warnings: overview.home.warnings.map(({ kind, text }) => ({ kind, text: titleOf(text), canObject: !/frozen|closed|disputed/.test(kind) })),
+      warnings: warnings.map(({ kind, text }) => ({ kind, text: titleOf(text), canObject: !/frozen|closed|disputed/.test(kind) })),
       totalGrams: overview.totalGrams,
       total: massParts(overview.totalGrams),
       verification: { state: verification.state, text: verificationText(overview) },
@@ -109,7 +114,7 @@ Page({
       needsPolicy: overview.needsPolicy,
       isClosureUnfinished: overview.isClosureUnfinished,
       isLinked: Boolean(me && me.links.some(({ ended }) => !ended)),
-      needsCard: Boolean(me && !overview.closesAt && me.links.every(({ ended }) => ended)),
+      needsCard: Boolean(me && !isSuspended && !overview.closesAt && me.links.every(({ ended }) => ended)),
     };
     // A scroll-view can scroll only to a child that has been rendered.
     this.setData(shown, () => this.setData({ newestHouse: `house-${overview.today.slice(0, 7)}` }));

@@ -5,6 +5,7 @@ const { showCode } = require('../../canvas');
 const { plainly } = require('../../elder');
 const { act, ask, common, commonData, phoneCodeOf, refreshLater, stopFollowing, tell } = require('../../page');
 const { cosignAtBackend, forgetSession, logIn, openSession } = require('../../session');
+const { callHotline, showSuspension } = require('../../suspension');
 const { houseView } = require('../../views');
 const { say, timeOf, titleOf } = require('../../words');
 
@@ -26,6 +27,7 @@ const isGranted = (read) =>
 
 Page({
   ...common,
+  callHotline,
   isPublic: true,
   renewAt: 0,
   data: {
@@ -191,7 +193,10 @@ Page({
       this.showRebinding(rebinding);
       return true;
     }
-    if (account && !(await isGranted(wallet.adopt(account)))) this.setData({ step: 'recover', isRebound: Boolean(rebinding && rebinding.state === 'done' && wx.getStorageSync('rebinding')) });
+    if (account && !(await isGranted(wallet.adopt(account)))) {
+      showSuspension(this, gateway, await gateway.me());
+      this.setData({ step: 'recover', isRebound: Boolean(rebinding && rebinding.state === 'done' && wx.getStorageSync('rebinding')) });
+    }
     return Boolean(account);
   },
 

@@ -1,0 +1,21 @@
+// What the holder of a suspended account reads, so that all wallets say the same.
+import type { Bilingual } from '../contract.js';
+
+export const suspensionReasons: { [reason: string]: Bilingual } = {
+  fraud: { zh: '作弊或骗取积分', en: 'Fraud' },
+  unlawful_content: { zh: '发布违法信息', en: 'Unlawful content' },
+  legal_order: { zh: '有关机关要求', en: 'Order of an authority' },
+  other: { zh: '其他', en: 'Other' },
+};
+
+/** It replaces the warning `frozen`. `until` is the day on which it ends, as the reader writes it. */
+export function suspensionText(reason: string, until: string): Record<'title' | 'text', Bilingual> {
+  const { zh, en } = suspensionReasons[reason] || { zh: reason, en: reason };
+  return {
+    title: { zh: `账户已封禁至 ${until}`, en: `Your account is suspended until ${until}` },
+    text: {
+      zh: `原因：${zh}。期间不能获得或使用积分，也不能找回账户。如有异议，请联系客服。`,
+      en: `Reason: ${en}. Meanwhile you cannot earn or spend points, or recover the account. To object, contact customer service.`,
+    },
+  };
+}

@@ -1,0 +1,187 @@
+// Suspending an account, from the vote for rules 6 to its closure. Each test builds on those before it.
+// With PICTURES=FOLDER and TANJI_PICTURES=FOLDER, its screens are saved.
+import assert from 'node:assert/strict';
+import { before, describe, test } from 'node:test';
+
+process.env.TANJI_FOUNDING_RULES = '5';
+const { city, fresh, sha256, until, wallet } = await import('../city.mjs');
+const { attest, people, phone, report, ride, settle, submit } = await import('../people.mjs');
+const { localTime } = await import('../providing.mjs');
+const { openWallets } = await import('../wallets.mjs');
+const { look, lookOnPhone, openOffice, press, skip, textIn } = await import('./browser.mjs');
+const { refusal, staffOf } = await import('./office.mjs');
+const { freshNumber, personWithPhone, prove } = await import('./phones.mjs');
+
+const dayS = 86_400;
+const today = () => localTime(Date.now()).slice(0, 10);
+const runJobs = async (...jobs) => assert.deepEqual(await wallet.runJobs(...jobs), [], wallet.log().slice(-1000));
+const profileOf = async (me) => (await me.ask()).body;
+const linkReasons = async (me) => (await profileOf(me)).links.map(({ reason }) => reason);
+const newestMessage = async (me) => (await me.ask('/messages')).body.data[0].kind;
+wallet.defaults.office.hotline = '12345';
+wallet.settings = structuredClone(wallet.defaults);
+
+/** The gateway's answer to a new phone with the person's login. */
+async function recovery(me) {
+  const other = await phone();
+  await other.logIn(me.openid);
+  await other.wallet.recover(me.account, other.login.evidence, (envelope) => other.cosign(envelope)).catch(() => null);
+  return refusal(other.answer);
+}
+
+describe('a suspension', () => {
+  let clerk, manager, finance, cheat, pupil, month;
+  const request = ({ account }, reason) => clerk.post(`/v1/people/${account}/suspension`, { reason });
+  const suspend = async (me, reason = 'fraud') => manager.approve((await request(me, reason)).body);
+  const lift = async ({ account }) => manager.approve(await clerk.ok(`/v1/people/${account}/suspension/lift`, {}));
+  const groupName = async () => (await profileOf(pupil)).groups[0].name;
+  const place = async () => (await cheat.ask('/board')).body.months.find((each) => each.month === month).place;
+
+  before(async () => {
+    // The month of the prizes ends two days later.
+    const [year, number] = today().split('-').map(Number);
+    await city.advance(Math.round((Date.UTC(year, number + 1, -1) - Date.now()) / 1000));
+    [clerk, manager, finance] = [await staffOf(wallet, 'clerk'), await staffOf(wallet, 'manager'), await staffOf(wallet, 'finance')];
+    const others = await people(20, { cards: [] });
+    [cheat, pupil, month] = [await personWithPhone(), others[0], today().slice(0, 7)];
+    await attest(await submit([cheat, cheat, cheat, pupil, ...others].map(({ account }) => account), 10_000));
+    await runJobs('notices', 'reviews', 'board');
+    const [{ invitation }] = (await cheat.ask('', { new_group: { name: 'Cheats', kind: 'class' }, share_grams: true })).body.groups;
+    await pupil.ask('', { join_group: invitation, share_grams: true });
+    const campaign = { name: 'Daily', trigger: 'check-in', points: 5, budget: 1000, first_day: today(), last_day: '2099-01-01' };
+    await manager.approve(await finance.ok('/v1/campaigns', campaign));
+  });
+
+  test('needs rules 6, a known reason, and two people', async () => {
+    assert.equal(refusal(await request(cheat, 'fraud')), '409 rules_too_old');
+    await city.tanji('rules activate 6', { by: 'all' });
+    await until(async () => (await city.advance(1), (await city.get('/v1/ledger')).rules === 6));
+    assert.equal(refusal(await request(cheat, 'dislike')), '400 fields_invalid');
+    const own = await manager.ok(`/v1/people/${cheat.account}/suspension`, { reason: 'fraud' });
+    await assert.rejects(manager.approve(own), / 403 /);
+    await assert.rejects(clerk.approve(own), / 404 /);
+    await cheat.buy();
+    assert.deepEqual([(await profileOf(cheat)).suspension, await place(), await groupName()], [null, 1, 'Cheats']);
+  });
+
+  test('stops earning, spending, ranking and recovery, and hides the name of its group', async () => {
+    await suspend(cheat);
+    const points = await cheat.points();
+    const { suspension, check_in, board, ahead_of_percent } = await profileOf(cheat);
+    assert.deepEqual([suspension.reason, Math.round((suspension.until - Date.now() / 1000) / dayS)], ['fraud', 365]);
+    assert.deepEqual([check_in.state, board, ahead_of_percent, await place()], ['none', null, null, null]);
+    assert.deepEqual([await linkReasons(cheat), await newestMessage(cheat), await groupName()], [['closed'], 'suspended', '***']);
+    await assert.rejects(cheat.buy(), { code: 'account_frozen' });
+    assert.equal(await recovery(cheat), '409 account_suspended');
+    assert.equal((await cheat.link('metro')).status, 409);
+
+    await cheat.ask('/check-in', {});
+    const grants = [{ id: fresh(), account: cheat.account, points: 10, reason: 'campaign', time: new Date().toISOString().replace(/\.\d+/, '') }];
+    assert.deepEqual((await wallet.ok('/v1/grants', { grants }, { as: 'grants' })).results, ['account_closed']);
+    const list = { name: 'List', trigger: 'list', points: 1, entries: [cheat.account, pupil.account], dry_run: true };
+    const { rows } = await finance.ok('/v1/campaigns', list);
+    assert.deepEqual([rows.paid, rows.closing], [1, 1]);
+    await report('metro', [ride(cheat.cards.metro, 10_000)]);
+    await settle();
+    assert.equal(await cheat.points(), points);
+  });
+
+  test('passes its prize to the next account', async () => {
+    await city.advance(3 * dayS);
+    await runJobs();
+    const balances = () => Promise.all([cheat.points(), pupil.points()]);
+    const [ofCheat, ofPupil] = await balances();
+    await manager.approve(await finance.ok('/v1/campaigns', { name: 'Best', trigger: 'prize', points: 1000, month, places: 1 }));
+    await runJobs('grants');
+    assert.deepEqual(await balances(), [ofCheat, ofPupil + 1000]);
+  });
+
+  test('is renewed, and lifted', async () => {
+    const earlier = (await profileOf(cheat)).suspension;
+    await suspend(cheat, 'legal_order');
+    const { reason, until: end } = (await profileOf(cheat)).suspension;
+    assert.deepEqual([reason, Math.round((end - earlier.until) / dayS)], ['legal_order', 3]);
+    assert.equal(Math.floor((await cheat.wallet.home()).warnings[0].until / 1000), end);
+    await lift(cheat);
+    assert.deepEqual([(await profileOf(cheat)).suspension, await newestMessage(cheat), await groupName()], [null, 'reinstated', 'Cheats']);
+    assert.deepEqual([await place(), (await cheat.link('metro')).status], [1, 200]);
+    await cheat.buy();
+  });
+
+  test('staff request and lift it in the office', { skip }, async (test) => {
+    const office = await openOffice(test, clerk, `#/support/${pupil.account}`);
+    const reviewer = await openOffice(test, manager);
+    async function approve(title, text) {
+      await press(office, 'Request approval');
+      await reviewer.page.goto(await office.page.locator('dialog [role=status] a').evaluate(({ href }) => href));
+      assert.match(await textIn(reviewer), text);
+      await look(reviewer, `${title}-case`);
+      await press(reviewer, 'Approve');
+      await office.page.reload();
+    }
+    await press(office, 'Suspend the account');
+    await office.page.getByLabel('Reason').selectOption('Unlawful content');
+    await look(office, 'suspension-form');
+    await lookOnPhone(office, 'suspension-form');
+    await approve('suspension', /Suspend an account[^]*Unlawful content/);
+    assert.match(await textIn(office), /Renew the suspension[^]*Suspended until .* Reason: Unlawful content/);
+    assert.doesNotMatch(await textIn(office), /Frozen|sign a thaw/);
+    await look(office, 'suspended');
+    await lookOnPhone(office, 'suspended');
+    await press(office, 'Lift the suspension');
+    await approve('reinstatement', /Lift a suspension[^]*link their cards again/);
+    assert.match(await textIn(office), /Active/);
+  });
+
+  test('both wallets say why and whom to ask, and offer no recovery', { skip }, async (test) => {
+    const wallets = await openWallets();
+    test.after(wallets.close);
+    const told = /账户已封禁至 \d{4}年.*原因：作弊或骗取积分.*拨打 12345/;
+    for (const kind of ['web', 'mini']) {
+      const { page, does, goHome, storedAccount } = await wallets[kind]();
+      const omits = (pattern) => async () => assert.doesNotMatch(await page.innerText('body'), pattern);
+      await does('开通碳账户', '已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }, '立即开通');
+      await does({ web: () => page.waitForURL(/link$/), mini: '先逛逛，稍后再绑' });
+      await suspend({ account: await storedAccount() });
+      await goHome();
+      await does({ web: () => page.reload() }, told, omits(/冻结|注销/), '长辈版', /标准版/, told, omits(/绑卡/), '帮助与反馈', /服务码/);
+      await page.evaluate('localStorage.clear()');
+      await does({ web: [() => page.goto(`${city.url}/#/wallet/signin`), () => page.reload(), '验证身份，找回账户'], mini: [() => page.reload(), '登录已有账户'] });
+      await does(told, omits(/申请找回|冻结并找回/));
+    }
+  });
+
+  test("outlasts a restore of the gateway's database", async () => {
+    const backup = await wallet.backup();
+    await suspend(cheat);
+    await wallet.restore(backup);
+    await assert.rejects(cheat.buy(), { code: 'account_frozen' });
+    assert.equal(await recovery(cheat), '409 account_suspended');
+    await wallet.runJobs('notices', 'reviews');
+    assert.deepEqual([(await profileOf(cheat)).suspension.reason, await linkReasons(cheat)], ['other', ['closed', 'closed']]);
+    await wallet.run(['recover', '--finish', '--yes']);
+  });
+
+  test('staff close the account, which bars its login and number', async () => {
+    const [{ account }, evidence] = [cheat, sha256('The decision')];
+    const [{ class: unit, held }] = (await cheat.wallet.home()).credits;
+    await clerk.ok(`/v1/people/${account}/withdrawal`, { consent: 'phone' }); // the number must stay barred
+    await city.tanji('key new --out staff.key');
+    await city.tanji(`account recover ${account} --new-key staff.key --evidence ${evidence}`, { by: 'wallet' });
+    await city.advance(dayS + 60);
+    await city.tanji(`account thaw ${account} --suspension --evidence ${evidence}`, { by: 'wallet' });
+    await runJobs();
+    assert.equal(await recovery(cheat), '409 account_suspended');
+    await city.tanji(`retire --account ${account} --class ${unit} --amount ${held}g --purpose voluntary --commitment ${evidence}`, { by: 'staff.key' });
+    await city.tanji(`account close ${account} --forfeit`, { by: 'staff.key' });
+    await city.advance(dayS + 60);
+    await runJobs();
+    await city.advance(60 * dayS);
+    await runJobs();
+
+    await assert.rejects(personWithPhone({ number: cheat.number }), /phone_held/);
+    const again = await prove(Object.assign(await phone(), { openid: cheat.openid }), freshNumber());
+    await assert.rejects(again.create());
+    assert.equal(refusal(again.answer), '409 phone_held');
+  });
+});

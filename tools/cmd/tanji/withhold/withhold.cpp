@@ -1,0 +1,347 @@
+// `tanji withhold`: a registrar's orders to mask entries (ledger/log/mask.h). It computes both
+// hashes from the proven entry, so a node cannot make it order other contents. Other entries of the
+// same offer or inventory repeat its title, so it reads the log for them, and orders those too.
+// Afterwards it asks each listed node whether it obeys.
+
+#include "ledger/declarations/declaration.h"
+#include "ledger/log/mask.h"
+#include "tools/cmd/tanji/check/log_tree.h"
+#include "tools/cmd/tanji/command/sending.h"
+#include "tools/cmd/tanji/mirror/mirror.h"
+#include "tools/lib/base/format.h"
+#include "tools/lib/client/node_urls.h"
+#include "tools/lib/table/encoding.h"
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <ranges>
+#include <set>
+#include <thread>
+
+#include <fmt/ranges.h>
+
+namespace tanji::tools {
+namespace {
+
+struct WithholdOptions {
+    std::vector<std::string> leaves;
+    std::string find;
+    std::string owner;
+    std::string note;
+    SendOptions send;
+};
+
+using VisitEntry = std::function<void(LeafIndex index, const ledger::BundledEntry& entry)>;
+
+// Visits the entries from `first` on, as the node shows them to the public.
+void each_public_entry(
+    const CliContext& tool, const LogTree& log, LeafIndex first, const VisitEntry& visit
+) {
+    const TreeSize size = log.size();
+    AuditSource source = AuditSource::of_node(tool, log.name());
+    const auto read = [&](const std::string& name) { return source.get(name); };
+    Progress progress(tool, "search", "leaves", size - std::min(first, size));
+    for (LeafIndex index = first; index < size; progress.at(index - first)) {
+        const BundleFile file = read_bundle_file(read, index / ledger::tile_entries, size);
+        for (const auto& entry :
+             file.read_entries() | std::views::drop(index % ledger::tile_entries)) {
+            visit(index++, entry);
+        }
+    }
+}
+
+LogTree open_public_log(const CliContext& tool, const std::string& url) {
+    return LogTree::open(AuditSource::of_node(tool, url), url);
+}
+
+// Waits a few seconds for a checkpoint that has the leaf, because it may be new.
+LogTree certified_log_with(const CliContext& tool, const std::string& url, LeafIndex index) {
+    constexpr int tries = 20;
+    LogTree log = open_public_log(tool, url);
+    for (int i = 0; log.size() <= index; ++i) {
+        if (i == tries) {
+            fail(Exit::unavailable, "leaf {} is not certified yet: try again", index);
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(250));
+        log = open_public_log(tool, url);
+    }
+    AuditSource source = AuditSource::of_node(tool, url);
+    const auto read = [&](const std::string& name) { return source.get(name); };
+    check_certified(tool, url, log.note(), [&](std::uint64_t n) {
+        return read_bundle_file(read, n, log.size());
+    });
+    return log;
+}
+
+// Whether a text of the value contains `wanted`, which is a table::name_key(). A payload is JSON in
+// a text, and may spell its characters with escapes.
+// NOLINTNEXTLINE(misc-no-recursion): JSON has at most 16 levels
+bool mentions(const JsonValue& value, const std::string& wanted) {
+    const auto in_value = [&](const JsonValue& each) { return mentions(each, wanted); };
+    if (const std::string* text = value.string()) {
+        const auto inner = parse_json(text->starts_with('{') ? *text : "null");
+        return table::name_key(*text).contains(wanted) || (inner && in_value(*inner));
+    }
+    return (value.array() != nullptr && std::ranges::any_of(*value.array(), in_value)) ||
+           (value.object() != nullptr &&
+            std::ranges::any_of(*value.object(), in_value, &JsonMember::value));
+}
+
+void find_text(const CliContext& tool, const std::string& text) {
+    const std::string wanted = table::name_key(text);
+    std::vector<std::vector<std::string>> rows = {{"LEAF", "TYPE", "TIME", "CAN BE WITHHELD"}};
+    std::vector<Json> found;
+    std::vector<LeafIndex> maskable;
+    const LogTree log = open_public_log(tool, Remote(tool).url());
+    each_public_entry(tool, log, 0, [&](LeafIndex index, const ledger::BundledEntry& shown) {
+        const ByteView entry = shown.text;
+        const auto value = parse_json(entry);
+        const auto leaf = value && mentions(*value, wanted) ? ledger::read_leaf(entry)
+                                                            : Result<ledger::Leaf>(std::unexpect);
+        if (!leaf) {
+            return;
+        }
+        const auto masked = ledger::mask_entry(entry);
+        const bool can = masked && !mentions(*parse_json(masked->text), wanted);
+        rows.push_back(
+            {std::to_string(index), leaf->type, local_time_text(leaf->time), can ? "yes" : "no"}
+        );
+        found.push_back(
+            json_object({{"leaf_index", index}, {"type", leaf->type}, {"can_be_withheld", can}})
+        );
+        if (can) {
+            maskable.push_back(index);
+        }
+    });
+    if (found.empty()) {
+        fail(
+            Exit::not_found,
+            tr("no entry shows this text. Unless it is withheld already, try a shorter part. For "
+               "an "
+               "offer's address or terms, search for its title")
+        );
+    }
+    tool.out << (tool.json ? Json(found).text() + "\n" : to_table(rows));
+    if (!maskable.empty()) {
+        const std::string leaves = fmt::to_string(fmt::join(maskable, " "));
+        tool.log_info(tr("next: tanji withhold {} --key REGISTRAR.key", leaves));
+    }
+}
+
+// The offer, inventory or declaration whose texts the entry has. A replacement or withdrawal
+// belongs to its predecessor too.
+std::set<std::string> objects_with_texts(const ledger::Leaf& leaf) {
+    std::set<std::string> objects = {leaf.id.hex()};
+    if (leaf.effects.inventory) {
+        objects.insert(leaf.effects.inventory->id.hex());
+    }
+    const auto command = ledger::read_command(leaf.payload);
+    for (const std::string_view field : {"offer", "replaces"}) {
+        objects.insert(command ? command->body.text_in(field) : "");
+    }
+    objects.erase("");
+    return objects;
+}
+
+// Whether an earlier entry can have the same text.
+bool is_revision(const ledger::Leaf& leaf) {
+    const auto command = ledger::read_command(leaf.payload);
+    return leaf.type == "offer.revise" || (command && !command->body.text_in("replaces").empty());
+}
+
+bool intersect(const std::set<std::string>& one, const std::set<std::string>& other) {
+    return std::ranges::any_of(one, [&](const std::string& each) { return other.contains(each); });
+}
+
+class Withholding {
+public:
+    // Keeps the references.
+    Withholding(const CliContext& tool, const WithholdOptions& options)
+        : tool_(tool),
+          options_(options),
+          remote_(tool),
+          facts_(fetch_ledger_info(remote_)) {}
+
+    void run() {
+        require_rules(facts_, have_service_keys, tr("a declaration"));
+        const Account owner = find_owner();
+        for (const std::string& leaf : options_.leaves) {
+            add_named(leaf);
+        }
+        if (!orders_.empty()) {
+            add_copies();
+        }
+        if (orders_.size() > 1 && !(options_.send.envelope + options_.send.save).empty()) {
+            fail("--envelope and --save take one order, and these are {}", orders_.size());
+        }
+        // The copies go first, so that repeating an interrupted command finds the rest.
+        for (const LeafIndex index : std::views::reverse(sequence_)) {
+            const ledger::WithholdingOrder& order = orders_.at(index);
+            outcome_of(send_command(tool_, remote_, facts_, draft_of(order, owner), options_.send));
+            withheld_.push_back(index);
+        }
+        if (options_.send.is_final()) {
+            for (const std::string& url : node_urls_in(tool_.node)) {
+                check_obeys(url);
+            }
+        }
+    }
+
+private:
+    Account find_owner() {
+        const KeyId key = load_keys(tool_, {}).front().id();
+        const auto owner = Account::parse(
+            options_.owner.empty() ? text_of(remote_.get_json("/v1/keys/" + key.hex()), "owner")
+                                   : options_.owner
+        );
+        if (!owner) {
+            fail("--owner must name a member or the account of a venue");
+        }
+        return *owner;
+    }
+
+    void add_named(const std::string& given) {
+        const auto index = parse_int<LeafIndex>(given);
+        if (!index) {
+            fail("{} is not the index of a leaf; --find TEXT searches for one", given);
+        }
+        const JsonValue shown = remote_.get_json(fmt::format("/v1/leaves/{}", *index));
+        if (shown.find("withheld_by") != nullptr) {
+            tool_.log_info(tr("leaf {} is already withheld", *index));
+            withheld_.push_back(*index);
+            return;
+        }
+        const std::string text = text_of(shown, "text");
+        const auto masked = ledger::mask_entry(text);
+        if (!masked) {
+            fail(
+                "leaf {} cannot be withheld, because programs must verify decisions, batches, "
+                "sales and orders; nothing was sent",
+                *index
+            );
+        }
+        if (!log_ || log_->size() <= *index) {
+            log_ = certified_log_with(tool_, remote_.url(), *index);
+        }
+        add(*index, text, *masked);
+        first_copy_ = std::min(first_copy_, is_revision(masked->leaf) ? 0 : *index);
+    }
+
+    void add_copies() {
+        const auto visit = [this](LeafIndex index, const ledger::BundledEntry& entry) {
+            if (entry.order_index == 0) {
+                add_if_copy(index, entry.text);
+            }
+        };
+        each_public_entry(tool_, log_.value(), first_copy_, visit);
+    }
+
+    void add_if_copy(LeafIndex index, ByteView text) {
+        const auto is_named = [&](const std::string& object) { return text.contains(object); };
+        if (orders_.contains(index) || std::ranges::none_of(objects_, is_named)) {
+            return;
+        }
+        const auto masked = ledger::mask_entry(text);
+        if (masked && intersect(objects_with_texts(masked->leaf), objects_) &&
+            intersect(masked->hidden, texts_)) {
+            tool_.log_info(tr("leaf {} repeats the text, so it is withheld too", index));
+            add(index, text, *masked);
+        }
+    }
+
+    void add(LeafIndex index, ByteView text, const ledger::MaskedEntry& masked) {
+        if (!log_.value().has_leaf(index, text)) {
+            not_proven("{} shows a false text for leaf {}; nothing was sent", remote_.url(), index);
+        }
+        if (!orders_.contains(index)) {
+            sequence_.push_back(index);
+        }
+        orders_[index] = {
+            .about = index, .subject = ledger::leaf_hash(text), .digest = sha256(masked.text)
+        };
+        objects_.merge(objects_with_texts(masked.leaf));
+        texts_.insert(masked.hidden.begin(), masked.hidden.end());
+    }
+
+    Draft draft_of(const ledger::WithholdingOrder& order, const Account& owner) const {
+        ledger::DeclarationFile body;
+        body.account = owner;
+        body.kind = ledger::withheld_kind;
+        body.subject = order.subject.hex();
+        body.title = fmt::format("#{}", order.about);
+        body.note = options_.note;
+        body.digest = order.digest;
+        body.media_type = "application/json";
+        body.from = civil_from_day(local_day(ledger_now_ms() / ms_per_s, ledger_zone()));
+        body.about = order.about;
+        body.signers = {{.member = owner.text(), .role = ledger::Role::registrar}};
+        JsonWriter out;
+        body.write_members(out.open_object());
+        out.name("instruction").null().close_object();
+        return {.type = ledger::declaration_type, .version = 1, .body = out.take()};
+    }
+
+    // A list is read after the barrier, so the node has applied the orders.
+    void check_obeys(const std::string& url) const {
+        CliContext one = tool_;
+        one.node = url;
+        Remote remote(one);
+        for (const LeafIndex index : withheld_) {
+            const auto page = remote.get_json(fmt::format("/v1/leaves?from={}&limit=1", index));
+            const auto& leaves = list_of(page, "data");
+            if (leaves.empty() || leaves.front().find("withheld_by") == nullptr) {
+                fail(
+                    Exit::unproven,
+                    tr("the order is on the ledger, but {} still serves leaf {}: its operator must "
+                       "set api.withhold = true, and restart it",
+                       url,
+                       index)
+                );
+            }
+        }
+        const std::string leaves = fmt::to_string(fmt::join(withheld_, ", "));
+        tool_.log_info(tr("{} withholds these leaves: {}", url, leaves));
+    }
+
+    const CliContext& tool_;
+    const WithholdOptions& options_;
+    Remote remote_;
+    LedgerInfo facts_;
+    std::optional<LogTree> log_;
+    LeafIndex first_copy_ = std::numeric_limits<LeafIndex>::max();
+    std::vector<LeafIndex> sequence_;  // the named entries, and then their copies
+    std::map<LeafIndex, ledger::WithholdingOrder> orders_;  // to send, by their entries
+    std::set<std::string> objects_;                         // of those entries
+    std::set<std::string> texts_;
+    std::vector<LeafIndex> withheld_;
+};
+
+void withhold(CliContext& tool, const WithholdOptions& options) {
+    if (options.leaves.empty() == table::name_key(options.find).empty()) {
+        fail("give either the leaves to withhold, or --find TEXT to search for them");
+    }
+    if (!options.leaves.empty()) {
+        Withholding(tool, options).run();
+    } else {
+        find_text(tool, options.find);
+    }
+}
+
+}  // namespace
+
+void register_withhold(Group& top) {
+    Subcommand command = top.add("withhold", "take the text of entries down, as a registrar");
+    command.examples(
+        "tanji withhold --find 13900000042",
+        "tanji withhold 1207 1215 --note 'personal data' --key registrar.key"
+    );
+    auto& options = command.run_with(withhold);
+    command.option("LEAF", &options.leaves, "index of an entry; its copies are withheld too")
+        .option("--find", &options.find, "only list the entries that show this text")
+        .option("--note", &options.note, "a public reason, which must not repeat the text")
+        .option("--owner", &options.owner, "the registrar; default: the member of --key");
+    add_send_options(command, options.send);
+}
+
+}  // namespace tanji::tools
