@@ -306,7 +306,7 @@ describe('caps', () => {
   test('a capped rider is replayed only after a change, and a revoked ride cannot return after its deadline', async () => {
     const all = await riders(1);
     const [first, second] = [60, 30].map((km) => trip(all[0], km));
-    const replayed = () => metro.sql(`SELECT account FROM cap_checks WHERE account = '${all[0].account}'`);
+    const replayed = () => metro.sql(`SELECT account FROM cap_changes WHERE account = '${all[0].account}'`);
     await tell(first, second);
     await nights();
     assert.deepEqual(await replayed(), []);

@@ -207,7 +207,7 @@ TEST_F(RideTable, ARejectedCorrectionPointsBackToTheRecordThatCounts) {
     EXPECT_EQ(stored().text("batch"), "first");
     EXPECT_EQ(stored().integer("n"), 4);
     EXPECT_EQ(stored().text("counted"), values(10));
-    EXPECT_TRUE(db.one("SELECT * FROM cap_checks"));
+    EXPECT_TRUE(db.one("SELECT * FROM cap_changes"));
 }
 
 TEST_F(RideTable, TheSameValuesGetTwoVerdicts) {
@@ -316,7 +316,7 @@ TEST_F(RideTable, ACappedRideGetsItsAccountChecked) {
     store_cap_charges(db, "first", std::array{BatchRecord{0, ride_of_km(10), "cut", 6, ""}}, 2);
     EXPECT_EQ(stored().integer("charged"), 6);
     EXPECT_FALSE(stored().is_null("capped"));
-    EXPECT_EQ(db.one("SELECT * FROM cap_checks").value().text("account"), std::string(32, 'a'));
+    EXPECT_EQ(db.one("SELECT * FROM cap_changes").value().text("account"), std::string(32, 'a'));
 }
 
 TEST_F(RideTable, OnlyAnUnusualChargeRewritesAnIssuedRide) {
@@ -339,9 +339,22 @@ TEST_F(RideTable, ACapCheckKeepsTheEarliestStartThatWasCounted) {
         request_cap_checks(db, "first");
     }
     EXPECT_EQ(due_cap_checks(db, "").at(0).earliest, 1'800'000'001);
-    db.run("UPDATE cap_checks SET earliest = NULL");
+}
+
+TEST_F(RideTable, AnOlderInstanceExtendsACapCheckToAllMonths) {
+    issue("first", 10);
+    ledger::Record record = ride_of_km(10);
+    record.start = 1'800'000'000;
+    db.run("UPDATE rides SET counted = $1", {ride_values(record)});
     request_cap_checks(db, "first");
-    EXPECT_EQ(due_cap_checks(db, "").at(0).earliest, 0);
+    const std::string account(32, 'a');
+    db.run("INSERT INTO cap_checks (account) VALUES ($1) ON CONFLICT DO NOTHING", {account});
+
+    const std::vector<CapCheck> checks = due_cap_checks(db, "");
+    ASSERT_EQ(checks.size(), 1U);
+    EXPECT_EQ(checks[0].earliest, 0);
+    finish_cap_checks(db, {account});
+    EXPECT_TRUE(due_cap_checks(db, "").empty());
 }
 
 TEST_F(RideTable, ACapCheckReadsAnEarlierRideOnlyIfItHasChanged) {

@@ -124,7 +124,7 @@ bool is_held_ride_moving(Database& db) {
         "SELECT rides.tag FROM ride_holds CROSS JOIN rides WHERE rides.tag = ride_holds.tag"
         " AND state || '' IN ('new', 'sent', 'revoking')"
         " AND substr(counted, 1, 32) <> substr(COALESCE(wanted, ''), 1, 32) LIMIT 1";
-    return db.one("SELECT account FROM cap_checks LIMIT 1") && db.one(sql);
+    return !due_cap_checks(db, "").empty() && db.one(sql);
 }
 
 }  // namespace

@@ -6,7 +6,7 @@
 // Records of other senders in the same window cause a correction that gains nothing; `capped` then
 // keeps the expected result, and the ride is resent only when that changes.
 //
-// Only the accounts in `cap_checks` are replayed. An account enters before or with each change that
+// Only accounts in a queue are replayed. An account enters it before or with each change that
 // can make room, and with a newly capped ride. It leaves when a replay finds nothing left to do, so
 // a crash loses nothing. A replay begins with the month of the earliest change, and an account
 // without capped rides needs none.

@@ -63,9 +63,16 @@ void request_cap_checks(Database& db, const std::string& batch) {
 std::vector<CapCheck> due_cap_checks(Database& db, const std::string& after) {
     std::vector<CapCheck> checks;
     for (const Row& row : db.all(
-             "SELECT account, earliest, (SELECT COUNT(*) FROM links WHERE account = c.account"
+             "WITH whole AS (SELECT account, '' AS earliest FROM cap_checks"
+             " WHERE account > $1 ORDER BY account LIMIT 1024),"
+             " dated AS (SELECT account, earliest FROM cap_changes"
+             " WHERE account > $1 ORDER BY account LIMIT 1024),"
+             " page AS (SELECT account, MIN(earliest) AS earliest"
+             " FROM (SELECT * FROM whole UNION ALL SELECT * FROM dated) AS requests"
+             " GROUP BY account ORDER BY account LIMIT 1024)"
+             " SELECT account, earliest, (SELECT COUNT(*) FROM links WHERE account = c.account"
              " AND (SELECT 1 FROM rides WHERE link = links.id AND capped IS NOT NULL LIMIT 1) = 1)"
-             " AS capped_links FROM cap_checks c WHERE account > $1 ORDER BY account LIMIT 1024",
+             " AS capped_links FROM page c ORDER BY account",
              {after}
          )) {
         checks.push_back({
@@ -78,9 +85,9 @@ std::vector<CapCheck> due_cap_checks(Database& db, const std::string& after) {
 }
 
 void finish_cap_checks(Database& db, const std::vector<std::string>& accounts) {
-    run_in_bulk(
-        db, "DELETE FROM cap_checks WHERE account IN ({}) RETURNING account", {}, as_rows(accounts)
-    );
+    const std::vector<SqlValues> rows = as_rows(accounts);
+    run_in_bulk(db, "DELETE FROM cap_checks WHERE account IN ({}) RETURNING account", {}, rows);
+    run_in_bulk(db, "DELETE FROM cap_changes WHERE account IN ({}) RETURNING account", {}, rows);
 }
 
 void reopen_capped_ride(Database& db, const std::string& tag) {

@@ -1,5 +1,5 @@
-// What each ride uses of its methodology's caps, and the table `cap_checks` of the accounts whose
-// caps may have room again (ride_batches/capped_rides.h).
+// What each ride uses of its methodology's caps, and the tables `cap_changes` and `cap_checks` of
+// the accounts whose caps may have room again (ride_batches/capped_rides.h).
 
 #pragma once
 

@@ -60,7 +60,7 @@ void move_rides(Database& db, const std::string& link, const std::string& succes
     db.run(for_rides_of_link("UPDATE rides SET link = $2"), {link, successor});
     db.run(
         "INSERT INTO cap_checks (account) SELECT account FROM links WHERE id = $1"
-        " ON CONFLICT (account) DO UPDATE SET earliest = NULL",
+        " ON CONFLICT DO NOTHING",
         {successor}
     );
 }

@@ -57,8 +57,9 @@ RideState ride_state_of(const Row& row) {
 // were last copied, and `changed` is when the gateway last learnt of one. Only release 0.3.0 adds
 // rows to `gate_entries` and `ride_files`.
 //
-// `cap_checks.earliest` is the start of the account's earliest changed record, as the ten digits in
-// its values. It is empty or NULL if any month may have changed.
+// `cap_changes.earliest` is the start of the account's earliest changed record, as the ten digits
+// in its values. If it is empty, or the account is in `cap_checks`, any month may have changed.
+// These are two tables because an instance of release 0.6.0 leaves an existing row unchanged.
 std::vector<std::string_view> ride_schema() {
     return {
         R"(
@@ -149,7 +150,7 @@ CREATE INDEX ride_holds_by_shape ON ride_holds (shape) WHERE shape IS NOT NULL)"
         "ALTER TABLE deliveries ADD COLUMN doubts TEXT",
         R"(
 CREATE INDEX IF NOT EXISTS rides_capped ON rides (link) WHERE capped IS NOT NULL;
-ALTER TABLE cap_checks ADD COLUMN earliest TEXT)",
+CREATE TABLE cap_changes (account TEXT PRIMARY KEY, earliest TEXT NOT NULL))",
     };
 }
 

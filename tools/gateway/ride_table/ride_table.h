@@ -14,7 +14,7 @@
 // functions join the caller's transaction. No column has a card number.
 //
 // A transition that can free room under a methodology's caps also enters the ride's account into
-// `cap_checks` (ride_batches/capped_rides.h).
+// `cap_changes` (ride_batches/capped_rides.h).
 
 #pragma once
 

@@ -33,10 +33,10 @@ std::string for_rides_of_link(
 
 std::string recheck_caps_sql(std::string_view column, std::string_view source) {
     return fmt::format(
-        "INSERT INTO cap_checks (account, earliest) SELECT substr({0}, 1, 32),"
+        "INSERT INTO cap_changes (account, earliest) SELECT substr({0}, 1, 32),"
         " MIN(substr({0}, 34, 10)) FROM {1} AND {0} IS NOT NULL GROUP BY 1"
         " ON CONFLICT (account) DO UPDATE SET earliest = excluded.earliest"
-        " WHERE excluded.earliest < cap_checks.earliest",
+        " WHERE excluded.earliest < cap_changes.earliest",
         column,
         source
     );

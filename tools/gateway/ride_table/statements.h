@@ -31,7 +31,7 @@ inline constexpr int ride_rejections_max = 2;
 std::string for_rides_of_link(
     std::string_view statement, std::string_view rest = {}, std::string_view since = "0"
 );
-// A statement that enters accounts into `cap_checks`: those in the column `sent` or `counted` of
+// A statement that enters accounts into `cap_changes`: those in the column `sent` or `counted` of
 // the rows that `source` selects. `source` is what follows FROM, and ends in a WHERE clause.
 std::string recheck_caps_sql(std::string_view column, std::string_view source);
 
