@@ -1,0 +1,14 @@
+// What a plan means for one member's node, gateway and nginx: its addresses, its peers, its limits
+// and the hour of its daily run. It reads no file and makes no secret.
+
+#pragma once
+
+#include "tools/cmd/tanji/founding/plan.h"
+
+namespace tanji::tools::founding {
+
+// The values for the templates. Texts are quoted for TOML.
+// REQUIRES: `self` is an element of `plan.members`.
+Values settings_of(const Plan& plan, const PlannedMember& self);
+
+}  // namespace tanji::tools::founding
