@@ -30,7 +30,7 @@ export type { DayOutcome } from './app/outcomes.js';
 export type { Pending } from './app/pending.js';
 export { rideStatus, rideTexts, usedWh } from './app/ride_texts.js';
 export type { ReadsOfDay, StaffRead } from './app/staff_reads.js';
-export { suspensionText } from './app/suspension.js';
+export { suspensionText, whileSuspended } from './app/suspension.js';
 export { causeText, monthText, poolingStopPending, poolingTerms } from './app/texts.js';
 
 /** Shares the wallet's store with `openApp`. Without a gateway there are the ledger's messages and the download. */

@@ -109,7 +109,11 @@ describe('a suspension', () => {
   });
 
   test('staff request and lift it in the office', { skip }, async (test) => {
+    await pupil.ask('', { new_group: { name: 'Second', kind: 'class' }, share_grams: true });
+    await clerk.ok('/v1/people/find', { query: (await pupil.ask('/support-code', {})).body.code });
     const office = await openOffice(test, clerk, `#/support/${pupil.account}`);
+    const [upper, lower] = await Promise.all([0, 1].map((n) => office.page.getByRole('button', { name: 'Hide the name' }).nth(n).boundingBox()));
+    assert.ok(lower.y - upper.y - upper.height > 4, "the groups' buttons touch");
     const reviewer = await openOffice(test, manager);
     async function approve(title, text) {
       await press(office, 'Request approval');
@@ -138,13 +142,17 @@ describe('a suspension', () => {
     test.after(wallets.close);
     const told = /账户已封禁至 \d{4}年.*原因：作弊或骗取积分.*拨打 12345/;
     for (const kind of ['web', 'mini']) {
-      const { page, does, goHome, storedAccount } = await wallets[kind]();
+      const { page, does, fills, goHome, storedAccount } = await wallets[kind]();
       const omits = (pattern) => async () => assert.doesNotMatch(await page.innerText('body'), pattern);
       await does('开通碳账户', '已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }, '立即开通');
       await does({ web: () => page.waitForURL(/link$/), mini: '先逛逛，稍后再绑' });
       await suspend({ account: await storedAccount() });
       await goHome();
-      await does({ web: () => page.reload() }, told, omits(/冻结|注销/), '长辈版', /标准版/, told, omits(/绑卡/), '帮助与反馈', /服务码/);
+      await does({ web: () => page.reload() }, told, omits(/冻结|注销/), '长辈版', /标准版/, told, omits(/绑卡/), '帮助与反馈', /服务码/, omits(/换了卡/));
+      const refused = /账户已封禁，暂时无法进行此操作/;
+      await does(goHome, '标准版', '我的', /我的小组/, omits(/添加绑定|我的绑定/), '删除我的行为数据', refused, omits(/永久删除/));
+      await does(goHome, '我的', '注销账号', refused, goHome, '我的', '我的小组', () => fills({ name: '我们家' }));
+      await does('我同意计入小组合计，组员可能由此推算出我的减排量', '创建小组', refused);
       await page.evaluate('localStorage.clear()');
       await does({ web: [() => page.goto(`${city.url}/#/wallet/signin`), () => page.reload(), '验证身份，找回账户'], mini: [() => page.reload(), '登录已有账户'] });
       await does(told, omits(/申请找回|冻结并找回/));

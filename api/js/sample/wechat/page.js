@@ -1,10 +1,11 @@
 // What all pages share. A page has `paint`, which shows stored data and works offline, and `load`, which asks the
 // servers. Both run when the page appears, after each action, and after each event of the account.
+const { whileSuspended } = require('tanji-kit/service');
 const { isSynthetic = false } = require('./config');
 const { displayData, switchMode } = require('./elder');
 const { openSession } = require('./session');
 const { showLook } = require('./look');
-const { say, timeOf, zh } = require('./words');
+const { say, timeOf, titleOf, zh } = require('./words');
 
 /**
  * @typedef {import('./session').Session} Session
@@ -101,12 +102,16 @@ const ask = async (content) =>
 async function act(page, action) {
   if (page.data.busy) return;
   page.setData({ busy: true });
+  let session;
   try {
-    await action(await openSession());
+    session = await openSession();
+    await action(session);
   } catch (error) {
     const failure = /** @type {Failure} */ (error);
     const pending = say('正在提交，联网后自动完成，请勿重复操作', 'This completes once you are online. Do not repeat it');
-    if (!/cancel/.test(failure.errMsg || '')) await tell(failure.isPending ? pending : messageOf(failure));
+    const last = failure.code === 'account_frozen' && session && session.app.last();
+    if (last && last.me && last.me.suspension) await tell(titleOf(whileSuspended));
+    else if (!/cancel/.test(failure.errMsg || '')) await tell(failure.isPending ? pending : messageOf(failure));
   }
   setTimeout(() => page.setData({ busy: false }), debounceMs);
   await refresh(page);

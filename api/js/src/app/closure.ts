@@ -4,6 +4,7 @@ import type { Bilingual, Home, Ledger } from '../contract.js';
 import { refuseAgain } from '../outbox.js';
 import { refuse } from '../refusal.js';
 import { type Context, nullIf } from './context.js';
+import { whileSuspended } from './suspension.js';
 
 /** When the pending closure takes effect, in Unix milliseconds. */
 export const closesAt = (home?: Home): number | null =>
@@ -11,6 +12,10 @@ export const closesAt = (home?: Home): number | null =>
 
 export const canErase = async ({ wallet }: Context): Promise<boolean> =>
   (await wallet.internal.call<Ledger>('/v1/ledger')).rules >= 3;
+
+/** The stored profile may predate a lifting, so the ledger has to agree. */
+export const suspensionObstacle = ({ stored }: Context, { warnings }: Home): Bilingual | null =>
+  stored().me?.suspension && warnings.some(({ kind }) => kind === 'frozen') ? whileSuspended : null;
 
 /** Why the ledger would refuse the last step. It is checked first, because the others cannot be undone. */
 export function obstacleOf({ warnings, credits }: Home): Bilingual | null {
@@ -26,7 +31,7 @@ export function closureCalls(context: Context, erase: () => Promise<number>) {
   const { wallet, save } = context;
 
   async function emptyAndClose(home: Home): Promise<void> {
-    const obstacle = obstacleOf(home);
+    const obstacle = suspensionObstacle(context, home) || obstacleOf(home);
     if (obstacle) throw refuse({ code: 'forbidden', detail: obstacle.en, detail_zh: obstacle.zh });
     await save(() => ({ isLeaving: true }));
     for (const { redemption } of home.holds) {

@@ -1,6 +1,6 @@
 // What an erasure and a closure do, in words, for a holder who has not decided yet.
 import type { Bilingual, Scheme } from '../contract.js';
-import { canErase, obstacleOf } from './closure.js';
+import { canErase, obstacleOf, suspensionObstacle } from './closure.js';
 import { type Context, sum } from './context.js';
 
 export interface Effect {
@@ -100,7 +100,9 @@ async function explainErasure(context: Context): Promise<Consequences> {
   return {
     effects,
     isShared,
-    obstacle: isPossible ? null : { zh: noErasure[0], en: noErasure[1] },
+    obstacle: isPossible
+      ? suspensionObstacle(context, home)
+      : { zh: noErasure[0], en: noErasure[1] },
   };
 }
 
@@ -159,7 +161,8 @@ async function explainClosure(context: Context): Promise<Consequences> {
       `The account closes after ${days === 1 ? 'one day' : `${days} days`}. Until then you can cancel, but points, savings, records and links do not return.`,
     ]),
   ];
-  return { effects: effects.filter(({ text }) => text.en), isShared, obstacle: obstacleOf(home) };
+  const obstacle = suspensionObstacle(context, home) || obstacleOf(home);
+  return { effects: effects.filter(({ text }) => text.en), isShared, obstacle };
 }
 
 export const leavingCalls = (context: Context) => ({

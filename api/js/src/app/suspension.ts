@@ -8,6 +8,12 @@ export const suspensionReasons: { [reason: string]: Bilingual } = {
   other: { zh: '其他', en: 'Other' },
 };
 
+/** It replaces the text of `account_frozen`, the code with which a suspended account is refused too. */
+export const whileSuspended: Bilingual = {
+  zh: '账户已封禁，暂时无法进行此操作。如有疑问，请联系客服。',
+  en: 'You cannot do this while your account is suspended. Customer service can help.',
+};
+
 /** It replaces the warning `frozen`. `until` is the day on which it ends, as the reader writes it. */
 export function suspensionText(reason: string, until: string): Record<'title' | 'text', Bilingual> {
   const { zh, en } = suspensionReasons[reason] || { zh: reason, en: reason };

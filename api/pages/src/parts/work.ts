@@ -4,6 +4,9 @@ import { Refused } from '../node.js';
 import { say } from '../text.js';
 import { type View, html, useRef, useState } from '../view.js';
 
+/** By code: what to say instead of the server's text, while the page knows the cause better. */
+export const rewordings = new Map<string, string>();
+
 /** Turns refusals of the kit into those that the pages show. */
 export async function told<T>(asked: Promise<T>): Promise<T> {
   try {
@@ -11,7 +14,7 @@ export async function told<T>(asked: Promise<T>): Promise<T> {
   } catch (fault) {
     if (!(fault instanceof Refusal)) throw fault;
     const { code, message, problem, isPending } = fault;
-    const detail = say(problem.detail_zh ?? message, message);
+    const detail = rewordings.get(code) ?? say(problem.detail_zh ?? message, message);
     throw new Refused({ status: problem.status ?? 0, code, detail, isPending });
   }
 }

@@ -232,6 +232,8 @@ export function Link(shown: Shown): View {
     go('link'); // keeps the ticket out of the browser's history
     run(() => preview(returned));
   }, [returned]);
+  if (shown.overview.me?.suspension)
+    return html`<${Screen} back="" heading=${say('暂时无法绑定', 'Linking is unavailable')} />`;
   const link = say('去绑定', 'Link');
   const row = (provider: string, button: View): View => html`<${Row}
     lead=${picture(pictureFor(names.get(provider)))}
@@ -365,6 +367,8 @@ export function LinkedCards(shown: Shown): View {
       link.reason === 'replaced' ||
       isInterrupted(link),
   );
+  const mayLink = !shown.overview.me?.suspension;
+  if (!mayLink && !links.length) return null;
   const row = (link: Linked): View => {
     const target = isInterrupted(link)
       ? { href: to('wallet', 'link'), detail: say('已失效，请重新绑定', 'Ended: link it again') }
@@ -382,7 +386,10 @@ export function LinkedCards(shown: Shown): View {
     />`;
   };
   return html`
-    ${head(say('我的绑定', 'Cards and meters'), more(say('添加', 'Add'), to('wallet', 'link')))}
+    ${head(
+      say('我的绑定', 'Cards and meters'),
+      mayLink ? more(say('添加', 'Add'), to('wallet', 'link')) : null,
+    )}
     ${links.length
       ? links.map(row)
       : html`<small>

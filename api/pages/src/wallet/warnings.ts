@@ -1,12 +1,12 @@
 // What the holder has to know first: the account is frozen or suspended, or somebody changes its keys or its login.
-import { suspensionText } from '../../../js/src/app/suspension.js';
+import { suspensionText, whileSuspended } from '../../../js/src/app/suspension.js';
 import type { Home } from '../../../js/src/contract.js';
 import type { Gateway, Me, Suspension } from '../../../js/src/gateway.js';
 import { useQuestion } from '../parts/question.js';
-import { told } from '../parts/work.js';
+import { rewordings, told } from '../parts/work.js';
 import { to } from '../route.js';
 import { day, say, time, titleOf } from '../text.js';
-import { type View, html, useAnswer, useState } from '../view.js';
+import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import type { Shown } from './session.js';
 
 type Warning = Home['warnings'][0];
@@ -33,6 +33,10 @@ export function SuspensionWarning({
 }: Suspension & { gateway?: Gateway; children?: View }): View {
   const hotline = useAnswer('about', async () => gateway && told(gateway.about())).value?.hotline;
   const { title, text } = suspensionText(reason, day(until * 1000));
+  useEffect(() => {
+    rewordings.set('account_frozen', titleOf(whileSuspended));
+    return () => void rewordings.delete('account_frozen');
+  });
   return html`<div class="alarm" role="alert" data-warning="suspended">
     <strong>${titleOf(title)}</strong>
     <p>${titleOf(text)}</p>
