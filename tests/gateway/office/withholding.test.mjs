@@ -180,6 +180,10 @@ describe('withholding', () => {
     await press(node, 'View the order');
     assert.match(await textIn(node), /Order to withhold[^]*Personal data/);
     await picture(node, 'order');
+    for (const reason of ['含有个人信息', 'Personal data']) {
+      await node.page.click('button[lang]:visible');
+      await node.page.getByText(reason, { exact: true }).waitFor();
+    }
     await press(node, 'Lift the order');
     await node.page.setInputFiles('[name=key]', city.keyFile('registry'));
     await press(node, 'Review');

@@ -20,9 +20,9 @@ import { chosen } from '../parts/files.js';
 import { Instead, Mark, Waiting, troubleOf } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
 import { SyntheticLabel, useSynthetic } from '../parts/synthetic.js';
-import { Withheld } from '../parts/withheld.js';
+import { Withheld, orderReasons } from '../parts/withheld.js';
 import { proveLeaf } from '../proof/leaf.js';
-import { orderIn } from '../proof/mask.js';
+import { orderIn, withheldKind } from '../proof/mask.js';
 import { withSignatures } from '../proof/signature.js';
 import { fail, mustHold, trust } from '../proof/trust.js';
 import { to } from '../route.js';
@@ -161,13 +161,15 @@ function factsOf({ leaf, names }: Shown, kind: Kind | undefined): [name: string,
     ({ member, role }) =>
       nameOf(member) + (role ? say(`（${roleName(role)}）`, ` (${roleName(role)})`) : ''),
   );
+  const reason =
+    body.kind === withheldKind && orderReasons.find((each) => each.includes(body.note ?? ''));
   return [
     [labels.subject, body.subject],
     ...body.figures.map(({ name, value, unit }): [string, unknown] => [
       figureLabel(kind, name),
       html`<b>${unit ? grouped(value) : value}</b> <bdi>${unit}</bdi>`,
     ]),
-    [labels.note, body.note],
+    [labels.note, reason ? say(...reason) : body.note],
     [say('有效期', 'Validity'), validity(body)],
     [say('声明方', 'Declared by'), nameOf(body.owner)],
     [say('签署方', 'Signed by'), withRoles.join(' · ')],

@@ -5,6 +5,13 @@ import { say } from '../text.js';
 import { type View, html, useJson } from '../view.js';
 import { type Proof, useProof } from './facts.js';
 
+/** An order stores its reason in the signer's language. */
+export const orderReasons: [zh: string, en: string][] = [
+  ['含有个人信息', 'Personal data'],
+  ['违法或不良信息', 'Unlawful content'],
+  ['有关机关要求', 'Order of an authority'],
+];
+
 /** `order` is the ID of its declaration. Without one, the link leads to all orders. */
 export const Withheld = ({ order }: { order?: string }): View => html`<p class="note" data-withheld>
   ${say(

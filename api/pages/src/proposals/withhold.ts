@@ -9,6 +9,7 @@ import { type Page, askJson } from '../node.js';
 import { visible } from '../parts/changes.js';
 import { Instead, Waiting, troubleOf } from '../parts/marks.js';
 import { findEntries } from '../parts/text_search.js';
+import { orderReasons } from '../parts/withheld.js';
 import { proveLeaf } from '../proof/leaf.js';
 import { maskEntry, withheldKind } from '../proof/mask.js';
 import { to } from '../route.js';
@@ -60,11 +61,7 @@ export function Withhold({ leaves }: { leaves: string }): View {
   if (!value) return Instead({ check, problem });
   const [setting, entries] = value;
   // The reason is public, and a typed one could repeat the text.
-  const reasons = [
-    say('含有个人信息', 'Personal data'),
-    say('违法或不良信息', 'Unlawful content'),
-    say('有关机关要求', 'Order of an authority'),
-  ];
+  const reasons = orderReasons.map((each) => say(...each));
   const offer = ({ owner, purposes }: OwnedKey): Offer => {
     const roles = setting.members.find(({ member }) => member === owner)?.roles;
     if (!purposes.includes('command') || !roles?.some(({ role }) => role === 'registrar'))
