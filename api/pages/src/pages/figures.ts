@@ -52,7 +52,7 @@ function Months({ cells, titles }: Table): View {
     return {
       name,
       grams: sum(own.map(({ grams }) => grams)),
-      ways: [...new Set(own.map(({ methodology }) => methodology))],
+      ways: [...new Set(own.map(({ methodology }) => wayOf(methodology, titles[methodology])))],
     };
   });
   const most = months.reduce((largest, { grams }) => (grams > largest ? grams : largest), 0n);
@@ -61,7 +61,7 @@ function Months({ cells, titles }: Table): View {
       ({ name, grams, ways }) => html`<li data-fact data-mark="checked">
         <h2>${name ? monthWords(name, '') : say('未划分到月', 'No month')}</h2>
         <b class="amount">${massWithin(grams, most)} ${mass(most)[1]}</b>
-        <p class="soft">${ways.map((way) => wayOf(way, titles[way])).join(say('、', ', '))}</p>
+        <p class="soft">${ways.join(say('、', ', '))}</p>
       </li>`,
     )}
   </ol>`;

@@ -115,9 +115,12 @@ function ofRides({
   provider_name,
   day,
 }: LineSource): Origin {
+  const what = counted ? countOf(methodology, counted) : wayOf(methodology, title);
+  const who = titleOf(provider_name, provider);
+  const isRepeat = who.toLowerCase() === what.toLowerCase();
   return {
-    title: counted ? countOf(methodology, counted) : wayOf(methodology, title),
-    detail: parts(titleOf(provider_name, provider), day && activityDay(day, records === 1)),
+    title: what,
+    detail: parts(!isRepeat && who, day && activityDay(day, records === 1)),
     link: { to: to('batches', batch), words: say('查看批次', 'See the batch') },
   };
 }
