@@ -126,7 +126,7 @@ const scenes = {
       await press(page, '创建', 'Create');
     }
     const codes = Array.from({ length: 1000 }, (_, n) => `BK7-${481_516 + n * 37}`);
-    await page.setInputFiles('[type=file]', { name: 'passes.txt', mimeType: 'text/plain', buffer: Buffer.from(codes.join('\n')) });
+    await page.setInputFiles('[type=file]:not([accept*=image])', { name: 'passes.txt', mimeType: 'text/plain', buffer: Buffer.from(codes.join('\n')) });
     await shows(page, '.counts');
     return capture(page);
   },
