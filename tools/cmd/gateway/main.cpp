@@ -4,6 +4,7 @@
 #include "node/version/version.h"
 #include "tools/cmd/gateway/commands.h"
 #include "tools/cmd/manual/help_formatter.h"
+#include "tools/cmd/terminal/control_filter.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/gateway/backup/backups.h"
 
@@ -20,6 +21,7 @@ int main(int argc, char** argv) {
     namespace tools = tanji::tools;
     umask(077);  // the database and its copies hold personal data
     static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
+    tools::filter_standard_streams();
     tools::CliContext tool{std::cout, std::cerr};
     CLI::App app{
         "tanji-gateway: connects a member's users and systems to a Tanji ledger", "tanji-gateway"

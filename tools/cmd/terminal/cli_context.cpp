@@ -1,6 +1,7 @@
 #include "tools/cmd/terminal/cli_context.h"
 
 #include "ledger/base/json.h"
+#include "tools/cmd/terminal/control_filter.h"
 #include "tools/lib/base/files.h"
 
 #include <algorithm>
@@ -232,7 +233,8 @@ void Progress::draw(std::uint64_t done) {
         line += fmt::format("  {}:{:02} left", left / 60, left % 60);
     }
     if (tool_.shows_progress()) {
-        tool_.err << "\r\x1b[K" << line << std::flush;
+        write_unfiltered(tool_.err, "\r\x1b[K");
+        tool_.err << line << std::flush;
         drawn_any_ = true;
     } else {
         tool_.err << line << '\n' << std::flush;
@@ -241,7 +243,7 @@ void Progress::draw(std::uint64_t done) {
 
 void Progress::end() {
     if (drawn_any_) {
-        tool_.err << "\r\x1b[K" << std::flush;
+        write_unfiltered(tool_.err, "\r\x1b[K");
         drawn_any_ = false;
     }
 }

@@ -10,18 +10,23 @@
 
 namespace tanji::tools {
 
-// A string member of a node's reply, with a space for each C0 or C1 control character and DEL.
-inline std::string node_text_of(const JsonValue& reply, std::string_view name) {
+// Has a space for each C0 or C1 control character and DEL, except for those in `kept`.
+inline std::string without_controls(std::string_view given, std::string_view kept = "") {
     std::string text;
-    for (const char each : reply.text_in(name)) {
+    for (const char each : given) {
         const auto byte = static_cast<unsigned char>(each);
         if (byte >= 0x80 && byte < 0xa0 && text.ends_with('\xc2')) {  // C1 in UTF-8
             text.back() = ' ';
         } else {
-            text += byte < ' ' || byte == 0x7f ? ' ' : each;
+            text += (byte < ' ' || byte == 0x7f) && !kept.contains(each) ? ' ' : each;
         }
     }
     return text;
+}
+
+// A string member of a node's reply, as one line.
+inline std::string node_text_of(const JsonValue& reply, std::string_view name) {
+    return without_controls(reply.text_in(name));
 }
 
 }  // namespace tanji::tools

@@ -181,7 +181,7 @@ JsonValue Remote::get_json(std::string_view target, const Fields& fields) {
             "the reply from {}{} is not JSON: {}",
             url(),
             target,
-            value.error().detail
+            without_controls(value.error().detail)
         );
     }
     return std::move(*value);

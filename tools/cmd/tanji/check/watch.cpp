@@ -12,6 +12,7 @@
 #include "tools/cmd/tanji/check/verify_evidence.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/client/node_text.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -211,8 +212,7 @@ void MonitorRound::raise(const Seen& seen, std::string_view kind, std::string me
         message.resize(message.rfind(' ', message_bytes_max) + 1);
         message += "…";
     }
-    std::ranges::replace_if(message, [](unsigned char c) { return c < ' ' && c != '\n'; }, ' ');
-    alarms_.push_back({seen.url, std::string(kind), std::move(message)});
+    alarms_.push_back({seen.url, std::string(kind), without_controls(message, "\n")});
 }
 
 void MonitorRound::look(Seen& seen) {

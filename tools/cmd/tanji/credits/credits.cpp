@@ -6,6 +6,7 @@
 #include "ledger/verify/receipt/retirement_certificate.h"
 #include "tools/cmd/tanji/credits/pool.h"
 #include "tools/cmd/tanji/remote/credentials.h"
+#include "tools/cmd/terminal/control_filter.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
@@ -350,7 +351,7 @@ void show_code(CliContext& tool, const CertificateOptions& options, const std::s
             columns
         );
     }
-    tool.out << to_terminal_text(*code, columns != 0);
+    write_unfiltered(tool.out, to_terminal_text(*code, columns != 0));
 }
 
 // The name that the certificate shall show, if the retirement has a commitment to one.
