@@ -135,11 +135,21 @@ for words in swallow replay no_quorum changed_leaf more_points refused; do
 done
 
 reserve
-for words in relabel other_shop; do
+for words in relabel retitle other_shop; do
     lie "$words"
     said 4 confirm "$code" --key till.key --node "$liar,$TANJI_NODE"
     has 'disagree about the goods'
 done
+lie withhold
+for nodes in "$liar,$TANJI_NODE" "$TANJI_NODE,$liar"; do
+    said 0 confirm "$code" --key till.key --node "$nodes" --dry-run
+    has '1 × cafe.coffee'
+done
+lie controls
+said 5 confirm "$code" "${till[@]}"
+has 'member " sold" is repeated'
+on_terminal=$(script -qec "tanji status --node $liar" /dev/null </dev/null)
+[[ $on_terminal == *'  [2K sold '* ]] || fail "a node's control characters reach the terminal: $on_terminal"
 lie other_ledger
 said 4 confirm "$code" "${till[@]}"
 has 'not the pinned one'

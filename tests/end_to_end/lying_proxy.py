@@ -57,6 +57,14 @@ def lie_about_read(request, lie, batch):
         text = re.sub(r'"outcome":"counted","ug":"\d+"', '"outcome":"capped","ug":"0"', text, count=1)
     elif lie == "relabel":
         text = text.replace('"quantity":1,', '"quantity":5,')
+    elif lie == "retitle" and path.startswith("/v1/redemptions/"):
+        text = text.replace('"Coffee"', '"Cake"')
+    elif lie == "withhold" and path.startswith("/v1/redemptions/"):
+        text = text.replace('"Coffee"', '"***"')
+    elif lie == "controls" and path == "/v1/ledger":
+        text = text.replace('"origin":"', r'"origin":"\r\u001b[2K\u009bsold ')
+    elif lie == "controls":
+        text = r'{"\nsold":1,"\nsold":2}'
     elif lie == "other_shop" and path.startswith("/v1/keys/"):
         text = text.replace('"owner":"cafe"', '"owner":"metro"')
     elif lie == "other_ledger" and path == "/v1/ledger":

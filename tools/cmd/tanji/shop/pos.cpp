@@ -3,6 +3,7 @@
 #include "ledger/base/text.h"
 #include "ledger/base/time.h"
 #include "ledger/carbon/points/clearing.h"
+#include "ledger/log/mask.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/month/sheet_writer.h"
 #include "tools/cmd/tanji/remote/day_option.h"
@@ -35,11 +36,22 @@ CliError key_ended(const MemberAccess& access) {
 
 std::string goods_fields(const JsonValue& reply) {
     std::string text;
-    for (const char* name : {"merchant", "offer", "title", "quantity", "points"}) {
+    for (const char* name : {"merchant", "offer", "quantity", "points"}) {
         const JsonValue* value = reply.find(name);
         text += (value != nullptr ? to_canonical_text(*value) : "") + '\n';
     }
     return text;
+}
+
+std::string title_field(const JsonValue& reply) {
+    const JsonValue* title = reply.find("title");
+    return title != nullptr ? to_canonical_text(*title) : "";
+}
+
+bool withholds_title(const JsonValue& reply) {
+    const JsonValue* title = reply.find("title");
+    return title != nullptr && (title->text_in("zh") == ledger::masked_text ||
+                                title->text_in("en") == ledger::masked_text);
 }
 
 // The sales of a local day or month, with their sums.
@@ -312,7 +324,7 @@ client::Redemption fetch_redemption(PosSession& counter, const CommandId& redemp
     return client::read_redemption(reply, counter.facts.rules);
 }
 
-bool compare_goods(
+GoodsAgreement compare_goods(
     const CliContext& tool,
     const Remote& remote,
     const std::string& target,
@@ -328,7 +340,12 @@ bool compare_goods(
         }
         const auto reply = Remote(other, remote).try_json(target, fields);
         if (reply && goods_fields(*reply) == goods_fields(said)) {
-            return true;
+            if (withholds_title(*reply) || withholds_title(said)) {
+                return GoodsAgreement::without_title;
+            }
+            if (title_field(*reply) == title_field(said)) {
+                return GoodsAgreement::complete;
+            }
         }
         // The first node named the shop for the read grant, so it could provoke a refusal here. A
         // token is valid at one node only.
@@ -351,7 +368,7 @@ bool compare_goods(
                remote.url())
         );
     }
-    return false;
+    return GoodsAgreement::no_second_node;
 }
 
 client::Redemption fetch_agreed_redemption(
@@ -359,8 +376,12 @@ client::Redemption fetch_agreed_redemption(
 ) {
     const std::string target = "/v1/redemptions/" + redemption.hex();
     const JsonValue reply = counter.remote.get_json(target, counter.access.fields);
-    compare_goods(tool, counter.remote, target, counter.access.fields, reply);
-    return client::read_redemption(reply, counter.facts.rules);
+    const auto agreed = compare_goods(tool, counter.remote, target, counter.access.fields, reply);
+    client::Redemption order = client::read_redemption(reply, counter.facts.rules);
+    if (agreed == GoodsAgreement::without_title) {
+        order.title = Message(order.offer);
+    }
+    return order;
 }
 
 client::Offer fetch_offer(Remote& remote, const std::string& offer) {

@@ -40,11 +40,17 @@ struct PosSession {
 PosSession open_pos(const CliContext& tool, Remote& remote);
 client::Redemption fetch_redemption(PosSession& counter, const CommandId& redemption);
 
+enum class GoodsAgreement : std::uint8_t {
+    no_second_node,
+    without_title,  // one of the two withholds it, so show the offer's ID instead
+    complete,
+};
+
 // No receipt proves to a merchant which goods were reserved, so one node could relabel a cheap
 // order. This compares `said`, the current node's reply for `target`, with the other nodes of
 // --node until one agrees about the goods. Fails as unproven if all that answer differ or refuse.
-// Warns if none answers, unless the current node runs on this machine. Returns whether one agrees.
-bool compare_goods(
+// Warns if none answers, unless the current node runs on this machine.
+GoodsAgreement compare_goods(
     const CliContext& tool,
     const Remote& remote,
     const std::string& target,

@@ -128,11 +128,15 @@ Known find_by_code(const CliContext& tool, Remote& remote, const std::string& co
     known.voucher = unwrap(std::move(found));
     const std::string target = "/v1/offers/" + text_of(known.voucher, "offer");
     const JsonValue offer = remote.get_json(target);
-    if (compare_goods(tool, remote, "/v1/vouchers/" + known.commitment, {}, known.voucher)) {
-        compare_goods(tool, remote, target, {}, offer);
+    auto agreed =
+        compare_goods(tool, remote, "/v1/vouchers/" + known.commitment, {}, known.voucher);
+    if (agreed != GoodsAgreement::no_second_node) {
+        agreed = compare_goods(tool, remote, target, {}, offer);
     }
     const auto terms = client::read_offer(offer, client::first_rules).terms;
-    known.title = tool.text({terms.title_en, terms.title_zh});
+    known.title = agreed == GoodsAgreement::without_title
+                      ? text_of(known.voucher, "offer")
+                      : tool.text({terms.title_en, terms.title_zh});
     return known;
 }
 
