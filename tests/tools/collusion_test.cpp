@@ -1,5 +1,6 @@
 // All members together sign another past. Every signature is valid, and so is every number.
 #include "tests/tools/anchor_fixture.h"
+#include "tools/cmd/tanji/check/audit_past.h"
 #include "tools/cmd/tanji/check/check.h"
 
 #include <gmock/gmock.h>
@@ -175,6 +176,24 @@ TEST_F(CollusionTest, AnInventedAnchorHidesNoTrueOne) {
     ASSERT_NO_THROW(audit(tool, options));
     EXPECT_THAT(out.str(), HasSubstr("says the witness witness.example/w1")) << "remembered";
     EXPECT_THAT(out.str(), Not(HasSubstr("proves nothing")));
+}
+
+TEST_F(CollusionTest, UselessAnchorsKeepNoTrueOneFromBeingRemembered) {
+    const std::string note = log.note();
+    keep("first", anchor(AnchorKind::witness, note.substr(0, note.rfind("— "))));
+    options.anchors_from = path("first");
+    ASSERT_NO_THROW(audit(tool, options));
+
+    const ledger::Anchor true_one = anchor(AnchorKind::witness, note);
+    ledger::Anchor long_named = true_one;
+    long_named.source = std::string(250, 'a');
+    keep("second", true_one);
+    write("second/long.json", to_text(long_named));
+    options.anchors_from = path("second");
+    ASSERT_NO_THROW(audit(tool, options));
+    EXPECT_THAT(err.str(), HasSubstr("too long"));
+    const auto remembered = audits_folder(sha256(log.genesis_file())) / "anchors";
+    EXPECT_TRUE(std::filesystem::exists(remembered / file_name(entry_of(true_one))));
 }
 
 TEST_F(CollusionTest, AnchorsOfOtherLogsProveNothing) {

@@ -65,6 +65,12 @@ bool is_certified(const Result<ledger::NoteVerdict>& verdict) {
     return verdict && verdict->finality == ledger::Finality::certified;
 }
 
+// Nodes anchor only certified checkpoints, but one member can invent an anchor, which the auditor
+// may have kept. The auditor's policy may demand more cosigners than an anchor has.
+bool counts_if_kept(const Result<ledger::NoteVerdict>& verdict) {
+    return is_certified(verdict) || (verdict && verdict->cosigners.size() > 1);
+}
+
 // A rewritten log can name other voters for the note's size, so the quorum of any policy counts.
 // The audited node may once have been the only voter, so its own word does not.
 Result<ledger::NoteVerdict> check_past_note(
@@ -185,6 +191,7 @@ void PastCheckpoints::compare(
     const HistoricRoots& roots,
     const ledger::Pinned& pinned
 ) {
+    pinned_ = pinned;
     const auto now = ledger::check_note(log.note(), pinned);
     const Trace* first = nullptr;
     for (Trace& trace : traces_) {
@@ -202,9 +209,7 @@ void PastCheckpoints::compare(
             tool.log_info(fmt::format("{} does not count: {}", trace.name, then.error().detail));
             continue;
         }
-        // Nodes anchor only certified checkpoints, but one member can invent an anchor, which the
-        // auditor may have kept. The auditor's policy may demand more cosigners than an anchor has.
-        if (!is_certified(then) && (trace.is_served || then->cosigners.size() < 2)) {
+        if (trace.is_served ? !is_certified(then) : !counts_if_kept(then)) {
             tool.log_info(fmt::format("{} does not count: it has no quorum", trace.name));
             continue;
         }
@@ -276,6 +281,7 @@ std::vector<const Anchor*> PastCheckpoints::newest_fitting(
         }
         const auto known = newest.find(outsider_of(*trace.anchor));
         if ((known == newest.end() || known->second->time < trace.anchor->time) &&
+            counts_if_kept(check_past_note(trace.note, pinned_, /*is_served=*/false)) &&
             check_anchor(tool, *trace.anchor, trust).standing != AnchorStatus::invalid) {
             newest[outsider_of(*trace.anchor)] = &*trace.anchor;
         }
@@ -315,14 +321,17 @@ void PastCheckpoints::save(const CliContext& tool, const AnchorTrust& trust, con
     if (before_ && log.size() < before_->size) {
         return;
     }
+    save_file(folder_ / "checkpoint", log.note());
     for (const Anchor* anchor : newest_fitting(tool, trust)) {
         const auto until = remembered_until_.find(outsider_of(*anchor));
         if (until != remembered_until_.end() && anchor->time < until->second + remembered_every) {
             continue;
         }
-        save_anchor(remembered(), *anchor);
+        // The node chooses a part of the file's name, which can be too long.
+        if (const auto saved = try_call([&] { save_anchor(remembered(), *anchor); }); !saved) {
+            tool.log_info(saved.error().message);
+        }
     }
-    save_file(folder_ / "checkpoint", log.note());
 }
 
 std::filesystem::path audits_folder(const Hash& ledger) {

@@ -108,6 +108,7 @@ private:
         const;
 
     Hash ledger_;
+    ledger::Pinned pinned_;         // after compare()
     std::filesystem::path folder_;  // what is remembered of this ledger
     std::vector<Trace> traces_;     // the smallest tree first
     std::set<std::string> ids_;     // of their anchors
