@@ -160,6 +160,7 @@ await step('mirrors drop the marker, and their audits list the orders', async ()
   assert.match(await tanji('audit site'), /sealed by bureau/);
   assert.deepEqual(await masked(`${url} --token-file demo/keys/registry.token`), []);
   assert.match(await tanji(`audit ${url} --token-file demo/keys/wallet.token`), /\? The node refused the originals/);
+  assert.equal((await jsonOf(`audit ${url} --token-file demo/keys/wallet.token`)).originals_refused, true);
   const unfit = (await jsonOf(`audit ${url}`)).withheld.filter(({ fits }) => !fits);
   assert.deepEqual(unfit.map((each) => each.leaf_index), [decoy.leaf, decoy.leaf]);
 });
@@ -207,6 +208,17 @@ await step('audit and mirror catch a node that masks on its own, or changes a ma
   lie = bundled(changed, (await ledger.get(`/v1/leaves/${falseOrder}`)).text, falseOrder);
   assert.match(await tanji(`audit ${url}`), new RegExp(`\\? The order in leaf ${falseOrder} does not fit`));
   assert.match(await tanji(`audit http://127.0.0.1:${port + 8} --compare ${url}`, 4), /shows other contents/);
+  await tanji(`audit http://127.0.0.1:${port + 8} --save falsified`);
+  lie = bundled(changed.replaceAll('***', 'abc'));
+  assert.match(await tanji(`audit falsified --compare http://127.0.0.1:${port + 8}`, 4), /the original .* is not in the log/);
+});
+
+await step('an order that names the hash of a masked entry spoils no mirror', async () => {
+  const { text: entry, withheld_by: index } = await ledger.get(`/v1/leaves/${entries.transfer.leaf}`);
+  const { body } = JSON.parse((await ledger.get(`/v1/leaves/${index}`)).value.payload);
+  await ledger.declare('registry', { ...body, subject: sha256(`\0${entry}`).toString('hex') });
+  await tanji(`mirror ${url} plain`);
+  await tanji('audit plain');
 });
 
 await step('a withdrawn order is lifted, and a mirror sees that with --all', async () => {

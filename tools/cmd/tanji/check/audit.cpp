@@ -570,9 +570,12 @@ void Audit::check_history() {
 // Returns whether the node refused an original to the token. That fails no audit, because it owes
 // them only to registrars and verifiers, and a token does not show its member's role.
 bool Audit::check_withheld() {
-    withheld_.check_orders(open_source(), size());
+    auto log = LogTree::at(note_, open_source(), options_.source);
+    withheld_.check_orders(log, open_source());
     if (const auto other_size = history_.other_size()) {
-        withheld_.compare(AuditSource::of(tool_, options_.compare), *other_size, options_.compare);
+        withheld_.compare(
+            log, AuditSource::of(tool_, options_.compare), *other_size, options_.compare
+        );
     }
     if (!records_ || !withheld_.has_masked()) {
         return false;
@@ -580,7 +583,7 @@ bool Audit::check_withheld() {
     const std::string url = Remote(asking_node()).url();
     AuditSource node = AuditSource::of(tool_, url);
     node.read_originals(tool_);
-    return withheld_.compare(std::move(node), size(), url).has_value();
+    return withheld_.compare(log, std::move(node), size(), url).has_value();
 }
 
 // Checks the checkpoint with the newest policy. Every change of the membership is a leaf, and

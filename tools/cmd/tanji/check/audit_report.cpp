@@ -428,6 +428,7 @@ void print_audit(const CliContext& tool, const Audited& audited) {
         out.close_array();
         if (!audited.orders.empty()) {
             write_orders(out.name("withheld"), audited.orders);
+            out.member("originals_refused", audited.lacks_originals);
         }
         if (audited.pruned_until != 0) {
             out.member("pruned_until", static_cast<std::uint64_t>(audited.pruned_until));

@@ -11,9 +11,13 @@ namespace {
 // Reads single entries of a log. Ascending indexes cost one request for each bundle.
 class EntryFetcher {
 public:
-    EntryFetcher(AuditSource source, TreeSize size) : source_(std::move(source)), size_(size) {}
+    EntryFetcher(AuditSource source, TreeSize size, LogTree& audited)
+        : source_(std::move(source)),
+          size_(size),
+          audited_(audited) {}
 
-    // Valid until the next call.
+    // Fails as unproven if the entry is neither masked nor in the audited tree. The result is valid
+    // until the next call.
     const ledger::BundledEntry& at(LeafIndex index) {
         const std::uint64_t n = index / ledger::tile_entries;
         if (entries_.empty() || file_.tile.n != n) {
@@ -21,12 +25,17 @@ public:
             file_ = read_bundle_file(read, n, size_);
             entries_ = file_.read_entries();
         }
-        return entries_.at(index % ledger::tile_entries);
+        const ledger::BundledEntry& entry = entries_.at(index % ledger::tile_entries);
+        if (entry.order_index == 0 && !audited_.has_leaf(index, entry.text)) {
+            not_proven("the original that was served for leaf {} is not in the log", index);
+        }
+        return entry;
     }
 
 private:
     AuditSource source_;
     TreeSize size_;
+    LogTree& audited_;
     BundleFile file_;
     std::vector<ledger::BundledEntry> entries_;
 };
@@ -61,24 +70,29 @@ void WithheldAudit::take(LeafIndex index, const ledger::Leaf& leaf) {
     }
 }
 
-void WithheldAudit::check_orders(AuditSource source, TreeSize size) {
+void WithheldAudit::check_orders(LogTree& audited, AuditSource source) {
     std::multimap<LeafIndex, ListedOrder*> by_entry;
     for (auto& [index, order] : orders_) {
         by_entry.emplace(order.terms.about, &order);
     }
-    EntryFetcher log(std::move(source), size);
+    EntryFetcher log(std::move(source), audited.size(), audited);
     for (const auto& [about, order] : by_entry) {
-        const auto masked = digests_.find(about);
-        order->fits = masked != digests_.end()
-                          ? masked->second == order->terms.digest
-                          : ledger::masked_as_ordered(order->terms, log.at(about).text).has_value();
+        if (const auto masked = digests_.find(about); masked != digests_.end()) {
+            order->fits = masked->second == order->terms.digest;
+            continue;
+        }
+        const ledger::BundledEntry& entry = log.at(about);
+        if (entry.order_index != 0) {
+            fail(Exit::unavailable, "leaf {} was withheld during the audit: try again", about);
+        }
+        order->fits = ledger::masked_as_ordered(order->terms, entry.text).has_value();
     }
 }
 
 std::optional<LeafIndex> WithheldAudit::compare(
-    AuditSource other, TreeSize size, const std::string& name
+    LogTree& audited, AuditSource other, TreeSize size, const std::string& name
 ) const {
-    EntryFetcher log(std::move(other), size);
+    EntryFetcher log(std::move(other), size, audited);
     std::optional<LeafIndex> without_original;
     for (const auto& [index, digest] : digests_) {
         if (index >= size) {

@@ -33,11 +33,12 @@ public:
 
     // Reads the unmasked entries that have an order again. An order that does not fit fails no
     // audit, or the registrar alone could fail every audit for good.
-    void check_orders(AuditSource source, TreeSize size);
+    void check_orders(LogTree& audited, AuditSource source);
     // Fails as unproven if another source, with `size` leaves, shows other contents for a masked
     // entry. Returns an entry that it masks too, if there is one.
-    std::optional<LeafIndex> compare(AuditSource other, TreeSize size, const std::string& name)
-        const;
+    std::optional<LeafIndex> compare(
+        LogTree& audited, AuditSource other, TreeSize size, const std::string& name
+    ) const;
 
     bool has_masked() const { return !digests_.empty(); }
     const std::map<LeafIndex, ListedOrder>& orders() const { return orders_; }

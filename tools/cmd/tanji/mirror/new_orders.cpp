@@ -32,7 +32,8 @@ std::vector<BundleFile> NewOrders::carry_out(const ReadBundle& read) const {
         for (const Order* order : orders) {
             ledger::BundledEntry& entry = entries.at(order->terms.about % ledger::tile_entries);
             auto masked = ledger::masked_as_ordered(order->terms, entry.text);
-            if (masked) {
+            // An order can name the hash of a masked text, which is not in the tree.
+            if (masked && entry.order_index == 0) {
                 entry.text = masks.emplace_back(std::move(masked->text));
                 entry.order_index = order->index;
                 entry.order = order->text;
