@@ -349,6 +349,7 @@ void confirm_month(CliContext& tool, const PaymentOptions& payment) {
             return "nothing_due";
         }
         if (month.closing.empty()) {
+            check_over(month);
             fail(Exit::refused, "close it first: tanji clearing close {}", month.month);
         }
         const std::string body = payment_body(
