@@ -313,8 +313,7 @@ struct Machine {
         }
         values["access_log"] = "off";
         if (plan.network_log_days > 0) {
-            // nginx's own rotation deletes files that end in `log` within two weeks.
-            const std::string file = (is_system ? "/var/log/nginx" : etc) / "tanji-network";
+            const std::string file = network_log();
             values["access_log"] =
                 fmt::format(R"("{}" {}_network if=$tanji_logged_path)", file, values["member"]);
             values.insert(
@@ -328,6 +327,9 @@ struct Machine {
         }
         write_settings(etc / "nginx.conf", render(assets::founding_nginx, values), 0644);
     }
+
+    // nginx's own rotation deletes files that end in `log` within two weeks.
+    fs::path network_log() const { return (is_system ? "/var/log/nginx" : etc) / "tanji-network"; }
 
     // Makes the secrets that are missing, the settings and the sheet.
     void provision(const Plan& plan, const PlannedMember& self) const {
@@ -478,6 +480,9 @@ struct Machine {
             run({"ln", "-sf", etc / "nginx.conf", "/etc/nginx/conf.d/tanji.conf"});
             if (is_present(etc / "logrotate.conf")) {
                 run({"ln", "-sf", etc / "logrotate.conf", "/etc/logrotate.d/tanji"});
+                // nginx would create it readable for all users.
+                run({"touch", network_log()});
+                run({"chmod", "600", network_log()});
             }
             if (is_present("/sys/fs/selinux/enforce")) {  // or nginx could not reach the services
                 run({"setsebool", "-P", "httpd_can_network_connect", "1"});
