@@ -33,11 +33,21 @@ POSTGRESQL_SETTINGS = ("listen_addresses=127.0.0.1", "unix_socket_directories=",
 
 
 class WeChat(http.server.BaseHTTPRequestHandler):
-    """A stand-in that takes a login's code as its OpenID."""
+    """A stand-in that takes a login's code as its OpenID, and a phone's code as its number."""
 
     def do_GET(self) -> None:
         code = urllib.parse.parse_qs(urllib.parse.urlsplit(self.path).query)["js_code"][0]
-        body = json.dumps({"openid": code, "session_key": ""}).encode()
+        self.answer({"openid": code, "session_key": ""})
+
+    def do_POST(self) -> None:
+        request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        if "getuserphonenumber" in self.path:
+            self.answer({"phone_info": {"countryCode": "86", "purePhoneNumber": request["code"]}})
+        else:
+            self.answer({"access_token": "token", "expires_in": 7_200})
+
+    def answer(self, value: Json) -> None:
+        body = json.dumps(value).encode()
         self.send_response_only(200)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
@@ -140,7 +150,8 @@ class Consortium(Ledger):
         key = Key(bytes.fromhex(digest(f"phone {number}")))
         public = base64.b64encode(key.public).decode()
         phone = {"X-Forwarded-For": str(ipaddress.IPv4Address("10.0.0.0") + number)}
-        login = self.post("city", "/v1/logins", {"login": "wechat", "code": f"o{number}"}, phone)
+        codes = {"code": f"o{number}", "phone_code": f"139{number:08}"}
+        login = self.post("city", "/v1/logins", {"login": "wechat", **codes}, phone)
         phone["Authorization"] = f"Bearer {login['token']}"
         if not login["account"]:
             opening = self.command(f"open {number} {time.time()}", "account.open", 1, {
