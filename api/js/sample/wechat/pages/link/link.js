@@ -4,12 +4,14 @@ const { appTexts } = require('tanji-kit/service');
 const { providers = [] } = require('../../config');
 const { act, ask, common, commonData, tell } = require('../../page');
 const { openSession } = require('../../session');
+const { callHotline, showSuspension } = require('../../suspension');
 const { dayOf, say, titleOf } = require('../../words');
 
 /** @import { Session, Tap } from '../../page' */
 
 Page({
   ...common,
+  callHotline,
   data: { ...commonData, terms: /** @type {import('tanji-kit').LinkTerms | null} */ (null) },
 
   onLoad({ ticket }) {
@@ -19,11 +21,13 @@ Page({
 
   /** @param {Session} session */
   async load(session) {
+    const me = session.gateway ? await session.gateway.me() : null;
+    showSuspension(this, session.gateway, me);
     const named = providers.map(async (each) => ({ ...each, name: titleOf(await session.app.memberName(each.provider)) }));
     this.setData({ providers: await Promise.all(named) });
     const { ticket } = session;
     session.ticket = '';
-    if (ticket) await act(this, () => this.preview(session, ticket));
+    if (ticket && !(me && me.suspension)) await act(this, () => this.preview(session, ticket));
   },
 
   /** @param {Tap} tap */
