@@ -66,7 +66,7 @@ async function followsFontSetting({ page }) {
 /** Shows the mini-program's present page in the elder mode, and then as before. */
 async function hasEverydayWords({ page, does }, { source }) {
   const switchMode = () => page.evaluate('pageNow().switchMode(); pageNow().onShow()');
-  await does(switchMode, new RegExp(`^(?!.*(核证|报送|验真)).*${source}`), switchMode);
+  await does(switchMode, new RegExp(`^(?!.*(核证|报送|验真|方法学)).*${source}`), switchMode);
 }
 
 /** Each starts at home, and builds on those before it. wallets.mjs says what a phone does with its steps. */
@@ -78,7 +78,7 @@ const tasks = {
   },
 
   'learns what an action saves': (phone) =>
-    phone.does('我的', '低碳行为能减多少', /地铁出行.*每公里 46\.7 克.*每公里 95\.3 克.*平台自定规则/, { web: phone.checkAccessibility }),
+    phone.does('我的', '低碳行为能减多少', /地铁出行.*每公里 46\.7 克.*每公里 95\.3 克.*平台自定规则/, { web: phone.checkAccessibility, mini: () => hasEverydayWords(phone, /计算方法/) }),
 
   async 'links a card, and earns'(phone) {
     const card = freshCard();
@@ -160,7 +160,7 @@ const tasks = {
     await until(async () => (await friend.ask()).body.groups[0].people === 1);
   },
 
-  'sees who has read the data': (phone) => phone.does('我的', '谁看过我的数据', /账户运营方.*查看了.*清单从/),
+  'sees who has read the data': (phone) => phone.does('我的', '谁看过我的数据', /账户运营方.*查看了.*清单从/, { mini: () => hasEverydayWords(phone, /清单从/) }),
 
   async 'downloads the data'(phone) {
     await phone.does('我的', { web: '下载我的数据', mini: ['我的数据', '汇总我的数据'] });
@@ -192,7 +192,7 @@ const tasks = {
     await phone.does({ web: ['阻止', '不是我，阻止'], mini: ['不是本人操作，阻止', '确定'] }, /^(?!.*阻止).*1\.12/);
   },
 
-  'erases the rides': (phone) => phone.does('我的', '删除我的行为数据', '永久删除', /已删除/),
+  'erases the rides': (phone) => phone.does('我的', '删除我的行为数据', /会保留/, { mini: () => hasEverydayWords(phone, /会保留/) }, '永久删除', /已删除/),
   'closes the account': (phone) => phone.does('我的', '注销账号', '我已了解，积分和数据无法恢复', '确认注销', /注销申请已提交/),
 };
 

@@ -96,4 +96,7 @@ function recordsView(waiting) {
 /** @param {string | null} [reason] Why a proof failed. */
 const failureText = (reason) => plainly(say('验真未通过：', 'The check failed: ')) + say(inChinese(reason || ''), `${reason}`);
 
-module.exports = { failureText, houseView, pickupView, recordsView, rewardView, rideView };
+/** @param {import('tanji-kit/service').Effect} effect */
+const effectView = ({ kind, title, text }) => ({ kind, title: titleOf(title), text: plainly(titleOf(text)) });
+
+module.exports = { effectView, failureText, houseView, pickupView, recordsView, rewardView, rideView };

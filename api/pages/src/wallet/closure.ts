@@ -52,7 +52,7 @@ export function Closure(shown: Shown): View {
   function question(): View {
     if (!answer.value) return troubleOf(answer) || Waiting();
     const { obstacle, effects } = answer.value;
-    if (obstacle) return html`<p class="w-aside">${titleOf(obstacle)}</p>`;
+    if (obstacle) return html`<p class="w-aside">${plainly(titleOf(obstacle))}</p>`;
     return html`<form onSubmit=${submit}>
       ${isClosureUnfinished && !isBusy && html`<p class="w-aside" role="status">
         ${say('注销尚未完成，请再次确认。', 'The closure is unfinished. Please confirm again.')}

@@ -7,6 +7,7 @@ import { fieldsOf, told, useWork } from '../parts/work.js';
 import { day, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { dayMs } from '../zone.js';
+import { plainly } from './elder.js';
 import { Sheet, point } from './layout.js';
 import { serviceOf } from './service.js';
 import type { Shown } from './session.js';
@@ -26,7 +27,9 @@ const effectIcons: Record<Effect['kind'], IconName> = {
 };
 
 export const effectList = (effects: Effect[]): View => html`
-  ${effects.map(({ kind, title, text }) => point(effectIcons[kind], titleOf(title), titleOf(text)))}
+  ${effects.map(({ kind, title, text }) =>
+    point(effectIcons[kind], titleOf(title), plainly(titleOf(text))),
+  )}
 `;
 
 export const saveFirst = ({ overview: { home } }: Shown): View => html`<small>
@@ -145,7 +148,7 @@ function Content(shown: Erasing): View {
   );
   if (problem) return html`<${Problems} problem=${problem} />`;
   if (!value) return Waiting();
-  if (value.obstacle) return html`<p data-cannot-erase>${titleOf(value.obstacle)}</p>`;
+  if (value.obstacle) return html`<p data-cannot-erase>${plainly(titleOf(value.obstacle))}</p>`;
   return html`<${Form} ...${shown} effects=${value.effects} />`;
 }
 

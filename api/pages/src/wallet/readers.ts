@@ -10,6 +10,7 @@ import { useMembers } from '../parts/names.js';
 import { to } from '../route.js';
 import { day, dayName, say, time, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
+import { plainly } from './elder.js';
 import { Screen, head } from './layout.js';
 import { Lines } from './lists.js';
 import { serviceOf, useOffice } from './service.js';
@@ -21,7 +22,7 @@ type Read = Reads['data'][0];
 const readsAtOnce = 200;
 
 const row = ({ newest, name, task, text, notes, batch }: MemberReads): View => html`
-  <span><b>${titleOf(name)}</b> <span class="soft">${titleOf(task)}</span></span>
+  <span><b>${titleOf(name)}</b> <span class="soft">${plainly(titleOf(task))}</span></span>
   <span class="soft">${dayName(newest.time)}</span>
   <small data-read=${newest.what}>${titleOf(text)}</small>
   <small>

@@ -160,7 +160,7 @@ function Arithmetic(ride: RideDetail): View {
   return html`
     ${head(
       say('怎么算的', 'How it is worked out'),
-      more(say('方法学来源', 'Source'), to('methodologies', methodology)),
+      more(sayPlainly('方法学来源', 'Source'), to('methodologies', methodology)),
     )}
     ${arithmetic
       ? html`<p class="w-times">
@@ -174,7 +174,7 @@ function Arithmetic(ride: RideDetail): View {
         html`<dl class="w-sum">
           ${emissions.map(({ title, value }) => fact(titleOf(title), titleOf(value)))}
         </dl>`}
-    ${cap && html`<p class="w-aside" data-cap>${titleOf(cap)}</p>`}
+    ${cap && html`<p class="w-aside" data-cap>${plainly(titleOf(cap))}</p>`}
   `;
 }
 

@@ -4,6 +4,7 @@ const { forgetKey, leaveApp } = require('../../apps');
 const { plainly } = require('../../elder');
 const { act, ask, common, commonData } = require('../../page');
 const { clearFiles } = require('../../sharing');
+const { effectView } = require('../../views');
 const { timeOf, titleOf } = require('../../words');
 
 Page({
@@ -21,7 +22,7 @@ Page({
     if (this.data.isClosed) return;
     const { effects, obstacle, isShared } = await service.explainClosure();
     const { closesAt, isClosureUnfinished } = await app.overview();
-    this.setData({ effects, isShared, obstacle: titleOf(obstacle), closesAt: closesAt && timeOf(closesAt), isClosureUnfinished });
+    this.setData({ effects: effects.map(effectView), isShared, obstacle: plainly(titleOf(obstacle)), closesAt: closesAt && timeOf(closesAt), isClosureUnfinished });
   },
 
   toggleUnderstood() {

@@ -1,6 +1,8 @@
 // Deletes the holder's activity data. The account stays.
+const { plainly } = require('../../elder');
 const { act, common, commonData } = require('../../page');
 const { clearFiles } = require('../../sharing');
+const { effectView } = require('../../views');
 const { timeOf, titleOf } = require('../../words');
 
 Page({
@@ -10,7 +12,7 @@ Page({
   /** @param {import('../../page').Session} session */
   async load({ service }) {
     const { effects, obstacle } = await service.explainErasure();
-    this.setData({ effects, obstacle: titleOf(obstacle) });
+    this.setData({ effects: effects.map(effectView), obstacle: plainly(titleOf(obstacle)) });
   },
 
   erase() {

@@ -1,5 +1,6 @@
 // Which members, and which of the operator's staff, have read the account's data.
 const { groupMemberReads, readsCaveat } = require('tanji-kit/service');
+const { plainly } = require('../../elder');
 const { common, commonData, readPages } = require('../../page');
 const { dateOf, timeOf, titleOf, translate } = require('../../words');
 
@@ -26,7 +27,7 @@ Page({
       if (member && !names.has(member)) names.set(member, titleOf(await app.memberName(member)));
     }
     const naming = { day: dateOf, member: names.get.bind(names) };
-    const members = groupMemberReads(reads.data, naming).map(({ newest, ...texts }) => ({ ...texts, day: dateOf(newest.time) }));
+    const members = groupMemberReads(reads.data, naming).map(({ newest, task, ...texts }) => ({ ...texts, task: plainly(titleOf(task)), day: dateOf(newest.time) }));
     this.setData({ members: translate(members), caveat: titleOf(readsCaveat(reads, naming)) });
     return reads.next;
   },

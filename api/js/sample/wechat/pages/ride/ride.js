@@ -1,5 +1,6 @@
 // One record with its arithmetic, settlement and proof. The parameters `batch` and `index` name it.
 const { rideTexts } = require('tanji-kit/service');
+const { plainly } = require('../../elder');
 const { act, ask, common, commonData } = require('../../page');
 const { shareFile } = require('../../sharing');
 const { failureText, rideView } = require('../../views');
@@ -24,7 +25,7 @@ Page({
     this.setData({
       canDispute,
       ride: rideView(this.ride),
-      texts: translate({ ...texts, steps }),
+      texts: translate({ ...texts, steps, cap: plainly(titleOf(texts.cap)) }),
       arithmetic: arithmetic && { ...arithmetic, grams: arithmetic.grams.toFixed(1).replace(/\d+/, numberOf) },
       failure: proof && !proof.ok ? failureText(proof.reason) : '',
     });
