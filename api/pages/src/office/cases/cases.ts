@@ -2,7 +2,7 @@
 import type { Page } from '../../node.js';
 import { useKept } from '../../parts/position.js';
 import { say, time } from '../../text.js';
-import { type View, html, useState } from '../../view.js';
+import { type View, html, useEffect, useState } from '../../view.js';
 import { get, pathAfter, useGet, useLoaded } from '../api.js';
 import { Request, alarmSteps, caseButtons, nextStep, subjectOf } from './actions.js';
 import {
@@ -179,6 +179,10 @@ export function Cases(context: OfficeContext): View {
   const list = useLoaded(`${source} ${state} ${cursors.at(-1)}`, () =>
     loadCases(source === 'all' ? sources : [source as Source], state, cursors.at(-1)),
   );
+  // A link can name a case that is newer than the list.
+  useEffect(() => {
+    if (id && list.value?.data.every((each) => `${each.case}` !== id)) list.reload();
+  }, [id]);
   const turnTo = (to: string[]): void => setView({ source, state, cursors: to });
   const next = list.value?.next;
   const paged = {
@@ -197,9 +201,13 @@ export function Cases(context: OfficeContext): View {
     <small>${theCase.case} · ${originOf(theCase, context)}</small>
     <small>${deadlineOf(theCase)}</small>
   </a>`;
+  const noneOpen =
+    source === 'all'
+      ? say('没有待办的工单。', 'No case is open.')
+      : say('该分类下没有待办的工单。', 'No case is open in this category.');
   const empty =
     state === 'open'
-      ? say('没有待办的工单。', 'No case is open.')
+      ? noneOpen
       : say('最近 190 天没有办结的工单。', 'No case was closed in the last 190 days.');
   const options = sources.map((each): [string, string] => [each, sourceNames()[each]]);
   return html`
