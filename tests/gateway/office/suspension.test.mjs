@@ -119,7 +119,12 @@ describe('a suspension', () => {
       await press(office, 'Request approval');
       await reviewer.page.goto(await office.page.locator('dialog [role=status] a').evaluate(({ href }) => href));
       assert.match(await textIn(reviewer), text);
+      await reviewer.page.waitForSelector('.item[aria-current]');
       await look(reviewer, `${title}-case`);
+      const size = reviewer.page.viewportSize();
+      await reviewer.page.setViewportSize({ width: 390, height: 880 });
+      assert.deepEqual([await reviewer.page.isVisible('h1'), await reviewer.page.isVisible('.item[aria-current]')], [true, false]);
+      await reviewer.page.setViewportSize(size);
       await press(reviewer, 'Approve');
       await office.page.reload();
     }
@@ -127,9 +132,9 @@ describe('a suspension', () => {
     await office.page.getByLabel('Reason').selectOption('Unlawful content');
     await look(office, 'suspension-form');
     await lookOnPhone(office, 'suspension-form');
-    await approve('suspension', /Suspend an account[^]*Unlawful content/);
+    await approve('suspension', /Suspend an account[^]*Unlawful content[^]*already reported/);
     assert.match(await textIn(office), /Renew the suspension[^]*Suspended until .* Reason: Unlawful content/);
-    assert.doesNotMatch(await textIn(office), /Frozen|sign a thaw/);
+    assert.doesNotMatch(await textIn(office), /Frozen|sign a thaw|first recover it/);
     await look(office, 'suspended');
     await lookOnPhone(office, 'suspended');
     await press(office, 'Lift the suspension');
@@ -140,15 +145,16 @@ describe('a suspension', () => {
   test('both wallets say why and whom to ask, and offer no recovery', { skip }, async (test) => {
     const wallets = await openWallets();
     test.after(wallets.close);
-    const told = /账户已封禁至 \d{4}年.*原因：作弊或骗取积分.*拨打 12345/;
+    const told = /账户已封禁至 \d{4}年.*原因：作弊或骗取积分.*照常计分.*拨打 12345/;
     for (const kind of ['web', 'mini']) {
-      const { page, does, fills, goHome, storedAccount } = await wallets[kind]();
+      const { page, does, fills, follow, goHome, storedAccount } = await wallets[kind]();
       const omits = (pattern) => async () => assert.doesNotMatch(await page.innerText('body'), pattern);
       await does('开通碳账户', '已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }, '立即开通');
       await does({ web: () => page.waitForURL(/link$/), mini: '先逛逛，稍后再绑' });
       await suspend({ account: await storedAccount() });
       await goHome();
       await does({ web: () => page.reload() }, told, omits(/冻结|注销/), '长辈版', /标准版/, told, omits(/绑卡/), '帮助与反馈', /服务码/, omits(/换了卡/));
+      await does({ mini: [() => follow('link', { ticket: `metro.${'0'.repeat(32)}` }), told, omits(/去绑定|扫码绑定/)] });
       const refused = /账户已封禁，暂时无法进行此操作/;
       await does(goHome, '标准版', '我的', /我的小组/, omits(/添加绑定|我的绑定/), '删除我的行为数据', refused, omits(/永久删除/));
       await does(goHome, '我的', '注销账号', refused, goHome, '我的', '我的小组', () => fills({ name: '我们家' }));

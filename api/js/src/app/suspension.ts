@@ -20,8 +20,8 @@ export function suspensionText(reason: string, until: string): Record<'title' | 
   return {
     title: { zh: `账户已封禁至 ${until}`, en: `Your account is suspended until ${until}` },
     text: {
-      zh: `原因：${zh}。期间不能获得或使用积分，也不能找回账户。如有异议，请联系客服。`,
-      en: `Reason: ${en}. Meanwhile you cannot earn or spend points, or recover the account. To object, contact customer service.`,
+      zh: `原因：${zh}。期间不能获得或使用积分，也不能找回账户。封禁前已上传的记录仍照常计分。如有异议，请联系客服。`,
+      en: `Reason: ${en}. Meanwhile you cannot earn or spend points, or recover the account. Records already reported still earn their points. To object, contact customer service.`,
     },
   };
 }

@@ -86,7 +86,12 @@ export const supportCodeHint = (): string =>
 
 const signed = (points: number): string => `${points < 0 ? '−' : '+'}${count(Math.abs(points))}`;
 
-function recoveryAdvice({ has_keys, phone, change }: Person): string {
+function recoveryAdvice({ has_keys, phone, change, suspension }: Person): string {
+  if (suspension)
+    return say(
+      '封禁解除后，用户才能找回账户。',
+      'The person can recover the account only after the suspension.',
+    );
   if (change === 'disputed') {
     return say(
       '找回有争议，登记机构裁定后即解冻。',
@@ -405,6 +410,7 @@ export function PersonDetail({
       <${PrivacyRequests}
         account=${account}
         hasKeys=${person.has_keys}
+        isSuspended=${Boolean(person.suspension)}
         links=${person.details?.links ?? []}
         reload=${loaded.reload}
         context=${context}

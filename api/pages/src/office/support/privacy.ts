@@ -17,6 +17,7 @@ import { type PersonLink, endingIn } from './days.js';
 interface Props {
   account: string;
   hasKeys: boolean;
+  isSuspended: boolean;
   /** Empty unless the clerk sees the details. */
   links: PersonLink[];
   reload: () => void;
@@ -106,8 +107,25 @@ function ClosureAction(props: Props): View {
   `;
 }
 
+function closureAdvice({ hasKeys, isSuspended }: Props): string {
+  if (isSuspended)
+    return say(
+      '封禁期间，用户不能注销或找回账户，须先解除封禁。',
+      'The person cannot close or recover the account until the suspension ends.',
+    );
+  return hasKeys
+    ? say(
+        '注销账号由用户在钱包的「我的」中办理；手机丢失的，须先找回账户。',
+        'The person closes the account under Me in their wallet. After a lost phone, they first recover it.',
+      )
+    : say(
+        '这个账户没有手机，注销账号由主管办理。',
+        'This account has no phone, so a manager closes it.',
+      );
+}
+
 export function PrivacyRequests(props: Props): View {
-  const { account, hasKeys, links, reload, context } = props;
+  const { account, hasKeys, isSuspended, links, reload, context } = props;
   const [isRecorded, setRecorded] = useState(false);
   async function withdraw(data: FormData): Promise<unknown> {
     const [consent, link] = textOf(data, 'consent').split(' ');
@@ -145,19 +163,11 @@ export function PrivacyRequests(props: Props): View {
           </select>
         </label>
       <//>
-      ${!hasKeys && context.may('manager') && html`<${ClosureAction} ...${props} />`}
+      ${!hasKeys && !isSuspended && context.may('manager') && html`<${ClosureAction}
+        ...${props}
+      />`}
       ${isRecorded && html`<span role="status">${say('已办理。', 'Recorded.')}</span>`}
     </div>
-    <p class="soft">
-      ${hasKeys
-        ? say(
-            '注销账号由用户在钱包的「我的」中办理；手机丢失的，须先找回账户。',
-            'The person closes the account under Me in their wallet. After a lost phone, they first recover it.',
-          )
-        : say(
-            '这个账户没有手机，注销账号由主管办理。',
-            'This account has no phone, so a manager closes it.',
-          )}
-    </p>
+    <p class="soft">${closureAdvice(props)}</p>
   </section>`;
 }

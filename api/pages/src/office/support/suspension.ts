@@ -11,8 +11,8 @@ const reasonName = (reason: string): string => titleOf(suspensionReasons[reason]
 
 const effects = (): View => html`<p>
   ${say(
-    '自申请之日起 365 天内，该账户不能获得或使用积分，不参加排名和评奖，也不能找回。所有绑定随即解除，其创建的小组名称显示为 ***。已有积分不扣除。用户会看到原因。',
-    'For 365 days from the request, the account cannot earn, spend, rank, win prizes or be recovered. Its links end, and the groups that it founded show ***. No points are taken. The person sees the reason.',
+    '自申请之日起 365 天内，该账户不能获得或使用积分，不参加排名和评奖，也不能找回。所有绑定随即解除，其创建的小组名称显示为 ***。已有积分不扣除，封禁前已报送的记录仍照常计分。用户会看到原因。',
+    'For 365 days from the request, the account cannot earn, spend, rank, win prizes or be recovered. Its links end, and the groups that it founded show ***. No points are taken, and records already reported still earn theirs. The person sees the reason.',
   )}
 </p>`;
 
