@@ -116,6 +116,9 @@ describe('withholding', () => {
     await picture(second, 'withholding-sign');
     assert.match(await sign(second), /This node now withholds the text/);
     await picture(second, 'withholding-done');
+    await second.page.evaluate(`location.hash = '#/leaf/${entries.offer.leaf_index}'`);
+    await second.page.waitForSelector('[data-withheld]');
+    assert.equal((await textIn(second)).includes(number), false);
     assert.match(await search(number), /Nothing was found/);
   });
 
@@ -189,6 +192,8 @@ describe('withholding', () => {
     await press(node, 'Review');
     await press(node, 'Sign and submit');
     assert.equal(await isWithheld(entries.offer), false);
+    await node.page.evaluate(`location.hash = '#/leaf/${entries.offer.leaf_index}'`);
+    await node.page.getByText(number).first().waitFor({ state: 'attached' });
 
     // Now only the gift, which copies the title, is masked.
     const [order] = (await city.get(`/v1/declarations?about=${entries.inventory.leaf_index}`)).data;

@@ -18,6 +18,7 @@ import { keyIn } from '../parts/key.js';
 import { Instead } from '../parts/marks.js';
 import { Signing, sendSigned } from '../parts/signing.js';
 import { useWork } from '../parts/work.js';
+import { forgetLeaves } from '../proof/leaf.js';
 import { withheldKind } from '../proof/mask.js';
 import { to } from '../route.js';
 import { say, short, titleOf } from '../text.js';
@@ -276,6 +277,7 @@ export function DeclarationForm({
     run(async () => setPrepared(await prepare(form, preset, kind)));
   };
   const done = (): void => {
+    if (preset.kind === withheldKind) forgetLeaves();
     location.hash = to('declarations', preset.withdrawn ? target : (prepared?.id ?? ''));
   };
   return html`<article class="declaration">

@@ -94,6 +94,9 @@ export function proveLeaf(index: number): Promise<ProvenLeaf> {
   return proven;
 }
 
+/** An order to withhold, or its lifting, changes what the node shows of entries that were proven before. */
+export const forgetLeaves = (): void => known.clear();
+
 /** The points that an entry moves to this bucket. */
 export const pointsTo = (bucket: 'redeemed' | 'expired', { effects }: Leaf): bigint =>
   sum((effects.points ?? []).filter(({ to }) => to === bucket).map(({ amount }) => amount));

@@ -10,7 +10,7 @@ import { visible } from '../parts/changes.js';
 import { Instead, Waiting, troubleOf } from '../parts/marks.js';
 import { findEntries } from '../parts/text_search.js';
 import { orderReasons } from '../parts/withheld.js';
-import { proveLeaf } from '../proof/leaf.js';
+import { forgetLeaves, proveLeaf } from '../proof/leaf.js';
 import { maskEntry, withheldKind } from '../proof/mask.js';
 import { to } from '../route.js';
 import { say } from '../text.js';
@@ -82,6 +82,10 @@ export function Withhold({ leaves }: { leaves: string }): View {
     const label = say('签名并屏蔽', 'Sign and withhold');
     return { choices: [{ label, commands: commands.reverse() }] };
   };
+  const done = (): void => {
+    forgetLeaves();
+    setDone(true);
+  };
   const row = ({ index, leaf, hidden }: (typeof entries)[0]): View => html`<div data-entry=${index}>
     <dt>
       <a href=${to('leaf', `${index}`)}>#${index} ${titleOfEntry(leaf.type, leaf.outcome)}</a>
@@ -108,7 +112,7 @@ export function Withhold({ leaves }: { leaves: string }): View {
       setting=${setting}
       label=${say('登记机构的指令密钥文件', "The registrar's command key file")}
       offer=${offer}
-      done=${() => setDone(true)}
+      done=${done}
     />
     ${elsewhere(`withhold ${named.join(' ')} --key registrar.key`)}
   `;
