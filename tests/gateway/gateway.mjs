@@ -123,6 +123,8 @@ export class Gateway {
 
   kill = () => this.stop('SIGKILL');
 
+  pids = () => this.#children.map(({ pid }) => pid);
+
   /** Like `kill`, but a sanitized gateway first gets ten seconds to exit, because only then does it look for leaks. */
   async end() {
     if (isSanitized) await Promise.race([this.stop(), sleep(10_000, null, { ref: false })]);
