@@ -79,22 +79,23 @@ bool Recovery::can_elect(const std::set<NodeId>& core, bool among_strangers) {
     });
 }
 
-// Whether too few nodes of the core have the latest block to confirm its time, which is over a day
-// ahead. The others refuse it until an absent voter returns (docs/consensus.md, "Limits").
-bool Recovery::awaits_absent_voter(const std::set<NodeId>& core) {
+bool Recovery::awaits_absent_voter() {
     const TimeMs now = founded_ms + static_cast<TimeMs>(world_.timeline.now() / 1'000);
     const auto time_of = [&](NodeId node) {
         const ByteView last = *member(node).disk().blocks().back();
         const auto header = ledger::decode_header(last.substr(0, ledger::header_bytes));
-        return core.contains(node) && header ? header->time_ms : 0;
+        return core_.contains(node) && header ? header->time_ms : 0;
     };
-    const NodeList& voters = world_.judge.membership().voters;
     TimeMs latest = 0;
-    for (const NodeId node : voters) {
+    for (const NodeId node : core_) {
         latest = std::max(latest, time_of(node));
     }
-    const auto holders = count_in(voters, [&](NodeId node) { return time_of(node) == latest; });
-    return latest > now + ms_per_day && holders <= (voters.size() - 1) / 3;
+    const auto has_latest = [&](NodeId node) { return time_of(node) == latest; };
+    const auto refuses = [&](NodeId node) {
+        const NodeList known = member(node).membership().voters;
+        return !has_latest(node) && count_in(known, has_latest) <= (known.size() - 1) / 3;
+    };
+    return latest > now + ms_per_day && std::ranges::any_of(core_, refuses);
 }
 
 bool Recovery::has_all(NodeId node) {
@@ -120,14 +121,12 @@ Recovery::Excuse Recovery::mend() {
     governance_.stop();
     Draw draw(world_.seed, "core");
     core_ = draw_core(draw, false);
-    if (!can_elect(core_, false) || awaits_absent_voter(core_)) {
+    if (!can_elect(core_, false) || awaits_absent_voter()) {
         core_ = draw_core(draw, true);
     }
     Excuse excuse = Excuse::none;
     if (!can_elect(core_, false)) {
         excuse = can_elect(core_, true) ? Excuse::strangers : Excuse::lost;
-    } else if (awaits_absent_voter(core_)) {
-        excuse = Excuse::time_ahead;
     }
     world_.network.mend(core_);
     cut_off(draw);

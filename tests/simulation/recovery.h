@@ -21,7 +21,7 @@ public:
     enum class Excuse : std::uint8_t {
         none,
         lost,        // data that a majority acknowledged is missing
-        time_ahead,  // only lost voters could confirm the time of a block
+        time_ahead,  // only lost or removed voters could confirm the time of a block
         strangers    // the nodes that could continue joined while the others were offline
     };
     // Ends the faults. Returns a reason if nothing can be required of the core.
@@ -33,11 +33,13 @@ public:
     std::string missing();
     // Whether a node of the core does not know any node that could lead.
     bool has_strangers() const { return !helped_; }
+    // Whether a node of the core refuses a block that is over a day ahead, because too few of the
+    // voters that it knows can confirm that time (docs/consensus.md, "Limits").
+    bool awaits_absent_voter();
 
 private:
     std::set<NodeId> draw_core(Draw& draw, bool all);
     bool can_elect(const std::set<NodeId>& core, bool among_strangers);
-    bool awaits_absent_voter(const std::set<NodeId>& core);
     bool has_all(NodeId node);
     consensus::Position claim_of(NodeId node);
     consensus::Position last_of(NodeId node);

@@ -186,6 +186,10 @@ private:
             excuse_ = Recovery::Excuse::strangers;
             return;
         }
+        if (recovery_.awaits_absent_voter()) {
+            excuse_ = Recovery::Excuse::time_ahead;
+            return;
+        }
         judge_.blame(
             "liveness", fmt::format("{} s after everything was mended: {}", seconds_to_recover, why)
         );
