@@ -5,12 +5,14 @@ const everydayWords: { [term: string]: string } = {
   报送: '上传',
   核算: '计算',
   方法学: '计算方法',
-  见明细: '见「我的记录」',
+  积分见明细: '积分余额见首页',
+  结果见明细: '结果见「我的记录」',
   联盟成员: '参与单位',
   核销: '领取',
   密钥: '账户钥匙',
   'Awaiting verification': 'Being checked',
-  'The history shows': '“My records” shows',
+  'The history shows its points': 'The home screen shows your points',
+  'The history shows any points': 'The home screen shows your points',
   'Your activity shows': '“My records” shows',
 };
 const terms = new RegExp(Object.keys(everydayWords).join('|'), 'g');

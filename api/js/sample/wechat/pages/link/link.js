@@ -21,12 +21,13 @@ Page({
 
   /** @param {Session} session */
   async load(session) {
+    // A ticket that arrives during the requests below belongs to the page that it opens.
+    const { ticket } = session;
     const me = session.gateway ? await session.gateway.me() : null;
     showSuspension(this, session.gateway, me);
     const named = providers.map(async (each) => ({ ...each, name: titleOf(await session.app.memberName(each.provider)) }));
     this.setData({ providers: await Promise.all(named) });
-    const { ticket } = session;
-    session.ticket = '';
+    if (session.ticket === ticket) session.ticket = '';
     if (ticket && !(me && me.suspension)) await act(this, () => this.preview(session, ticket));
   },
 
