@@ -44,7 +44,7 @@ async function stopNode(member) {
 }
 
 /** @param {typeof wallet} gateway */
-const nodesOf = (gateway) => JSON.parse(/^nodes = (.*)/m.exec(read(`${gateway.folder}/gateway.toml`))[1]);
+const nodesOf = (gateway) => JSON.parse(/^nodes = (\[.*\])/m.exec(read(`${gateway.folder}/gateway.toml`))[1]);
 
 async function findLeader() {
   const metrics = await Promise.all(members.map((member) => request(`${adminOf(member)}/metrics`)));
@@ -132,7 +132,7 @@ async function verifyOldReceipts() {
 
   proxy.reset();
   assert.equal((await pickUp(order)).state, 'confirmed');
-  await cafe.restart({ nodes: listed });
+  await cafe.restart({ nodes: listed, trusted_nodes: [urlOf('cafe')] });
 }
 
 /** Operator and provider each end a new link, tell the other, and compare their lists. */
@@ -210,12 +210,8 @@ async function upgradeAll() {
 // --- docs/reference/older-ledgers.md ---
 
 /** @param {typeof wallet} gateway */
-async function chooseTrustedNode(gateway) {
-  const own = urlOf(gateway.member);
-  assert.ok(nodesOf(gateway).length >= 3, 'founding has listed two other nodes');
-  assert.ok((await gateway.tool('check')).includes(`trusted_nodes = ["${own}"]`));
-  gateway.set({ trusted_nodes: [own] });
-  assert.doesNotMatch(await gateway.tool('check'), /trusted_nodes/);
+async function confirmSigners(gateway) {
+  gateway.set({ confirm_signers: true });
   await restartGateway(gateway);
 }
 
@@ -251,7 +247,7 @@ for (const manager of staff) {
 await compareWithBooks();
 
 await tanji('doctor');
-for (const gateway of gateways) await chooseTrustedNode(gateway);
+for (const gateway of gateways) await confirmSigners(gateway);
 await withoutNode('city', async () => ok(await riders[1].keyLogin()));
 const order = await reserveCoffee(riders[1]);
 await withoutNode('cafe', () => pickUp(order));
