@@ -34,14 +34,11 @@ class CycleNode(Node):
         self.backup = cluster.folder / f"backup-{number}"
         self.slow_snapshot = cluster.folder / f"slow-snapshot-{number}"
 
-    def is_old(self):
-        return self.build != self.cluster.build
-
     def environment(self):
         own = super().environment()
         return {**own, "LD_PRELOAD": f"{own['LD_PRELOAD']} {library('slow_snapshot')}",
                 "TANJI_TEST_SLOW_SNAPSHOT": str(self.slow_snapshot),
-                **({} if self.is_old() else {"TANJI_STORAGE_PURGE_CYCLE_FROM_MB": "0"})}
+                "TANJI_STORAGE_PURGE_CYCLE_FROM_MB": "0"}
 
     def count(self, event):
         return self.log.read_bytes().count(f'"{event}"'.encode())
@@ -96,12 +93,11 @@ class Story:
         return json.loads(text)["index"]
 
     def move_clocks(self, minutes):
-        """To so long after this day's morning. Returns a block of that time."""
+        """To so long after this day's morning."""
         self.ahead_s = self.first_morning_s + self.day * DAY_S + 60 * minutes
         for node in self.nodes:
             node.offset_clock(self.ahead_s)
-        return self.send("account.open", {"account": self.alliance.draw(16).hex(), "kind": "user", "owner": None,
-                                          "keys": []})
+        self.send("account.open", {"account": self.alliance.draw(16).hex(), "kind": "user", "owner": None, "keys": []})
 
     def restart(self, node, programs):
         node.stop()
@@ -115,7 +111,8 @@ class Story:
         return f"day {self.day}: snapshots {[sorted(node.snapshots()) for node in self.nodes]}"
 
     def is_snapshot_shared(self):
-        holders = collections.Counter(each for node in self.nodes[:4] for each in node.snapshots().values())
+        holders = collections.Counter(each for node in self.nodes[:4] for each in node.snapshots().items())
+        check(len(holders) == len({block for block, _ in holders}), "two nodes have different snapshots of one block")
         return max(holders.values(), default=0) >= 3
 
     # --- the story ---
@@ -154,7 +151,7 @@ class Story:
     def pass_day(self, restarted=()):
         for node in restarted:
             node.slow_snapshot.touch()
-        yesterday = self.move_clocks(45)
+        self.move_clocks(45)
         self.day += 1
         self.move_clocks(0)
         for node in restarted:
@@ -164,8 +161,6 @@ class Story:
             check(node.count("snapshot.written") == written, f"node {node.number} completed its snapshot")
             self.cluster.await_ready()
         until(lambda: not any(node.is_writing() for node in self.nodes), "the snapshots are written")
-        if self.nodes[0].is_old() and self.day <= max(self.requests) + 2:  # it logs no start, but meets each request
-            until(lambda: max(self.nodes[0].snapshots(), default=0) > yesterday, self.describe)
         if request := self.requests.get(self.day - LAST_DAY):
             for node in self.nodes:
                 until(lambda: node.erasure()["until"] >= request.block,
@@ -205,7 +200,7 @@ class Story:
                 self.expect_gone()
         written = [node.count("snapshot.written") for node in self.nodes]
         print(f"snapshots in {DAYS} days: {written}", flush=True)
-        check(self.old or max(written) < DAYS / 2, "too many snapshots")
+        check(max(written) < DAYS / 2, "too many snapshots")
 
     def join(self):
         node = CycleNode(self.cluster, 5)
@@ -223,7 +218,7 @@ class Story:
             self.cluster.await_same()
         stored = sum(file.stat().st_size for file in node.folder.glob(f"snapshots/{min(node.snapshots()):020}/*"))
         print(f"a new node was sent {sent / stored:.2f} times its snapshot of {stored:,} bytes", flush=True)
-        check(self.old or 0.9 <= sent / stored <= 1.1, "that is not the snapshot's size")  # 0.5.0 sends it plain
+        check(0.9 <= sent / stored <= 1.1, "that is not the snapshot's size")
         self.tanji(GOVERNORS, "membership", "decide", "--remove", 5)
         self.nodes.pop().kill()
 

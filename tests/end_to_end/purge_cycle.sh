@@ -5,7 +5,7 @@
 #
 #     purge_cycle.sh PROGRAMS [OLD_PROGRAMS]
 #
-# With the programs of 0.5.0, one node runs those. It is then upgraded, declines a snapshot for a lone erasure, is
+# With the programs of 0.6.0, one node runs those. It is then upgraded, declines a snapshot for a lone erasure, is
 # downgraded, and still completes that erasure in time.
 set -eu
 exec python3 "$(dirname "$0")/purge_cycle.py" "$@"
