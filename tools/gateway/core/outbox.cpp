@@ -368,11 +368,8 @@ void Outbox::webhook(std::string_view type, std::string_view id, const Json& dat
 
 std::string Outbox::chat_body(const Message& line) const {
     std::string text = fmt::format("Tanji {}: {}", gateway_.member(), line.in(gateway_.language()));
-    if (std::size_t end = chat_bytes_max; text.size() > end) {
-        while ((text[end] & 0xC0) == 0x80) {  // inside a UTF-8 sequence
-            --end;
-        }
-        text = text.substr(0, end) + "…";
+    if (text.size() > chat_bytes_max) {
+        text = std::string(tools::utf8_prefix(text, chat_bytes_max)) + "…";
     }
     return json_object({{"msgtype", "text"}, {"text", json_object({{"content", text}})}}).text();
 }

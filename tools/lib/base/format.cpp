@@ -309,4 +309,13 @@ std::optional<std::string> closest_match(
     return best;
 }
 
+std::string_view utf8_prefix(std::string_view text, std::size_t bytes_max) {
+    std::size_t end = std::min(text.size(), bytes_max);
+    while (end > 0 && end < text.size() && (static_cast<unsigned char>(text[end]) & 0xc0U) == 0x80
+    ) {
+        --end;
+    }
+    return text.substr(0, end);
+}
+
 }  // namespace tanji::tools

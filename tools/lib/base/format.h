@@ -74,4 +74,7 @@ std::optional<std::string> closest_match(
     std::string_view word, const std::vector<std::string>& candidates
 );
 
+// The longest beginning of a UTF-8 text that has whole characters, and at most so many bytes.
+std::string_view utf8_prefix(std::string_view text, std::size_t bytes_max);
+
 }  // namespace tanji::tools

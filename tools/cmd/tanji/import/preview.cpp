@@ -6,6 +6,7 @@
 #include "ledger/carbon/points/programme.h"
 #include "tools/cmd/tanji/import/import_rows.h"
 #include "tools/cmd/tanji/remote/print.h"
+#include "tools/lib/base/format.h"
 
 #include <algorithm>
 
@@ -58,11 +59,7 @@ void write_examples(
 // Users' texts can contain anything; a terminal must not run their escape sequences. Long ones are
 // cut between two characters.
 std::string visible(std::string_view text, std::size_t longest) {
-    std::size_t end = std::min(text.size(), longest);
-    while (end < text.size() && end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80
-    ) {
-        --end;
-    }
+    const std::size_t end = utf8_prefix(text, longest).size();
     std::string shown;
     for (const char c : text.substr(0, end)) {
         shown += static_cast<unsigned char>(c) < 0x20 || c == 0x7F ? '?' : c;

@@ -1,5 +1,6 @@
 #include "tools/cmd/tanji/import/proposed_map.h"
 
+#include "tools/lib/base/format.h"
 #include "tools/lib/rides/names.h"
 #include "tools/lib/rides/plausibility.h"
 #include "tools/lib/rides/record_maker.h"
@@ -141,12 +142,7 @@ bool heading_has(const ColumnProfile& column, std::string_view list) {
 }
 
 std::string short_example(const std::string& cell) {
-    std::size_t end = std::min(cell.size(), example_bytes);
-    while (end < cell.size() && end > 0 && (static_cast<unsigned char>(cell[end]) & 0xC0U) == 0x80
-    ) {
-        --end;  // between two characters
-    }
-    std::string example = cell.substr(0, end);
+    std::string example(utf8_prefix(cell, example_bytes));
     std::ranges::replace_if(example, [](unsigned char c) { return c < ' '; }, ' ');
     return example;
 }
