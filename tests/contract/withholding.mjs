@@ -78,6 +78,19 @@ await step('--find lists the entries, also by Chinese words and behind escapes',
   assert.match(await tanji(`withhold ${batch.leaves[0]} ${asRegistrar}`, 2), /cannot be withheld/);
 });
 
+await step('a node that alters an entry neither invents a hit nor hides a copy', async () => {
+  const proxy = http.createServer(async (request, response) => {
+    const { status, type, bytes } = await ledger.ask(request.url);
+    const shown = request.url.includes('entries/') ? bytes.toString('latin1').replaceAll('stays', 'lying') : bytes;
+    response.writeHead(status, { 'content-type': type }).end(shown, 'latin1');
+  });
+  await once(proxy.listen(port + 9, '127.0.0.1').unref(), 'listening');
+  for (const words of ['--find lying', `${entries.offer.leaf} ${asRegistrar}`]) {
+    assert.match(await tanji(`withhold ${words} --node http://127.0.0.1:${port + 9}`, 4), /shows a false text/);
+  }
+  await tanji(`withhold 999999 ${asRegistrar}`, 3);
+});
+
 await step('a node without the setting changes no answer, but its mirror obeys', async () => {
   const paths = [...allLeaves().map((leaf) => `/v1/leaves/${leaf}`), `/log/tile/entries/00${entries.offer.leaf >> 8}`];
   const answers = async () => [await ledger.search(), await Promise.all(paths.map(async (path) => (await ledger.ask(path)).text))];

@@ -40,6 +40,22 @@ function objectsOf(leaf: Leaf): unknown[] {
   return [leaf.id, id, offer, replaces].filter(Boolean);
 }
 
+/** The objects and texts of the entries to withhold. A copy repeats one of these texts, for one of these objects. */
+export class Originals {
+  private readonly objects = new Set<unknown>();
+  private readonly texts = new Set<string>();
+
+  add({ leaf, hidden }: Masked): void {
+    for (const id of objectsOf(leaf)) this.objects.add(id);
+    for (const text of hidden) this.texts.add(text);
+  }
+
+  haveCopy({ leaf, hidden }: Masked): boolean {
+    const isSameObject = objectsOf(leaf).some((id) => this.objects.has(id));
+    return isSameObject && [...hidden].some((text) => this.texts.has(text));
+  }
+}
+
 /** The entries from `first` on that are named, and their later copies. `progress` gets the share that is read. */
 export async function findEntries(
   first: number,
@@ -49,16 +65,14 @@ export async function findEntries(
   const { history, size } = await askJson<Ledger>('v1/ledger');
   const from = Math.max(first, history?.leaf ?? 0);
   const found: Found[] = [];
-  const [objects, texts] = [new Set<unknown>(), new Set<string>()];
+  const originals = new Originals();
   for await (const { data } of readPages<Listed>(`v1/leaves?from=${from}`)) {
     for (const { leaf_index: index, text, withheld_by: order } of data) {
       const [leaf, masked] = [JSON.parse(text) as Leaf, maskEntry(text)];
-      const [own, hidden] = masked ? [objectsOf(masked.leaf), [...masked.hidden]] : [[], []];
-      const isCopy = own.some((id) => objects.has(id)) && hidden.some((each) => texts.has(each));
+      const isCopy = masked !== null && originals.haveCopy(masked);
       if (!isCopy && !isNamed(index, leaf)) continue;
       found.push({ index, leaf, masked, isCopy, isWithheld: order !== undefined });
-      for (const id of own) objects.add(id);
-      for (const each of hidden) texts.add(each);
+      if (masked) originals.add(masked);
     }
     progress?.(Math.min(1, (data.at(-1)?.leaf_index ?? size) / size));
   }

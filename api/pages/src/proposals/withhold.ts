@@ -8,7 +8,7 @@ import { titleOfEntry } from '../entries.js';
 import { type Page, askJson } from '../node.js';
 import { visible } from '../parts/changes.js';
 import { Instead, Waiting, troubleOf } from '../parts/marks.js';
-import { findEntries } from '../parts/text_search.js';
+import { Originals, findEntries } from '../parts/text_search.js';
 import { orderReasons } from '../parts/withheld.js';
 import { forgetLeaves, proveLeaf } from '../proof/leaf.js';
 import { maskEntry, withheldKind } from '../proof/mask.js';
@@ -19,14 +19,16 @@ import { readSetting } from './proven.js';
 import { alarm } from './review.js';
 import { type Offer, Signer, elsewhere } from './signing.js';
 
-/** Leaves out what is withheld already, or cannot be. */
+/** Leaves out what is withheld already, or cannot be, and what the node has only passed off as a copy. */
 async function proveEntries(named: number[]) {
   const found = await findEntries(Math.min(...named), (index) => named.includes(index));
   const proven = await Promise.all(found.map(({ index }) => proveLeaf(index)));
+  const originals = new Originals();
   return proven.flatMap(({ index, leaf, order }) => {
     const text = JSON.stringify(leaf); // the proof has checked that this is its canonical form
     const masked = order ? null : maskEntry(text);
-    if (!masked) return [];
+    if (!masked || !(named.includes(index) || originals.haveCopy(masked))) return [];
+    originals.add(masked);
     return [{ ...masked, index, subject: toHex(leafHash(text)), digest: sha256Hex(masked.text) }];
   });
 }

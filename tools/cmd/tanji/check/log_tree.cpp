@@ -105,15 +105,32 @@ LogTree::LogPrefix LogTree::beginning(TreeSize size) {
     return found;
 }
 
-bool LogTree::has_leaf(LeafIndex index, ByteView text) {
+bool LogTree::has_hash(LeafIndex index, const Hash& hash) {
     const auto path = ledger::inclusion_proof(index, size(), [this](int level, std::uint64_t n) {
         return node(level, n);
     });
     if (failed_) {
         throw *std::exchange(failed_, std::nullopt);
     }
-    const Hash hash = ledger::leaf_hash(text);
     return ledger::verify_inclusion(index, size(), hash, path, checkpoint_.root).has_value();
+}
+
+bool LogTree::has_leaf(LeafIndex index, ByteView text) {
+    return has_hash(index, ledger::leaf_hash(text));
+}
+
+// The entries stand in for their tile, so the path of the first one covers all others.
+void LogTree::prove_bundle(std::uint64_t n, std::span<const ledger::BundledEntry> entries) {
+    std::vector<Hash> hashes;
+    std::ranges::transform(entries, std::back_inserter(hashes), &ledger::BundledEntry::hash);
+    tiles_[{0, n}] = std::move(hashes);
+    const LeafIndex first = n * ledger::tile_entries;
+    const bool is_proven = has_hash(first, entries.front().hash);
+    tiles_.erase({0, n});
+    if (!is_proven) {
+        not_proven("{} shows a false text for one of the leaves from {} on", name_, first);
+    }
+    prove_orders(entries);
 }
 
 void LogTree::prove_orders(std::span<const ledger::BundledEntry> entries) {

@@ -109,11 +109,15 @@ public:
     // Fails as unproven unless the checkpoint contains the order of each masked entry, and as
     // unavailable if an order is newer than the checkpoint.
     void prove_orders(std::span<const ledger::BundledEntry> entries);
+    // The same, and fails as unproven unless the checkpoint has these entries in bundle `n`.
+    // REQUIRES: they come from BundleFile::read_entries() for this checkpoint's size.
+    void prove_bundle(std::uint64_t n, std::span<const ledger::BundledEntry> entries);
 
 private:
     LogTree(AuditSource source, std::string name)
         : source_(std::move(source)),
           name_(std::move(name)) {}
+    bool has_hash(LeafIndex index, const Hash& hash);
     const std::vector<Hash>* load(int level, std::uint64_t n);
     Hash node(int level, std::uint64_t index);
 

@@ -1,7 +1,7 @@
-// `tanji withhold`: a registrar's orders to mask entries (ledger/log/mask.h). It computes both
-// hashes from the proven entry, so a node cannot make it order other contents. Other entries of the
-// same offer or inventory repeat its title, so it reads the log for them, and orders those too.
-// Afterwards it asks each listed node whether it obeys.
+// `tanji withhold`: a registrar's orders to mask entries (ledger/log/mask.h). It proves every
+// entry that it reads, so a node can neither invent a hit nor make it order other contents. Other
+// entries of the same offer or inventory repeat its title, so it reads the log for them, and orders
+// those too. Afterwards it asks each listed node whether it obeys.
 
 #include "ledger/declarations/declaration.h"
 #include "ledger/log/mask.h"
@@ -13,6 +13,7 @@
 #include "tools/lib/table/encoding.h"
 
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <map>
 #include <ranges>
@@ -34,45 +35,51 @@ struct WithholdOptions {
 
 using VisitEntry = std::function<void(LeafIndex index, const ledger::BundledEntry& entry)>;
 
-// Visits the entries from `first` on, as the node shows them to the public.
-void each_public_entry(
-    const CliContext& tool, const LogTree& log, LeafIndex first, const VisitEntry& visit
-) {
-    const TreeSize size = log.size();
-    AuditSource source = AuditSource::of_node(tool, log.name());
-    const auto read = [&](const std::string& name) { return source.get(name); };
-    Progress progress(tool, "search", "leaves", size - std::min(first, size));
-    for (LeafIndex index = first; index < size; progress.at(index - first)) {
-        const BundleFile file = read_bundle_file(read, index / ledger::tile_entries, size);
-        for (const auto& entry :
-             file.read_entries() | std::views::drop(index % ledger::tile_entries)) {
-            visit(index++, entry);
+// A certified log, as a node shows it to the public. Every entry is proven before it is visited.
+class PublicLog {
+public:
+    // Waits a few seconds for a checkpoint of at least `size` leaves. Keeps the reference.
+    PublicLog(const CliContext& tool, const std::string& url, TreeSize size)
+        : tool_(tool),
+          source_(AuditSource::of_node(tool, url)),
+          tree_(LogTree::open(AuditSource::of_node(tool, url), url)) {
+        constexpr int tries = 20;
+        for (int i = 0; tree_.size() < size; ++i) {
+            if (i == tries) {
+                fail(Exit::unavailable, "leaf {} is not certified yet: try again", size - 1);
+            }
+            std::this_thread::sleep_for(std::chrono::milliseconds(250));
+            tree_ = LogTree::open(AuditSource::of_node(tool, url), url);
+        }
+        check_certified(tool, url, tree_.note(), [this](std::uint64_t n) { return bundle(n); });
+    }
+
+    TreeSize size() const { return tree_.size(); }
+
+    // Visits the entries from `first` to just before `end`. REQUIRES: first <= end <= size().
+    void each_entry(LeafIndex first, LeafIndex end, const VisitEntry& visit) {
+        Progress progress(tool_, "search", "leaves", end - first);
+        for (LeafIndex index = first; index < end; progress.at(index - first)) {
+            const std::uint64_t n = index / ledger::tile_entries;
+            const BundleFile file = bundle(n);
+            const auto entries = file.read_entries();
+            tree_.prove_bundle(n, entries);
+            for (; index < end && index / ledger::tile_entries == n; ++index) {
+                visit(index, entries.at(index % ledger::tile_entries));
+            }
         }
     }
-}
 
-LogTree open_public_log(const CliContext& tool, const std::string& url) {
-    return LogTree::open(AuditSource::of_node(tool, url), url);
-}
-
-// Waits a few seconds for a checkpoint that has the leaf, because it may be new.
-LogTree certified_log_with(const CliContext& tool, const std::string& url, LeafIndex index) {
-    constexpr int tries = 20;
-    LogTree log = open_public_log(tool, url);
-    for (int i = 0; log.size() <= index; ++i) {
-        if (i == tries) {
-            fail(Exit::unavailable, "leaf {} is not certified yet: try again", index);
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(250));
-        log = open_public_log(tool, url);
+private:
+    BundleFile bundle(std::uint64_t n) {
+        const auto read = [this](const std::string& name) { return source_.get(name); };
+        return read_bundle_file(read, n, size());
     }
-    AuditSource source = AuditSource::of_node(tool, url);
-    const auto read = [&](const std::string& name) { return source.get(name); };
-    check_certified(tool, url, log.note(), [&](std::uint64_t n) {
-        return read_bundle_file(read, n, log.size());
-    });
-    return log;
-}
+
+    const CliContext& tool_;
+    AuditSource source_;
+    LogTree tree_;
+};
 
 // Whether a text of the value contains `wanted`, which is a table::name_key(). A payload is JSON in
 // a text, and may spell its characters with escapes.
@@ -93,8 +100,10 @@ void find_text(const CliContext& tool, const std::string& text) {
     std::vector<std::vector<std::string>> rows = {{"LEAF", "TYPE", "TIME", "CAN BE WITHHELD"}};
     std::vector<Json> found;
     std::vector<LeafIndex> maskable;
-    const LogTree log = open_public_log(tool, Remote(tool).url());
-    each_public_entry(tool, log, 0, [&](LeafIndex index, const ledger::BundledEntry& shown) {
+    Remote remote(tool);
+    const TreeSize size = fetch_ledger_info(remote).size;
+    PublicLog log(tool, remote.url(), size);
+    log.each_entry(0, log.size(), [&](LeafIndex index, const ledger::BundledEntry& shown) {
         const ByteView entry = shown.text;
         const auto value = parse_json(entry);
         const auto leaf = value && mentions(*value, wanted) ? ledger::read_leaf(entry)
@@ -118,8 +127,7 @@ void find_text(const CliContext& tool, const std::string& text) {
         fail(
             Exit::not_found,
             tr("no entry shows this text. Unless it is withheld already, try a shorter part. For "
-               "an "
-               "offer's address or terms, search for its title")
+               "an offer's address or terms, search for its title")
         );
     }
     tool.out << (tool.json ? Json(found).text() + "\n" : to_table(rows));
@@ -161,7 +169,8 @@ public:
         : tool_(tool),
           options_(options),
           remote_(tool),
-          facts_(fetch_ledger_info(remote_)) {}
+          facts_(fetch_ledger_info(remote_)),
+          log_(tool, remote_.url(), facts_.size) {}
 
     void run() {
         require_rules(facts_, have_service_keys, tr("a declaration"));
@@ -206,26 +215,28 @@ private:
         if (!index) {
             fail("{} is not the index of a leaf; --find TEXT searches for one", given);
         }
-        const JsonValue shown = remote_.get_json(fmt::format("/v1/leaves/{}", *index));
-        if (shown.find("withheld_by") != nullptr) {
-            tool_.log_info(tr("leaf {} is already withheld", *index));
-            withheld_.push_back(*index);
+        if (*index >= log_.size()) {
+            fail(Exit::not_found, "the log has no leaf {}; nothing was sent", *index);
+        }
+        log_.each_entry(*index, *index + 1, std::bind_front(&Withholding::add_named_entry, this));
+    }
+
+    void add_named_entry(LeafIndex index, const ledger::BundledEntry& entry) {
+        if (entry.order_index != 0) {
+            tool_.log_info(tr("leaf {} is already withheld", index));
+            withheld_.push_back(index);
             return;
         }
-        const std::string text = text_of(shown, "text");
-        const auto masked = ledger::mask_entry(text);
+        const auto masked = ledger::mask_entry(entry.text);
         if (!masked) {
             fail(
                 "leaf {} cannot be withheld, because programs must verify decisions, batches, "
                 "sales and orders; nothing was sent",
-                *index
+                index
             );
         }
-        if (!log_ || log_->size() <= *index) {
-            log_ = certified_log_with(tool_, remote_.url(), *index);
-        }
-        add(*index, text, *masked);
-        first_copy_ = std::min(first_copy_, is_revision(masked->leaf) ? 0 : *index);
+        add(index, entry.text, *masked);
+        first_copy_ = std::min(first_copy_, is_revision(masked->leaf) ? 0 : index);
     }
 
     void add_copies() {
@@ -234,7 +245,7 @@ private:
                 add_if_copy(index, entry.text);
             }
         };
-        each_public_entry(tool_, log_.value(), first_copy_, visit);
+        log_.each_entry(first_copy_, log_.size(), visit);
     }
 
     void add_if_copy(LeafIndex index, ByteView text) {
@@ -251,9 +262,6 @@ private:
     }
 
     void add(LeafIndex index, ByteView text, const ledger::MaskedEntry& masked) {
-        if (!log_.value().has_leaf(index, text)) {
-            not_proven("{} shows a false text for leaf {}; nothing was sent", remote_.url(), index);
-        }
         if (!orders_.contains(index)) {
             sequence_.push_back(index);
         }
@@ -293,8 +301,8 @@ private:
             if (leaves.empty() || leaves.front().find("withheld_by") == nullptr) {
                 fail(
                     Exit::unproven,
-                    tr("the order is on the ledger, but {} still serves leaf {}: its operator must "
-                       "set api.withhold = true, and restart it",
+                    tr("{} still serves leaf {}: its operator must set api.withhold = true, and "
+                       "restart it. If it has that setting, repeat this command at that node",
                        url,
                        index)
                 );
@@ -308,7 +316,7 @@ private:
     const WithholdOptions& options_;
     Remote remote_;
     LedgerInfo facts_;
-    std::optional<LogTree> log_;
+    PublicLog log_;
     LeafIndex first_copy_ = std::numeric_limits<LeafIndex>::max();
     std::vector<LeafIndex> sequence_;  // the named entries, and then their copies
     std::map<LeafIndex, ledger::WithholdingOrder> orders_;  // to send, by their entries
