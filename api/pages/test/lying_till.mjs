@@ -214,6 +214,11 @@ async function asksTheSecondNode(browser) {
   liar.lie = relabelling({ quantity: 5, revision: 2 });
   assert.equal(await scan(till, await shop.reserve()), 'bad');
   await next(till);
+  liar.lie = relabelling({ title: { zh: '***', en: 'Cake' } });
+  await sell(till);
+  const masked = await outcomeAt(till);
+  assert.deepEqual([masked.look, /shop\.\w+/.test(masked.text), masked.text.includes('Cake')], ['good', true, false], masked.text);
+  await next(till);
   const refusal = { status: 409, code: 'reservation_expired', retryable: false };
   liar.lie = ({ url }) => (confirmation.test(url) ? { status: 409, body: refusal } : null);
   const before = await salesSoFar();

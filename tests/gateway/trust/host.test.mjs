@@ -70,6 +70,18 @@ test("the points are the receipt's, and offer and quantity are those of two node
   assert.deepEqual([offer, quantity, points], ['cafe.coffee', 1, coffeePrice]);
 });
 
+test("nodes that disagree about a title stop no sale, and the offer's ID stands in for it", async () => {
+  const order = await buyer.reserve();
+  const titleOf = async () => ok(await cafe.call(`/v1/redemptions/${order.id}`)).title;
+  assert.deepEqual(await titleOf(), ok(await buyer.read(`/v1/redemptions/${order.id}`)).title);
+  for (const [n, each] of nodes.entries()) {
+    const retitled = (reply) => changed(reply, () => ({ title: { zh: '***', en: `Cake ${n}` } }));
+    each.intercept = async (asked, forward) => (asked.path === `/v1/redemptions/${order.id}` ? retitled(await forward()) : forward());
+  }
+  assert.deepEqual(await titleOf(), { zh: 'cafe.coffee', en: 'cafe.coffee' });
+  assert.equal(ok(await sell(order.code)).state, 'confirmed');
+});
+
 test('a host that invents an order gets its coupon code, but no sale is recorded', async () => {
   ok(await cafe.call('/v1/offers', { offer: 'pass', title: { en: 'Pass' }, price: 1, stock: 0, pickup: false, quantity_max: 1 }));
   ok(await cafe.call('/v1/offers/pass/codes', { codes: [fresh()] }));

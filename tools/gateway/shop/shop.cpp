@@ -37,17 +37,24 @@ std::string redemption_in_path(const Call& call) {
     return id;
 }
 
+Json id_as_title(const std::string& offer) {
+    return json_object({{"zh", offer}, {"en", offer}});
+}
+
 // The node answers alike for another merchant's purchase and for an unknown one. No receipt shows
-// a merchant the offer or the quantity, so a host alone could relabel a cheap order.
+// a merchant the offer or the quantity, so a host alone could relabel a cheap order. The title is
+// the offer's ID, because honest nodes disagree about one that only some of them withhold.
 client::Redemption read_own_redemption(Gateway& gateway, const std::string& id) {
     static constexpr auto fields = std::to_array<std::string_view>(
-        {"state",        "offer",        "title",    "merchant",  "quantity",    "points",
-         "confirmed",    "refunded",     "returned", "remaining", "reserved_at", "hold_until",
-         "confirmed_at", "refund_until", "pickup",   "box",       "sold_at",     "till",
-         "invoice",      "voucher",      "steps"}
+        {"state",      "offer",        "merchant",     "quantity",  "points",
+         "confirmed",  "refunded",     "returned",     "remaining", "reserved_at",
+         "hold_until", "confirmed_at", "refund_until", "pickup",    "box",
+         "sold_at",    "till",         "invoice",      "voucher",   "steps"}
     );
-    const Answer answer = gateway.agreed().get_for_sale("/v1/redemptions/" + id, fields);
+    Answer answer = gateway.agreed().get_for_sale("/v1/redemptions/" + id, fields);
     if (answer.ok()) {
+        auto& members = std::get<JsonValue::Object>(answer.json.value);
+        members.push_back({"title", json_of(id_as_title(answer.json.text_in("offer")))});
         client::Redemption held = client::read_redemption(answer.json, gateway.node().rules());
         // An operator that also sells can read its users' purchases at other merchants.
         if (held.merchant == gateway.member()) {
@@ -72,7 +79,8 @@ Json redemption_step(const JsonValue& outcome, const std::string& id, std::strin
 Json show_own_redemption(Gateway& gateway, const Call& call) {
     const std::string id = redemption_in_path(call);
     const client::Redemption held = read_own_redemption(gateway, id);
-    const Message& title = held.title.value();
+    constexpr std::array<std::string_view, 1> fields{"title"};
+    const Answer titled = gateway.agreed().get_for_sale("/v1/redemptions/" + id, fields);
     const auto seconds = [](std::optional<TimeMs> time) {
         return time ? Json(*time / ms_per_s) : nullptr;
     };
@@ -80,7 +88,7 @@ Json show_own_redemption(Gateway& gateway, const Call& call) {
         {"redemption", id},
         {"state", held.state},
         {"offer", held.offer},
-        {"title", json_object({{"zh", title.chinese}, {"en", title.english}})},
+        {"title", titled.ok() ? Json(member_of(titled.json, "title")) : id_as_title(held.offer)},
         {"quantity", held.quantity},
         {"invoice", held.invoice},
         {"points", held.points},

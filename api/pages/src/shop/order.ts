@@ -5,6 +5,7 @@ import type { Offer, OfferRevise, Receipt, Redemption } from '../../../js/src/co
 import { bodyOf } from '../../../js/src/proof/receipt.js';
 import { Refused } from '../node.js';
 import { read } from '../parts/client.js';
+import { maskedText } from '../proof/mask.js';
 import { proveReceipt } from '../proof/outcome.js';
 import { fail } from '../proof/trust.js';
 import { say } from '../text.js';
@@ -47,6 +48,18 @@ async function termsOf(bought: Redemption): Promise<Terms | null> {
 const decisive = ({ offer, programme, title, quantity, points }: Redemption): string =>
   JSON.stringify([offer, programme, title.zh, title.en, quantity, points]);
 
+const withholdsTitle = ({ title }: Redemption): boolean =>
+  title.zh === maskedText || title.en === maskedText;
+
+/** Honest nodes disagree about a title that only one of them withholds, so the offer's ID stands in for it. */
+function agreedOrder(one: Redemption, other: Redemption): Redemption {
+  const title = { zh: one.offer, en: one.offer };
+  const replaced = withholdsTitle(one) || withholdsTitle(other) ? { title } : {};
+  if (decisive({ ...one, ...replaced }) !== decisive({ ...other, ...replaced }))
+    fail('answer', say('两个节点返回的订单不一致', 'The two nodes disagree about this order'));
+  return { ...one, ...replaced };
+}
+
 /** Rejects with Distrust if the node's answer contradicts the log or the second node. */
 export async function readOrder(till: Till, redemption: string): Promise<Order> {
   const path = `/v1/redemptions/${redemption}`;
@@ -55,9 +68,8 @@ export async function readOrder(till: Till, redemption: string): Promise<Order> 
     till.read<Redemption>(path),
     second && till.read<Redemption>(path, second),
   ]);
-  if (other && decisive(other) !== decisive(bought))
-    fail('answer', say('两个节点返回的订单不一致', 'The two nodes disagree about this order'));
-  if (other || bought.state !== 'reserved') return { bought, isChecked: Boolean(other) };
+  if (other) return { bought: agreedOrder(bought, other), isChecked: true };
+  if (bought.state !== 'reserved') return { bought, isChecked: false };
   const terms = bought.offer.startsWith(`${till.shop}.`) ? await termsOf(bought) : null;
   if (!terms) return { bought, isChecked: false };
   if (BigInt(terms.price) * BigInt(bought.quantity) !== BigInt(bought.points))
