@@ -120,7 +120,7 @@ said 0 confirm "$code" "${till[@]}"
 lacks warning
 
 # The command stays in the outbox, so an honest answer completes the same sale.
-for words in swallow replay no_quorum changed_leaf more_points refused; do
+for words in swallow replay no_quorum changed_leaf more_points more_goods refused; do
     reserve
     lie "$words"
     before=$(size)
@@ -140,6 +140,10 @@ for words in relabel retitle other_shop; do
     said 4 confirm "$code" --key till.key --node "$liar,$TANJI_NODE"
     has 'disagree about the goods'
 done
+lie stalled
+said 0 confirm "$code" --key till.key --node "$TANJI_NODE,$liar" --dry-run
+XDG_CONFIG_HOME=$work/confirming said 5 confirm "$code" --key till.key --node "$TANJI_NODE,$liar" --timeout 1
+has "$liar cannot confirm the goods"
 lie withhold
 for nodes in "$liar,$TANJI_NODE" "$TANJI_NODE,$liar"; do
     said 0 confirm "$code" --key till.key --node "$nodes" --dry-run
@@ -150,6 +154,9 @@ said 5 confirm "$code" "${till[@]}"
 has 'member " sold" is repeated'
 on_terminal=$(script -qec "tanji status --node $liar" /dev/null </dev/null)
 [[ $on_terminal == *'  [2K sold '* ]] || fail "a node's control characters reach the terminal: $on_terminal"
+lie used
+said 1 confirm "$code" "${till[@]}" --json
+has '"detail":"\\u001b '
 lie other_ledger
 said 4 confirm "$code" "${till[@]}"
 has 'not the pinned one'
@@ -164,10 +171,17 @@ has '^sold: 1 × Coffee'
 # --- Vouchers and refunds.
 reserve
 voucher=$(tanji confirm "$code" "${till[@]}" --voucher --json | jq -er .result.voucher)
+lie used
+said 1 voucher use "$voucher" "${till[@]}"
+lacks sold
 lie swallow
 is_unknown voucher use "$voucher" "${till[@]}"
 said 0 resume
 has 'voucher.use +applied .* yes'
+lie unused
+said 1 voucher use "$voucher" "${till[@]}"
+said 4 voucher check "$voucher" --node "$liar,$TANJI_NODE"
+lie swallow
 is_unknown refund "$code" --points 4 "${till[@]}"
 lie none
 said 0 refund "$code" --points 4 "${till[@]}"

@@ -26,6 +26,8 @@ def lie_about_command(request, lie, body):
     invented = {"command": payload["id"], "type": payload["type"], "outcome": "applied", "leaf_index": 1}
     if lie in ("swallow", "uncertified"):
         return 200, {**invented, "certified": lie == "swallow"}
+    if lie == "used":
+        return 409, {"code": "voucher_used", "detail": "\x1b" + 3_000 * " " + "sold"}
     if lie == "replay":
         return 200, {**invented, "certified": True, "receipt": last_outcome["receipt"]}
     status, text = forward(request, request.path, body)
@@ -36,6 +38,8 @@ def lie_about_command(request, lie, body):
         reply["receipt"]["leaf"] = reply["receipt"]["leaf"].replace('"pos":0', '"pos":1')
     elif lie == "more_points":
         reply["result"]["points"] += "0"
+    elif lie == "more_goods":
+        reply["result"].update(offer="cafe.cake", quantity=5)
     elif lie == "refused":
         return 409, {"code": "redemption_state", "recorded": True, "outcome": {**reply, "outcome": "refused"}}
     elif lie == "status_200":
@@ -55,6 +59,10 @@ def lie_about_read(request, lie, batch):
         status, text = redemptions[path] = redemptions[path] if lie.startswith("other_") else (status, text)
     if lie == "capped" and "/records" in path:
         text = re.sub(r'"outcome":"counted","ug":"\d+"', '"outcome":"capped","ug":"0"', text, count=1)
+    elif lie == "stalled" and path.startswith("/v1/redemptions/"):
+        status, text = 503, "{}"
+    elif lie == "unused":
+        text = re.sub(r'"used_at":\d+', '"used_at":null', text)
     elif lie == "relabel":
         text = text.replace('"quantity":1,', '"quantity":5,')
     elif lie == "retitle" and path.startswith("/v1/redemptions/"):

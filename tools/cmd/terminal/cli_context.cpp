@@ -3,6 +3,7 @@
 #include "ledger/base/json.h"
 #include "tools/cmd/terminal/control_filter.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/client/node_text.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -22,6 +23,20 @@ std::string short_number(std::uint64_t number) {
     const char* unit = number < 1'000'000 ? "k" : "M";
     const double scaled = static_cast<double>(number) / (number < 1'000'000 ? 1e3 : 1e6);
     return fmt::format("{:.{}f} {}", scaled, scaled < 10 ? 2 : scaled < 100 ? 1 : 0, unit);
+}
+
+// A node's reply may have control characters that canonical JSON has no escapes for.
+std::string with_escaped_controls(std::string_view json) {
+    std::string text;
+    for (const char each : json) {
+        const auto byte = static_cast<unsigned char>(each);
+        if (byte < ' ' && each != '\n') {
+            text += fmt::format("\\u{:04x}", byte);
+        } else {
+            text += each;
+        }
+    }
+    return text;
 }
 
 }  // namespace
@@ -89,7 +104,7 @@ void CliContext::log_info(std::string_view message) const {
 }
 
 void CliContext::print(std::string_view line) const {
-    out << line << '\n';
+    out << (json ? with_escaped_controls(line) : std::string(line)) << '\n';
 }
 
 void CliContext::tick(bool good, std::string_view message) const {
@@ -181,7 +196,7 @@ std::string to_table(const std::vector<std::vector<std::string>>& rows) {
     std::string table;
     for (const auto& row : rows) {
         for (std::size_t i = 0; i < row.size(); ++i) {
-            table += row[i];
+            table += without_controls(row[i]);
             if (i + 1 < row.size()) {
                 table.append(widths[i] - display_width(row[i]) + 2, ' ');
             }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "ledger/base/json.h"
+#include "tools/lib/base/format.h"
 
 #include <string>
 #include <string_view>
@@ -24,9 +25,10 @@ inline std::string without_controls(std::string_view given, std::string_view kep
     return text;
 }
 
-// A string member of a node's reply, as one line.
+// A string member of a node's reply, as one line that is too short to scroll an error off a screen.
 inline std::string node_text_of(const JsonValue& reply, std::string_view name) {
-    return without_controls(reply.text_in(name));
+    constexpr std::size_t bytes_max = 1'000;
+    return without_controls(utf8_prefix(reply.text_in(name), bytes_max));
 }
 
 }  // namespace tanji::tools

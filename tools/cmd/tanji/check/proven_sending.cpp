@@ -95,15 +95,16 @@ std::optional<Trust> trust_for_node(
     return successor;
 }
 
-// Whether each member of `said` that `proven` has too is equal. So the reply can be printed as it
-// is.
+// Whether each member of `said` that `proven` has too is equal, and `said` names no goods of its
+// own. So the reply can be printed as it is.
 bool agrees_with(const JsonValue& said, const JsonValue& proven) {
     if (said.object() == nullptr || proven.object() == nullptr) {
         return to_canonical_text(said) == to_canonical_text(proven);
     }
     return std::ranges::all_of(*said.object(), [&](const JsonMember& member) {
         const JsonValue* value = proven.find(member.name);
-        return value == nullptr || agrees_with(member.value, *value);
+        const bool names_goods = member.name == "offer" || member.name == "quantity";
+        return value != nullptr ? agrees_with(member.value, *value) : !names_goods;
     });
 }
 

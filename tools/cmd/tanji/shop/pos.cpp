@@ -4,6 +4,7 @@
 #include "ledger/base/time.h"
 #include "ledger/carbon/points/clearing.h"
 #include "ledger/log/mask.h"
+#include "tools/cmd/tanji/check/trust.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/month/sheet_writer.h"
 #include "tools/cmd/tanji/remote/day_option.h"
@@ -36,7 +37,7 @@ CliError key_ended(const MemberAccess& access) {
 
 std::string goods_fields(const JsonValue& reply) {
     std::string text;
-    for (const char* name : {"merchant", "offer", "quantity", "points"}) {
+    for (const char* name : {"merchant", "offer", "quantity", "points", "used_at"}) {
         const JsonValue* value = reply.find(name);
         text += (value != nullptr ? to_canonical_text(*value) : "") + '\n';
     }
@@ -333,6 +334,7 @@ GoodsAgreement compare_goods(
 ) {
     constexpr std::chrono::seconds probe_timeout(1);
     std::string differing;
+    std::string stalled;  // a node that runs, but cannot read; a faulty leader can cause that
     for (const std::string& url : node_urls_in(tool.node)) {
         const ClientOptions other{.nodes = url, .timeout_s = 0, .read_retry_s = 0};
         if (url == remote.url() || !Nodes(other).answer_within(probe_timeout)) {
@@ -352,6 +354,10 @@ GoodsAgreement compare_goods(
         const bool refuses = !reply && reply.error().cause != Exit::unavailable &&
                              !reply.error().code.empty() && tool.token_file.empty();
         differing = reply || refuses ? url : differing;
+        if (!reply && reply.error().cause == Exit::unavailable &&
+            try_call([&] { return Remote(other).get_text("/livez"); })) {
+            stalled = url;
+        }
     }
     if (!differing.empty()) {
         fail(
@@ -359,6 +365,12 @@ GoodsAgreement compare_goods(
             tr("{} and {} disagree about the goods, so one of them is wrong. Hand over nothing",
                remote.url(),
                differing)
+        );
+    }
+    if (!stalled.empty() && std::ranges::any_of(pinned_ledgers(), requires_confirmation)) {
+        fail(
+            Exit::unavailable,
+            tr("{} cannot confirm the goods now. Hand over nothing, and try again", stalled)
         );
     }
     if (!remote.url().contains("://127.0.0.1:") && !remote.url().contains("://localhost:")) {

@@ -49,7 +49,8 @@ enum class GoodsAgreement : std::uint8_t {
 // No receipt proves to a merchant which goods were reserved, so one node could relabel a cheap
 // order. This compares `said`, the current node's reply for `target`, with the other nodes of
 // --node until one agrees about the goods. Fails as unproven if all that answer differ or refuse.
-// Warns if none answers, unless the current node runs on this machine.
+// With --confirm-signers, fails as unavailable if one runs but cannot read. Otherwise it warns if
+// none answers, unless the current node runs on this machine.
 GoodsAgreement compare_goods(
     const CliContext& tool,
     const Remote& remote,

@@ -10,6 +10,7 @@
 #include "tools/cmd/tanji/shop/secrets.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/client/node_text.h"
 
 #include <algorithm>
 
@@ -108,7 +109,7 @@ std::string state_line(const JsonValue& step) {
         const auto until = static_cast<TimeMs>(number_of(step, "hold_until"));
         line += "  held until " + local_time_text(until);
     }
-    return line;
+    return without_controls(line);
 }
 
 // Prints the redemption's new state below the table of outcomes, with the pickup code if it has

@@ -226,9 +226,9 @@ void register_use_voucher(Group& vouchers) {
         const Draft draft{.type = "voucher.use", .id = new_id(now_ms()), .body = body.text()};
         const auto sent = send_proven(tool, remote, facts, draft, send);
         if (sent && sent->code == "voucher_used") {
-            // Another till was faster.
+            // Says when another till used it, if the node shows that.
             if (auto again = try_call([&] { return find_by_code(tool, remote, subject); })) {
-                return check_usable(*again);
+                check_usable(*again);
             }
         }
         outcome_of(sent);
