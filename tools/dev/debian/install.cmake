@@ -96,7 +96,7 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 
 set(CPACK_DEBIAN_TANJID_PACKAGE_NAME tanjid)
 set(CPACK_DEBIAN_TANJID_PACKAGE_RECOMMENDS tanji)
-set(CPACK_DEBIAN_TANJID_PACKAGE_SUGGESTS "nginx, postgresql-client, rclone")
+set(CPACK_DEBIAN_TANJID_PACKAGE_SUGGESTS "nginx, logrotate, postgresql-client, rclone")
 # systemd-sysusers makes the user of the service. A container can have it without systemd.
 set(CPACK_DEBIAN_TANJID_PACKAGE_DEPENDS
     "ca-certificates, systemd | systemd-standalone-sysusers | systemd-sysusers")

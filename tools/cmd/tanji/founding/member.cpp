@@ -483,6 +483,11 @@ struct Machine {
                 // nginx would create it readable for all users.
                 run({"touch", network_log()});
                 run({"chmod", "600", network_log()});
+                if (is_system && !is_present("/usr/sbin/logrotate")) {
+                    tool.log_info(
+                        tr("warning: install logrotate, or the network log is kept for ever")
+                    );
+                }
             }
             if (is_present("/sys/fs/selinux/enforce")) {  // or nginx could not reach the services
                 run({"setsebool", "-P", "httpd_can_network_connect", "1"});
