@@ -117,7 +117,7 @@ describe('the wallet with a back office', { skip }, () => {
     await press('Messages, some unread');
     await shows('[data-message=trips]', /2 trips credited\s*\+1,401.*Metro × 2; 1.4 kg saved/s);
     await press('Missing points? Get help');
-    await shows('[data-outcome=distance_unknown]', /1 trip found: not counted yet.*station.*Points follow automatically/s);
+    await shows('[data-outcome=distance_unknown]', /1 record found: not counted yet.*station.*Points follow automatically/s);
     await press('Today');
     await shows('[data-outcome=not_delivered]');
     await page.getByLabel('An earlier day').selectOption(dayOf(7));

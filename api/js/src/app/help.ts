@@ -171,7 +171,7 @@ export function helpCalls(context: Context) {
       return (day: string, language: keyof Bilingual): (DayOutcome & { title: string })[] =>
         explainDay(days, day, language, earnsOn(day)).map((each) => {
           const { count, label } = each;
-          const [zh, en] = status.kind === 'meter' ? ['条', 'reading'] : ['次', 'trip'];
+          const [zh, en] = status.kind === 'meter' ? ['条', 'reading'] : ['次', 'record'];
           const found = {
             zh: `查到 ${count} ${zh}：${label}`,
             en: `${count} ${en}${count > 1 ? 's' : ''} found: ${label.toLowerCase()}`,

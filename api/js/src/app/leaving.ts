@@ -131,8 +131,8 @@ async function explainClosure(context: Context): Promise<Consequences> {
     effect(
       'credits',
       grams !== '0' && [
-        `${grams} 克将匿名注销，任何人都不能再使用；克数会公开。您也可以先捐出。`,
-        `${grams} g are retired without your name, and the amounts are public. You can give them first.`,
+        `${grams} 克将匿名注销，任何人都不能再使用；克数会公开。您也可以先在标准版中捐出。`,
+        `${grams} g are retired without your name, and the amounts are public. You can give them first, in Standard mode.`,
       ],
       grams !== '0' &&
         !!context.stored().pooling && [

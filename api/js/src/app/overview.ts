@@ -266,7 +266,7 @@ export function overviewCalls(context: Context) {
       months: total.months(),
       isGatewayLate: wasLate && !me,
       checkIn: closesAt(home) ? null : storedCheckIn(context, today),
-      place: me?.has_board && totalOf(months) ? placeText(me) : null,
+      place: me?.has_board && !me.suspension && totalOf(months) ? placeText(me) : null,
       loginsWanted: me?.logins_wanted || [],
       needsLinkCheck: lostCards.length > 0 || lastLossOf(me) > (stored().linksChecked || 0),
       lostCards,

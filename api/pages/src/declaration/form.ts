@@ -16,6 +16,7 @@ import {
 import { digestOf } from '../parts/files.js';
 import { keyIn } from '../parts/key.js';
 import { Instead } from '../parts/marks.js';
+import { forgetPositions } from '../parts/position.js';
 import { Signing, sendSigned } from '../parts/signing.js';
 import { useWork } from '../parts/work.js';
 import { forgetLeaves } from '../proof/leaf.js';
@@ -278,6 +279,7 @@ export function DeclarationForm({
   };
   const done = (): void => {
     if (preset.kind === withheldKind) forgetLeaves();
+    forgetPositions();
     location.hash = to('declarations', preset.withdrawn ? target : (prepared?.id ?? ''));
   };
   return html`<article class="declaration">

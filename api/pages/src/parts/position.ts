@@ -22,6 +22,9 @@ export function useKept<T>(name: string, initial: T): [T, (value: T) => void] {
   return [value, setValue];
 }
 
+/** After a change, earlier pages open afresh, so that its result is in view. */
+export const forgetPositions = (): void => positions.clear();
+
 /** Call it once, before the first render. `onNewPage` is not called if only a filter changes. */
 export function keepPositions(onNewPage?: () => void): void {
   history.scrollRestoration = 'manual';

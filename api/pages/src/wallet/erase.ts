@@ -72,8 +72,8 @@ function Newest({
         )}
       ${rest &&
         say(
-          `每批给了您多少克，更正时还需要，${day(rest)}删除。`,
-          `How many grams each batch gave you is still needed for corrections, and goes on ${day(rest)}.`,
+          `更正和上限计数所需的数据，最迟在${day(rest)}删除。`,
+          `What corrections and caps still need goes by ${day(rest)}.`,
         )}
     </p>
   </div>`;

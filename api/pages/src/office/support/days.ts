@@ -121,8 +121,14 @@ export function Days(props: {
   const rows = links.flatMap(rowsOf).sort((a, b) => b.day.localeCompare(a.day));
   const visibleRows = showsAll ? rows : rows.slice(0, rowsAtFirst);
   const notes = links.map(noteOn).filter(Boolean);
+  const none = links.every(({ last_day: lastDay }) => lastDay)
+    ? say(
+        '已解绑，报送方不再提供每天的记录，请看下方积分明细。',
+        'Providers report no days for ended links. See Points below.',
+      )
+    : say('没有记录。选择某一天，可查看原因。', 'No records. Choose a day to see why.');
   const empty = links.length
-    ? say('没有记录。选择某一天，可查看原因。', 'No records. Choose a day to see why.')
+    ? none
     : say(
         '没有绑定任何卡或表具，所以没有减排积分。',
         'No card or meter is linked, so no activity earns points.',
