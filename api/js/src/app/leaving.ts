@@ -50,8 +50,8 @@ const noErasure: Sentence = [
 function keptRecords(schemes: Scheme[]): Sentence {
   const days = Math.max(0, ...schemes.map((each) => each.correction_days));
   return [
-    `账本保留每条记录的账户编号和克数至更正期满（目前为核证后 ${days} 天），此后只留克数。`,
-    `Each record keeps your account number and its grams until corrections close, at present ${days} days after verification. Then only the grams stay.`,
+    `账本保留每条记录的账户编号和克数至更正期满（目前为核证后 ${days} 天），此后只留克数。用于上限的计数保留到次年的报送期结束。`,
+    `Each record keeps your account number and its grams until corrections close, at present ${days} days after verification. Then only the grams stay. Counters for caps stay until reporting for next year has closed.`,
   ];
 }
 
