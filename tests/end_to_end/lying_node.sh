@@ -144,6 +144,8 @@ lie stalled
 said 0 confirm "$code" --key till.key --node "$TANJI_NODE,$liar" --dry-run
 XDG_CONFIG_HOME=$work/confirming said 5 confirm "$code" --key till.key --node "$TANJI_NODE,$liar" --timeout 1
 has "$liar cannot confirm the goods"
+XDG_CONFIG_HOME=$work/confirming said 5 confirm "$code" --key till.key --node "$TANJI_NODE,$liar" --timeout 1 \
+    --points 10 --offline-points 100
 lie withhold
 for nodes in "$liar,$TANJI_NODE" "$TANJI_NODE,$liar"; do
     said 0 confirm "$code" --key till.key --node "$nodes" --dry-run

@@ -25,7 +25,7 @@ inline std::string without_controls(std::string_view given, std::string_view kep
     return text;
 }
 
-// A string member of a node's reply, as one line that is too short to scroll an error off a screen.
+// A string member of a node's reply, as one line of bounded length.
 inline std::string node_text_of(const JsonValue& reply, std::string_view name) {
     constexpr std::size_t bytes_max = 1'000;
     return without_controls(utf8_prefix(reply.text_in(name), bytes_max));

@@ -103,7 +103,8 @@ bool agrees_with(const JsonValue& said, const JsonValue& proven) {
     }
     return std::ranges::all_of(*said.object(), [&](const JsonMember& member) {
         const JsonValue* value = proven.find(member.name);
-        const bool names_goods = member.name == "offer" || member.name == "quantity";
+        const bool names_goods =
+            member.name == "offer" || member.name == "title" || member.name == "quantity";
         return value != nullptr ? agrees_with(member.value, *value) : !names_goods;
     });
 }

@@ -368,10 +368,12 @@ GoodsAgreement compare_goods(
         );
     }
     if (!stalled.empty() && std::ranges::any_of(pinned_ledgers(), requires_confirmation)) {
-        fail(
+        CliError unconfirmed = make_error(
             Exit::unavailable,
             tr("{} cannot confirm the goods now. Hand over nothing, and try again", stalled)
         );
+        unconfirmed.reason = goods_unconfirmed;
+        throw std::move(unconfirmed);
     }
     if (!remote.url().contains("://127.0.0.1:") && !remote.url().contains("://localhost:")) {
         tool.log_info(

@@ -40,6 +40,10 @@ struct PosSession {
 PosSession open_pos(const CliContext& tool, Remote& remote);
 client::Redemption fetch_redemption(PosSession& counter, const CommandId& redemption);
 
+// Failure::reason if a second node runs but cannot read. The first one has answered, so that is no
+// outage, and allows no offline sale.
+inline constexpr std::string_view goods_unconfirmed = "goods_unconfirmed";
+
 enum class GoodsAgreement : std::uint8_t {
     no_second_node,
     without_title,  // one of the two withholds it, so show the offer's ID instead

@@ -369,6 +369,11 @@ void sell_with_retries(CliContext& tool, const Sale& sale) {
     }
 }
 
+bool is_outage(const CliError& failed) {
+    return failed.cause == Exit::unavailable && failed.reason != proof_failed &&
+           failed.reason != goods_unconfirmed;
+}
+
 void sell(CliContext& tool, const SellOptions& options) {
     const auto sale = read_sale(options);
     if (is_released_form(sale)) {
@@ -386,7 +391,7 @@ void sell(CliContext& tool, const SellOptions& options) {
     auto sold = try_call([&] {
         has_line ? sell_with_retries(tool, sale) : fail(Exit::unavailable, "no node answers");
     });
-    if (sold || sold.error().cause != Exit::unavailable || sold.error().reason == proof_failed) {
+    if (sold || !is_outage(sold.error())) {
         return unwrap(sold);
     }
     if (!sale.shown.secret || sale.points == 0) {
