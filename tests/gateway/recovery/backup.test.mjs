@@ -82,7 +82,7 @@ test("Today, `check` and `doctor` warn until the manual's command has checked th
   const [home, secret] = [`${folder}/${wallet.folder}`, `${wallet.folder}/token.secret`];
   const pack = (from, ...more) => run('tar', ['-cPf', 'tanji-secrets.tar', '--exclude=*.sqlite*', '--exclude=*.counters*', ...more, from], { status: null });
   const checkArchive = (status) =>
-    run('sh', ['-c', command.replaceAll('/var/lib/tanji-gateway', home).replace('runuser -u tanji-gateway --', '')], { status });
+    run('sh', ['-c', command.replace('~', folder).replaceAll('/var/lib/tanji-gateway', home).replace('runuser -u tanji-gateway --', '')], { status });
   async function expectUnchecked(files) {
     ok(await wallet.call('/v1/jobs', { jobs: ['backup_age'] }, fresh(), { instance: 0 }));
     const named = /a restore needs (.*), which no/.exec(await wallet.tool('check'))?.[1].split(', ') ?? [];
