@@ -349,8 +349,8 @@ function Notes({ programme, countedAt }: BudgetMonth): View {
       'Issued points include those for the activity of earlier months. Take-backs are not subtracted: a record that was revoked and sent again, as when a withdrawn file is accepted again, is included twice.',
     ),
     say(
-      '记录撤销时，账本从用户最晚到期的积分扣起（待到账的优先），不论由谁出资，所以扣回可能记在另一家出资方名下。月份结束后，被扣回的一方向记录的出资方支付补偿款。用户已花掉、尚未补足的积分另列，不计入补偿款。',
-      'For a revoked record, the ledger takes pending points first, then the points that expire last, of any sponsor. So a take-back can appear under another sponsor. After the month, that sponsor reimburses the sponsor of the record. Points that users have spent and not yet made good are listed apart, as their shortfall.',
+      '记录撤销时，账本也可能扣回用户持有的其他出资方的积分，这笔扣回就记在那家出资方名下。月份结束后，被扣回的一方向记录的出资方支付补偿款。用户已花掉、尚未补足的积分另列，不计入补偿款。',
+      'For a revoked record, the ledger may take back points of any sponsor, so a take-back can appear under another sponsor. After the month, that sponsor reimburses the sponsor of the record. Points that users have spent and not yet made good are listed apart, as their shortfall.',
     ),
     priceNote(),
     say(
