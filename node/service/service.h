@@ -187,6 +187,7 @@ private:
     std::atomic<bool> draining_ = false;
     std::atomic<bool> stopping_ = false;
     std::atomic<bool> catching_up_ = false;
+    bool has_replayed_ = false;  // its log, since the start. Only for the event loop
     mutable std::mutex mutex_;
     ReadinessInputs standing_;
     // These threads build the receipts.

@@ -288,7 +288,7 @@ void NodeService::execute_all(
 void NodeService::set_status(const Replica& replica) {
     const consensus::Status status = replica.status();
     // After a restart, a single voter has to commit and apply its whole log again before the first
-    // read.
+    // read. From then on, it may lag like any other node.
     const bool is_alone = status.membership.voters.size() == 1;
     const consensus::Index target =
         std::max({status.committed, status.leader_committed, is_alone ? status.durable : 0});
@@ -296,7 +296,8 @@ void NodeService::set_status(const Replica& replica) {
     standing.leads = status.role == consensus::Role::leader;
     standing.leader_known = status.leader != 0 && (!standing.leads || status.readable);
     standing.lag = target - std::min(target, status.applied);
-    standing.caught_up = standing.lag <= (is_alone ? 0 : ready_lag_blocks);
+    has_replayed_ = has_replayed_ || standing.lag == 0;
+    standing.caught_up = standing.lag <= (is_alone && !has_replayed_ ? 0 : ready_lag_blocks);
     standing.fit = status.fit;
     standing.in_step =
         status.in_step || status.leader == 0;  // without a leader, that is the reason

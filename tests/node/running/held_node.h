@@ -13,6 +13,7 @@
 #include "tests/support/soon.h"
 #include "tools/cmd/demo/alliance.h"
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <functional>
@@ -82,6 +83,16 @@ public:
     NodeService& service() { return *service_; }
     ledger::NoteKey log_key() const {
         return ledger::log_key(alliance_.genesis.origin, alliance_.nodes.front().log.public_key());
+    }
+    bool has_unapplied_block() {
+        consensus::Status status;
+        in_loop([&] { status = replica_->status(); });
+        return status.durable > status.applied;
+    }
+    bool passes_lag_check() {
+        in_loop([this] { service_->set_status(*replica_); });
+        const auto checks = service_->readiness();
+        return std::ranges::find(checks, "lag", &api::Check::name)->ok;
     }
     BlockIndex head() {
         BlockIndex block = 0;

@@ -276,6 +276,23 @@ TEST_F(ServiceTest, ALocalReadWaitsOnlyForItsBlock) {
     EXPECT_TRUE(HeldNode::is_there(opened));
 }
 
+TEST_F(ServiceTest, ABlockInExecutionMakesASingleVoterUnreadyOnlyAtItsStart) {
+    const auto is_executing = [&] { return node_.has_unapplied_block(); };
+    node_.hold_blocks();
+    node_.tick();
+    ASSERT_TRUE(tests::holds_soon(is_executing));
+    EXPECT_FALSE(node_.passes_lag_check());
+    node_.release_blocks();
+    ASSERT_TRUE(tests::holds_soon([&] { return node_.passes_lag_check(); }));
+
+    node_.hold_blocks();
+    auto opened = node_.submit({.command = read(node_.open_account('a', '1')), .attachment = {}});
+    ASSERT_TRUE(tests::holds_soon(is_executing));
+    EXPECT_TRUE(node_.passes_lag_check());
+    node_.release_blocks();
+    EXPECT_TRUE(HeldNode::is_there(opened));
+}
+
 TEST_F(ServiceTest, AnUnknownKeyIsRefusedOnlyAfterAReadBarrier) {
     auto envelope = node_.open_account('a', '1');
     envelope.signatures.front().keyid.bytes.fill(9);
