@@ -348,6 +348,16 @@ std::vector<AnchorFile> newest_files(AuditSource& source) {
     return {chosen.begin(), chosen.end()};
 }
 
+// Connects to a chain's endpoint or a witness.
+Result<api::Client> open_outsider(const CliContext& tool, const std::string& server) {
+    return api::Client::open({
+        .url = server,
+        .timeout_ms = 1'000 * (tool.timeout_s + 5),
+        .ca_file = {},
+        .proxy = api::anchor_proxy(),
+    });
+}
+
 }  // namespace
 
 std::string_view name_of(AnchorStatus standing) {
@@ -390,12 +400,7 @@ void write(JsonWriter& out, const CheckedAnchor& checked) {
 
 ledger::EvmClient chain_node_of(const CliContext& tool, const TrustedChain& chain) {
     const api::SplitUrl url = api::split_url(chain.url);
-    const auto client = std::make_shared<Result<api::Client>>(api::Client::open({
-        .url = url.server,
-        .timeout_ms = 1'000 * (tool.timeout_s + 5),
-        .ca_file = {},
-        .proxy = api::anchor_proxy(),
-    }));
+    const auto client = std::make_shared<Result<api::Client>>(open_outsider(tool, url.server));
     const auto post = [client, url](const std::string& body) -> Result<ledger::EvmClient::Reply> {
         const api::ClientRequest request{
             "POST", url.target, {{"Content-Type", "application/json"}}, body
@@ -425,22 +430,21 @@ BlockFinality finality_of(
 NamedAnchor newest_of_witness(
     const CliContext& tool, const QueriedWitness& witness, const std::string& origin
 ) {
-    CliContext asked = tool;
-    const std::size_t path =
-        std::min(witness.url.find('/', witness.url.find("://") + 3), witness.url.size());
-    asked.node = witness.url.substr(0, path);
-    asked.token_file.clear();
-    std::string folder = witness.url.substr(path);
-    while (folder.ends_with('/')) {
-        folder.pop_back();
+    api::SplitUrl url = api::split_url(witness.url);
+    while (url.target.ends_with('/')) {
+        url.target.pop_back();
     }
-    Remote remote(asked);
-    const auto note =
-        remote.try_text(fmt::format("{}/{}/checkpoint", folder, sha256(origin).hex()));
-    if (!note) {
-        fail(Exit::unavailable, "the witness {}: {}", witness.key.name, note.error().message);
+    const std::string target = fmt::format("{}/{}/checkpoint", url.target, sha256(origin).hex());
+    auto client = open_outsider(tool, url.server);
+    const auto reply =
+        client ? client->send({"GET", target, {}, {}}) : std::unexpected(client.error());
+    if (!reply || reply->status != 200) {
+        const std::string why =
+            reply ? fmt::format("HTTP status {}", reply->status) : reply.error().detail;
+        fail(Exit::unavailable, "the witness {} at {}: {}", witness.key.name, url.server, why);
     }
-    auto anchor = ledger::witness_anchor(*note, cosignatures_by(witness.key, *note), witness.key);
+    const std::string& note = reply->body;
+    auto anchor = ledger::witness_anchor(note, cosignatures_by(witness.key, note), witness.key);
     if (!anchor) {
         fail(
             Exit::unavailable,
