@@ -461,7 +461,7 @@ describe('wallet app', () => {
     assert.deepEqual([data.map(({ grams }) => grams), pruned_until], [[280], (await city.get('/v1/ledger')).history.time]);
     const { csv, notes } = await me.service.download('en');
     assert.deepEqual(gramsIn(csv), [280, 560]);
-    assert.match(notes.map(({ en }) => en).join(' '), /past the retention period.* 560 g of your total have no records/);
+    assert.match(notes.map(({ en }) => en).join(' '), /past the retention period.* 560 g of your total have no records.*Links that ended over 30 days ago/);
     assert.deepEqual(await (await citizen()).app.rides(), { data: [], next: null });
     await unseen.app.erase();
     await wallet.runJobs();

@@ -151,7 +151,7 @@ async function readGateway(context: Context) {
 
 async function notesOf(
   { memberName, dayOf }: Context,
-  gaps: { prunedUntil: number; unlisted: number; links: Link[]; providers: string[] },
+  gaps: { prunedUntil: number; unlisted: number; links?: Link[]; providers: string[] },
   reads: Omit<Reads, 'next'>,
 ): Promise<Bilingual[]> {
   const namesOf = async (members: string[]): Promise<Bilingual | null> => {
@@ -159,7 +159,8 @@ async function notesOf(
     const [zh, en] = [names.map((name) => name.zh), names.map((name) => name.en)];
     return names.length ? { zh: zh.join('、'), en: en.join(', ') } : null;
   };
-  const holders = await namesOf([...gaps.links.map(({ provider }) => provider), ...gaps.providers]);
+  const linked = (gaps.links || []).map(({ provider }) => provider);
+  const holders = await namesOf([...linked, ...gaps.providers]);
   const nodes = await namesOf(reads.missing);
   const [horizon, grams] = [dayOf(gaps.prunedUntil), number(gaps.unlisted)];
   const notes = [
@@ -174,6 +175,10 @@ async function notesOf(
     holders && {
       zh: `完整卡号、表号和进出站等原始记录由${holders.zh}保存，不在文件中，请向其索取。`,
       en: `Full card and meter numbers, and source records such as stations, are not in the files. Ask their providers: ${holders.en}.`,
+    },
+    gaps.links && {
+      zh: '解绑超过 30 天的绑定及其授权记录不在文件中，如需查阅请联系客服。',
+      en: 'Links that ended over 30 days ago, and their consents, are not in the files. Ask customer service.',
     },
     nodes && {
       zh: `${nodes.zh}的节点另有查看记录，不在文件中。`,
@@ -214,7 +219,7 @@ async function download(context: Context, language: keyof Bilingual): Promise<Do
   const issued = [...earned.months, earned.pruned].map((each) => Number(each?.grams || 0));
   const totalGrams = keptGrams + sum(issued);
   const unlisted = totalGrams - sum(rides.map(({ grams }) => grams));
-  const [{ prunedUntil }, links] = [history, operator?.links || []];
+  const [{ prunedUntil }, links] = [history, operator?.links];
   const providers = rides.map(({ provider }) => provider);
   const notes = await notesOf(context, { prunedUntil, unlisted, links, providers }, reads);
   const file = {
