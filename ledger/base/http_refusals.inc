@@ -180,11 +180,11 @@ TANJI_CODE(key_exists, 409, leaf, "密钥已被使用", "The key is already regi
 TANJI_CODE(key_not_proven, 422, leaf, "密钥未证明持有", "A listed key did not sign",
            "Every key that is listed signs the same envelope.")
 TANJI_CODE(key_limit, 422, leaf, "密钥过多", "The account has too many keys",
-           "At most three keys an account.")
+           "An account has at most three keys, and a member 16.")
 TANJI_CODE(account_closed, 409, leaf, "账户已关闭", "The account is closed",
            "Its id and keys are used up. Open another account.")
 TANJI_CODE(account_frozen, 409, leaf, "账户已冻结", "The account is frozen",
-           "The detail says until when. Its custodian can thaw it.")
+           "The detail says until when. Its custodian can thaw it, or lift its suspension.")
 TANJI_CODE(change_open, 409, leaf, "密钥变更进行中", "A change of keys is under way",
            "Wait until it takes effect, or stop it with `account.object`.")
 TANJI_CODE(change_unknown, 404, leaf, "没有此类密钥变更", "There is no such change of keys",
@@ -227,7 +227,7 @@ TANJI_CODE(key_invalid, 422, leaf, "密钥用途无效", "The key cannot have th
 TANJI_CODE(scheme_invalid, 422, leaf, "机制条款无效", "The terms of the scheme are invalid",
            "What a scheme issues cannot change.")
 TANJI_CODE(version_withdrawn, 409, leaf, "该版本已撤回", "This version was withdrawn before",
-           "A methodology can be withdrawn once.")
+           "A second withdrawal must name an earlier time.")
 TANJI_CODE(event_key_exists, 409, leaf, "该年度已有密钥", "The year already has an event key",
            "To replace it, say from when on.")
 
@@ -298,7 +298,8 @@ TANJI_CODE(attestation_too_early, 409, leaf, "尚在公示期", "It is too early
 TANJI_CODE(revocation_too_late, 409, leaf, "超过更正期限", "It is too late to revoke the batch",
            "The scheme’s `correction_days` have passed.")
 TANJI_CODE(verifier_not_independent, 403, leaf, "核查机构不独立", "The verifier is not independent",
-           "A verifier may not attest a batch of its own member.")
+           "A verifier may not attest a batch that its own member or an affiliate provides or "
+           "sponsors.")
 TANJI_CODE(index_invalid, 422, leaf, "序号无效", "A record index is out of range or not counted",
            "An index is out of range, the record no longer counts, or no record would be left.")
 TANJI_CODE(sample_incomplete, 422, leaf, "抽样不足", "Too few records were sampled",
@@ -307,8 +308,8 @@ TANJI_CODE(review_required, 422, leaf, "需要人工核查", "The scheme require
            "Attest with the method `sample` or `all`, or ask the governors to allow `program` with "
            "`scheme.review`.")
 TANJI_CODE(draw_key_missing, 409, leaf, "缺少抽样密钥", "The verifier has no draw key for this batch",
-           "Add one with `tanji key draw`. It counts for batches that come later. This batch can "
-           "only be rejected, or accepted by another verifier.")
+           "Add one with `tanji key draw`. It counts for batches that come later. This batch "
+           "needs a method without a sample, or another verifier.")
 TANJI_CODE(draw_not_proven, 422, leaf, "抽样未经证明", "The draw of the sample is not proven",
            "Sign the verdict with `tanji attest` or on the verifier’s desk, which make the proof.")
 TANJI_CODE(too_many_wrong, 409, leaf, "错误记录过多", "Too many drawn records are wrong",
@@ -384,7 +385,7 @@ TANJI_CODE(refund_limit_reached, 409, leaf, "超出收银端当日退款限额",
 TANJI_CODE(custodian_limit_reached, 409, leaf, "超出托管成员当日限额",
            "The custodian has reached its limit for the day",
            "The detail says when it is free again. Until then a registrar has to sign, too. There is "
-           "no limit once the holder has a key of their own for some days.")
+           "no limit once the holder has a key of their own that is old enough, or vouched for.")
 TANJI_CODE(pickup_missing, 403, leaf, "缺少取货码", "The pickup code is missing",
            "Scan the pickup code that the customer shows. A wallet has to reserve with a "
            "commitment to its pickup secret.")

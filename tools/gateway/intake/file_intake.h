@@ -1,7 +1,7 @@
 // Stores the rows of one file as facts of one delivery. For a large file, a Bloom filter of fixed
 // size discards most unlinked cards before their rows are parsed. The others are collected, up to a
 // bound, and written in the order of accounts, a page in each transaction. The first row with a
-// number counts, and no row of the same file cancels it.
+// number counts, and only with `strict` can a row of the same file cancel it.
 
 #pragma once
 
