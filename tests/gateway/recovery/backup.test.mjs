@@ -170,6 +170,24 @@ test("the timer's copy restores the logins, Today and doctor show the recovery, 
   assert.deepEqual(filesIn('timer'), [copy, ...later.slice(1)]);
 });
 
+test('a backup right after a restore does not displace the newer copy of the lost period', async () => {
+  const older = await backUpTo('displaced');
+  await advance(2000);
+  const newer = await backUpTo('displaced');
+  await advance(2000);
+  await wallet.load(`${folder}/displaced/${older}`);
+  assert.match(await wallet.tool(`backup --to ${folder}/displaced`), /the folder has a newer copy/);
+  assert.deepEqual(filesIn('displaced'), [older, newer]);
+  await wallet.start();
+  await wallet.finish();
+  const later = [];
+  while (later.length < 3) {
+    await advance(2000);
+    later.push(await backUpTo('displaced'));
+  }
+  assert.deepEqual(filesIn('displaced'), [newer, ...later.slice(1)]);
+});
+
 test('slow backups are paced, unless a person asks for one, and the gap is shown', async () => {
   const takes = (seconds) => wallet.sql(`UPDATE marks SET value = '${seconds}' WHERE name = 'backup.seconds'`);
   const after = async (time, words) => (await advance(time), backUpTo(words));

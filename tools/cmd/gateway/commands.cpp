@@ -486,7 +486,14 @@ void register_backup(tools::Group& top, const std::vector<Part>& parts) {
             tool.log_info(tr("no backup is due: {}", pace->advice));
         } else if (file.empty()) {
             need_real_gateway(gateway);
-            tool.print(back_up_to_folder(gateway, folder));
+            if (const auto copy = back_up_to_folder(gateway, folder)) {
+                tool.print(*copy);
+            } else {
+                tool.log_info(
+                    tr("no backup is due: the gateway has not run since its restore, and the "
+                       "folder has a newer copy")
+                );
+            }
         } else {
             back_up_to_file(gateway, file);
             tool.print(file);

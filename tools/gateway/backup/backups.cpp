@@ -101,6 +101,13 @@ void delete_old_copies(Gateway& gateway, const std::filesystem::path& newest) {
     }
 }
 
+// True only between a restore and the gateway's next start.
+bool is_older_than_newest_copy(Gateway& gateway, const std::filesystem::path& folder) {
+    const auto copied = restored_copy_mark.read(gateway.db());
+    const auto copies = copies_in(folder, ".@(sql|sqlite)");
+    return copied && !copies.empty() && copies.front() > copy_name(*copied + 1);
+}
+
 void need_room_for_copy(Gateway& gateway, const std::filesystem::path& folder) {
     const bool is_shared = tools::are_on_one_disk(folder, gateway.folder()) ||
                            shares_disk(gateway.db(), folder, gateway.folder());
@@ -163,8 +170,14 @@ void back_up_to_file(Gateway& gateway, const std::string& file) {
     mark_backup(gateway, place_mark, time);
 }
 
-std::string back_up_to_folder(Gateway& gateway, const std::filesystem::path& folder) {
+std::optional<std::string> back_up_to_folder(
+    Gateway& gateway, const std::filesystem::path& folder
+) {
+    refuse_moved_database(gateway.db());
     tools::make_folder(folder);
+    if (is_older_than_newest_copy(gateway, folder)) {
+        return std::nullopt;
+    }
     std::string file;
     gateway.db().exclusively("backup", true, [&] {
         for (const std::string& interrupted : copies_in(folder, ".*.part*")) {

@@ -16,8 +16,9 @@ void back_up_to_file(Gateway& gateway, const std::string& file);
 // Names the copy by its time, and returns its path. After a success it deletes the folder's older
 // copies, except the previous one, the last of each of the past seven days, and for 28 days the
 // last before a restore. It deletes none if the clock is over a day from the time that the gateway
-// last stored.
-std::string back_up_to_folder(Gateway& gateway, const std::filesystem::path& folder);
+// last stored. It does nothing if the database is a restored copy on which no gateway has run, and
+// the folder has a newer one, which the old data would displace.
+std::optional<std::string> back_up_to_folder(Gateway& gateway, const std::filesystem::path& folder);
 
 // Scheduled copies take at most a twentieth of the time, as long as one completes every day.
 struct BackupPace {
