@@ -440,8 +440,9 @@ NamedAnchor newest_of_witness(
         client ? client->send({"GET", target, {}, {}}) : std::unexpected(client.error());
     if (!reply || reply->status != 200) {
         const std::string why =
-            reply ? fmt::format("HTTP status {}", reply->status) : reply.error().detail;
-        fail(Exit::unavailable, "the witness {} at {}: {}", witness.key.name, url.server, why);
+            reply ? fmt::format("{} answered with HTTP status {}", url.server, reply->status)
+                  : reply.error().detail;
+        fail(Exit::unavailable, "the witness {}: {}", witness.key.name, why);
     }
     const std::string& note = reply->body;
     auto anchor = ledger::witness_anchor(note, cosignatures_by(witness.key, note), witness.key);
