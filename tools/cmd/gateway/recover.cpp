@@ -175,8 +175,8 @@ void print_recovery(
     const RecoveryReport& report = status.report;
     if (status.of_database && report.found.empty()) {
         tool.print(
-            tr("The ledger shows no rides, grants, verdicts or coupon sales that this gateway sent "
-               "in that period.")
+            tr("The ledger shows no rides, grants, verdicts or coupon sales of that period that "
+               "this gateway's database lacks.")
         );
     }
     section(

@@ -101,7 +101,7 @@ void delete_old_copies(Gateway& gateway, const std::filesystem::path& newest) {
     }
 }
 
-// True only between a restore and the gateway's next start.
+// True only between a restore and the opening of its loss review.
 bool is_older_than_newest_copy(Gateway& gateway, const std::filesystem::path& folder) {
     const auto copied = restored_copy_mark.read(gateway.db());
     const auto copies = copies_in(folder, ".@(sql|sqlite)");

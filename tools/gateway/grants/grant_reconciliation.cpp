@@ -353,7 +353,7 @@ void report_restored_grants(Gateway& gateway, RecoveryReport& report) {
     const GrantTotal held = recovery_hold(gateway) ? restored_grants(gateway.db()) : GrantTotal();
     if (held.count > 0) {
         report.waiting.push_back(
-            tr("{} grants with {} points, which were still unpaid when the backup was made",
+            tr("{} grants with {} points, unpaid since the backup or the lost period",
                held.count,
                held.points)
         );
