@@ -278,7 +278,7 @@ describe('money after a restore', () => {
 });
 
 describe('money after a successor', () => {
-  let revoked, unattested, repeated, welcomed, complainer, newcomer, rider, rejected, lostRider, customer;
+  let revoked, unattested, repeated, welcomed, complainer, newcomer, rider, rejected, lostRider, customer, overpaid;
   let grants, coffee, coupons, sample;
   const trade = async () => [
     ok(await cafe.call('/v1/redemptions/confirm', { code: coffee.code }, 'lost-sale')),
@@ -286,7 +286,7 @@ describe('money after a successor', () => {
   ];
 
   before(async () => {
-    [revoked, unattested, repeated, welcomed, complainer, rider, rejected, lostRider, customer] = await people(9);
+    [revoked, unattested, repeated, welcomed, complainer, rider, rejected, lostRider, customer, overpaid] = await people(10);
     const clerk = await hire(wallet, 'clerk');
     grants = {
       byStaff: grant(revoked, fresh(), 1),
@@ -294,7 +294,10 @@ describe('money after a successor', () => {
       withItsBatch: grant(revoked, fresh(), 4),
       beforeItsVerdict: grant(revoked, fresh(), 8),
       lost: grant(repeated, fresh(), 50),
+      ofOperator: grant(overpaid, fresh(), 64),
     };
+    await pay(grants.ofOperator);
+    const operatorsBatch = (await batches('city')).at(-1).id;
     await shopPays(grants.byStaff);
     await shopPays(grants.byRequest, grant(customer, fresh(), 1000));
     await publishCoupons('rewound');
@@ -323,6 +326,9 @@ describe('money after a successor', () => {
     await shopPays(grants.withItsBatch);
     await pay(grants.lost, grants.ofNewcomer, welcome(welcomed, 60));
     await revokeByStaff(grants.byStaff);
+    await takeBack(grants.ofOperator);
+    await tanji(`revoke ${operatorsBatch} --reason other --key city/member/city.key`);
+    await pay();
     for (const each of [grants.byRequest, grants.withItsBatch, grants.beforeItsVerdict]) await shopTakesBack(each);
     await shopPays();
     await succeed(certco, wallet, cafe);
@@ -357,6 +363,16 @@ describe('money after a successor', () => {
     ok(await newcomer.open());
     await pay(grants.lost, grants.ofNewcomer);
     assert.deepEqual(await pointsOf(revoked, repeated, newcomer, complainer), [0, 50, 60, 70]);
+  });
+
+  test('`recover` lists a lost revocation that only staff may sign, until they have repeated it', async () => {
+    const missing = /the revocation of 64 granted points/;
+    const steps = await wallet.tool('recover');
+    assert.match(steps, missing);
+    assert.equal(await overpaid.points(), 64);
+    await tanji(`${steps.match(/tanji (revoke .*) --key FILE/)[1]} --key city/member/city.key`);
+    assert.equal(await overpaid.points(), 0);
+    assert.doesNotMatch(await wallet.tool('recover'), missing);
   });
 
   test('the program repeats its own lost verdicts, and leaves those of people to them', async () => {

@@ -23,7 +23,6 @@ namespace {
 
 constexpr TimeS runs_between_comparisons = 5;  // a 0.4.0 node reads all batches for each
 constexpr std::size_t probed_grants_max = 100;
-constexpr std::ptrdiff_t alarm_ranges_max = 100;  // the command must fit into a chat message
 
 const Mark<TimeS> grant_run_mark{"grants.run"};
 const Mark<TimeS> grant_list_mark{"grants.list"};
@@ -129,22 +128,11 @@ void GrantRun::revoke(const std::string& id) {
     if (!settle_grant_batch(gateway_, id)) {
         return;
     }
-    std::vector<std::uint32_t> records;
-    for (const Row& grant : db_.all(
-             "SELECT n FROM grants WHERE batch = $1 AND revokes = 1 AND state = 'issued'", {id}
-         )) {
-        records.push_back(static_cast<std::uint32_t>(grant.integer("n")));
-    }
     const bool may_sign = node_.may_sign("activity.revoke");
-    const auto most = may_sign ? static_cast<std::ptrdiff_t>(ranges_max) : alarm_ranges_max;
-    for (tools::IndexRanges left = tools::ranges_of(records); !left.empty();) {
-        const auto rest = left.begin() + std::min(std::ssize(left), most);
-        const client::ActivityRevoke revocation{
-            .batch = id, .records = tools::IndexRanges(left.begin(), rest), .reason = "other"
-        };
-        left.erase(left.begin(), rest);
+    for (const tools::IndexRanges& records : pending_revocations(gateway_, id)) {
+        const client::ActivityRevoke revocation{.batch = id, .records = records, .reason = "other"};
         if (!may_sign) {
-            ask_staff_to_revoke(id, *revocation.records);
+            ask_staff_to_revoke(id, records);
         } else if (const Answer answer = execute(revocation.draft()); !answer.ok()) {
             alarm_refusal(answer);
             if (answer.code() == "revocation_too_late") {
@@ -157,24 +145,16 @@ void GrantRun::revoke(const std::string& id) {
 }
 
 void GrantRun::ask_staff_to_revoke(const std::string& id, const tools::IndexRanges& records) {
-    std::string list;
-    for (const auto& [first, last] : records) {
-        list += fmt::format("{}{}-{}", list.empty() ? "" : ",", first, last);
-    }
-    Message text =
-        tr("the gateway's key may not revoke grants, so staff of {} must run: tanji revoke {} "
-           "--records {} --reason other --key FILE",
-           node_.member(),
-           id,
-           list);
     if (db_.one(
             "SELECT id FROM grant_batches WHERE id = $1 AND revocable_until <= $2", {id, now()}
         )) {
         abandon_grant_revocations(db_, id);
-        text = tr("grants of batch {} stay paid, because nobody revoked them in time", id);
+        const Message text =
+            tr("grants of batch {} stay paid, because nobody revoked them in time", id);
         gateway_.alarm("grants_need_person", past_event(id), text);
         return;
     }
+    const Message text = revocation_request(gateway_, id, records);
     gateway_.alarm("grants_need_person", text.english, text);
 }
 

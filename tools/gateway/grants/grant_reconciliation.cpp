@@ -374,6 +374,33 @@ void report_restored_grants(Gateway& gateway, RecoveryReport& report) {
     }
 }
 
+// An alarm asks for the same, but not again on the day on which staff have already followed it.
+void report_pending_revocations(Gateway& gateway, RecoveryReport& report) {
+    if (!recovery_open_since(gateway) || gateway.node().may_sign("activity.revoke")) {
+        return;
+    }
+    for (const Row& batch :
+         gateway.db().all("SELECT batch, CAST(SUM(points) AS BIGINT) AS points FROM grants"
+                          " WHERE revokes = 1 AND state = 'issued' GROUP BY batch ORDER BY batch"
+         )) {
+        const std::string& id = batch.text("batch");
+        report.lost["revocations"].push_back(
+            tr("the revocation of {} granted points of batch {}, which can be spent until your "
+               "staff revoke them",
+               batch.integer("points"),
+               id)
+        );
+        for (const tools::IndexRanges& records : pending_revocations(gateway, id)) {
+            report.to_decide.push_back(revocation_request(gateway, id, records));
+        }
+    }
+}
+
+void report_grants(Gateway& gateway, RecoveryReport& report) {
+    report_restored_grants(gateway, report);
+    report_pending_revocations(gateway, report);
+}
+
 void delete_old_grants(Gateway& gateway) {
     constexpr Day welcome_days = 366;
     Database& db = gateway.db();
@@ -443,6 +470,42 @@ std::optional<BatchState> settle_grant_batch(Gateway& gateway, const std::string
     return state;
 }
 
+std::vector<tools::IndexRanges> pending_revocations(Gateway& gateway, const std::string& id) {
+    constexpr std::size_t alarm_ranges_max = 100;  // the command must fit into a chat message
+    std::vector<std::uint32_t> records;
+    for (const Row& grant : gateway.db().all(
+             "SELECT n FROM grants WHERE batch = $1 AND revokes = 1 AND state = 'issued'", {id}
+         )) {
+        records.push_back(static_cast<std::uint32_t>(grant.integer("n")));
+    }
+    const bool may_sign = gateway.node().may_sign("activity.revoke");
+    std::vector<tools::IndexRanges> commands;
+    for (const auto& range : tools::ranges_of(records)) {
+        if (commands.empty() ||
+            commands.back().size() == (may_sign ? ranges_max : alarm_ranges_max)) {
+            commands.emplace_back();
+        }
+        commands.back().push_back(range);
+    }
+    return commands;
+}
+
+Message revocation_request(
+    Gateway& gateway, const std::string& id, const tools::IndexRanges& records
+) {
+    std::string list;
+    for (const auto& [first, last] : records) {
+        list += fmt::format("{}{}-{}", list.empty() ? "" : ",", first, last);
+    }
+    return tr(
+        "the gateway's key may not revoke grants, so staff of {} must run: tanji revoke {} "
+        "--records {} --reason other --key FILE",
+        gateway.node().member(),
+        id,
+        list
+    );
+}
+
 void compare_recent_grants(Gateway& gateway, TimeS interval_s) {
     if (has_elapsed(gateway, grant_comparison_mark, interval_s)) {
         GrantComparison(gateway, std::nullopt).compare_recent();
@@ -455,7 +518,7 @@ void add_grant_reconciliation(Gateway& gateway) {
         .name = "grants",
         .on_restore = [&gateway](const LostPeriod&) { mark_restored_grants(gateway.db()); },
         .reconcile = [&gateway](const auto& cut) { GrantComparison(gateway, cut).compare_all(); },
-        .report = std::bind_front(report_restored_grants, std::ref(gateway)),
+        .report = std::bind_front(report_grants, std::ref(gateway)),
     };
     add_recovery_steps(gateway, steps);
     gateway.daily("grants_reconciliation", [&gateway] { reconcile(gateway, "grants"); });

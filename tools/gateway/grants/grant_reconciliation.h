@@ -10,6 +10,7 @@
 
 #include "tools/gateway/core/batch_state.h"
 #include "tools/gateway/core/gateway.h"
+#include "tools/lib/verify/sampling.h"
 
 namespace tanji::gateway {
 
@@ -19,6 +20,15 @@ std::optional<BatchState> settle_grant_batch(Gateway& gateway, const std::string
 
 // Compares the batches since the last comparison, if that is at least `interval_s` old.
 void compare_recent_grants(Gateway& gateway, TimeS interval_s);
+
+// The batch's paid grants that are to be revoked, with one element for each command. It may be
+// called outside a job.
+std::vector<tools::IndexRanges> pending_revocations(Gateway& gateway, const std::string& id);
+
+// Asks staff to sign one of these commands, which the gateway's key may not.
+Message revocation_request(
+    Gateway& gateway, const std::string& id, const tools::IndexRanges& records
+);
 
 // Registers the recovery steps, and the daily reconciliation and retention. REQUIRES: the part is
 // being added.
