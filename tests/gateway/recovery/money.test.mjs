@@ -367,8 +367,9 @@ describe('money after a successor', () => {
 
   test('`recover` lists a lost revocation that only staff may sign, until they have repeated it', async () => {
     const missing = /the revocation of 64 granted points/;
+    assert.match(await wallet.tool('recover'), missing);
+    await wallet.finish();
     const steps = await wallet.tool('recover');
-    assert.match(steps, missing);
     assert.equal(await overpaid.points(), 64);
     await tanji(`${steps.match(/tanji (revoke .*) --key FILE/)[1]} --key city/member/city.key`);
     assert.equal(await overpaid.points(), 0);

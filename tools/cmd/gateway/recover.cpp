@@ -95,6 +95,9 @@ std::vector<ManualStep> manual_steps(
     if (is_open && is_finishing) {
         return steps;
     }
+    if (is_open && steps.empty()) {
+        steps.push_back({tr("Leave the gateway running. It has nothing for you to repeat.")});
+    }
     if (is_open) {
         steps.push_back({tr(
             "Finish the recovery when you have done everything above. This command shows how many "
@@ -185,6 +188,9 @@ void print_recovery(
         report.found
     );
     section(tr("What is missing:"), report.lost);
+    if (!report.lost.empty() && (status.of_database || status.of_ledger)) {
+        tool.print(Message("   ") + tr("What you have repeated can stay listed until you finish."));
+    }
     section(
         tr("What the gateway holds back until you have done the steps below:"),
         {{"", report.waiting}}

@@ -374,9 +374,9 @@ void report_restored_grants(Gateway& gateway, RecoveryReport& report) {
     }
 }
 
-// An alarm asks for the same, but not again on the day on which staff have already followed it.
+// Also after the recovery is finished, because the chat repeats no alarm on the same day.
 void report_pending_revocations(Gateway& gateway, RecoveryReport& report) {
-    if (!recovery_open_since(gateway) || gateway.node().may_sign("activity.revoke")) {
+    if (gateway.node().may_sign("activity.revoke")) {
         return;
     }
     for (const Row& batch :
