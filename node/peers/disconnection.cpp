@@ -108,7 +108,9 @@ Disconnection diagnose_disconnection(
     }
     if (peer.hangs()) {
         return {
-            Cause::hangs, "accepts connections, but its program hangs: ask its member to restart it"
+            Cause::hangs,
+            "accepts connections, but its program hangs: ask its member to restart it. If other "
+            "nodes reach it, check this node's network instead"
         };
     }
     if (peer.inbound_control && peer.control.connected) {

@@ -2134,7 +2134,7 @@ ${a}`),!1),_k(),Dk(i),$s("verifier",{})),e==="official"&&(jk(s),location.hash||y
     <${cb} next=${a} />
   <//>`}function yR({trust:e,next:t}){let n=dc("asking");return d`<${xt} look="wait" word=${r("请稍候","WAIT")}>
     <p>
-      ${n?r("网络异常，请暂勿交付，恢复后将自动重试。请检查网络或改用手机热点。","No connection. Keep the goods while the till retries. Check the network, or use a phone’s hotspot."):r("正在查询","Looking up the order")}
+      ${n?r("网络异常，请暂勿交付，恢复后将自动重试。请检查网络或改用手机热点。如果其他网页能打开，请改用另一家可信成员的网址打开收银台。","No connection. Keep the goods while the till retries. Check the network, or use a phone’s hotspot. If other sites load, open the till at another member that you trust."):r("正在查询","Looking up the order")}
     </p>
     ${n&&e&&d`<${Qy} take=${e} />`}
     <${cb} next=${t} />

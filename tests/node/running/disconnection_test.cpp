@@ -67,7 +67,9 @@ TEST(DiagnoseDisconnection, ANodeThatLeavesQuestionsUnansweredIsAwayAndThenHangs
     const Disconnection hung = diagnose_disconnection(metro, std::string(ev), frozen, {});
     EXPECT_EQ(hung.cause, Cause::hangs);
     EXPECT_EQ(
-        hung.message, "accepts connections, but its program hangs: ask its member to restart it"
+        hung.message,
+        "accepts connections, but its program hangs: ask its member to restart it. If other nodes "
+        "reach it, check this node's network instead"
     );
     frozen.control.connected = false;  // its buffers are full
     EXPECT_EQ(diagnose_disconnection(metro, std::string(ev), frozen, {}).cause, Cause::hangs);

@@ -113,8 +113,8 @@ function Asking({
     <p>
       ${isLate
         ? say(
-            '网络异常，请暂勿交付，恢复后将自动重试。请检查网络或改用手机热点。',
-            'No connection. Keep the goods while the till retries. Check the network, or use a phone’s hotspot.',
+            '网络异常，请暂勿交付，恢复后将自动重试。请检查网络或改用手机热点。如果其他网页能打开，请改用另一家可信成员的网址打开收银台。',
+            'No connection. Keep the goods while the till retries. Check the network, or use a phone’s hotspot. If other sites load, open the till at another member that you trust.',
           )
         : say('正在查询', 'Looking up the order')}
     </p>

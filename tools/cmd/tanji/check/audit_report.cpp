@@ -502,6 +502,12 @@ void print_audit(const CliContext& tool, const Audited& audited) {
              with_separators(totals.reversed)}
         );
     }
+    if (rows.size() > 1 && has_figures(replay) && !tool.quiet) {
+        tool.print(
+            tr("Public figures in grams. For privacy, they can be up to a tonne from the exact "
+               "ones:")
+        );
+    }
     if (rows.size() > 1) {
         tool.out << to_table(rows);
     }

@@ -370,7 +370,9 @@ GoodsAgreement compare_goods(
     if (!stalled.empty() && std::ranges::any_of(pinned_ledgers(), requires_confirmation)) {
         CliError unconfirmed = make_error(
             Exit::unavailable,
-            tr("{} cannot confirm the goods now. Hand over nothing, and try again", stalled)
+            tr("{} cannot confirm the goods now. Hand over nothing, and try again. Two working "
+               "nodes must agree, so list a third member's node in --node",
+               stalled)
         );
         unconfirmed.reason = goods_unconfirmed;
         throw std::move(unconfirmed);
