@@ -92,11 +92,14 @@ std::vector<ManualStep> manual_steps(
             {tr("Go through these points with your staff. Skip those that do not apply."), lines}
         );
     }
+    if (is_open && steps.empty()) {
+        steps.push_back(
+            {tr("Leave the gateway running, and act on its alarms, also after you finish. At a "
+                "provider, links_resumed asks you to deliver rides again.")}
+        );
+    }
     if (is_open && is_finishing) {
         return steps;
-    }
-    if (is_open && steps.empty()) {
-        steps.push_back({tr("Leave the gateway running. It has nothing for you to repeat.")});
     }
     if (is_open) {
         steps.push_back({tr(
