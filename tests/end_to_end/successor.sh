@@ -124,6 +124,8 @@ tanji trust update >/dev/null 2>&1 || fail "the successor does not follow from t
 proves_refusal wallet/wallet.key
 tanji trust list | grep -q "$(ledger_of two.json)" || fail "the successor is not pinned"
 tanji verify kept.json second.json >/dev/null 2>&1 || fail "an old receipt does not stay good"
+tanji receipt "$(jq .leaf_index kept.json)" --save again.json >/dev/null
+tanji verify again.json >/dev/null 2>&1 || fail "the successor's receipt for an old entry does not verify"
 ends_with 9 "proven then, but lost" tanji verify lost.json
 # Somebody who knows nothing but the successor can verify all of it.
 tanji verify --policy two.json kept.json second.json >/dev/null 2>&1 || fail "the successor's file is not enough"

@@ -43,17 +43,20 @@ void check_members(const std::string& file, const JsonValue& receipt) {
     if (receipt.object() == nullptr) {
         fail(Exit::unproven, "{}: the file is not a JSON object", file);
     }
-    const bool has_parts = receipt.find("parts") != nullptr;
+    const auto unknown = std::ranges::find_if(*receipt.object(), [](const JsonMember& member) {
+        return std::ranges::count(ours, member.name) == 0;
+    });
+    const bool has_unknown = unknown != receipt.object()->end();
     for (const std::string_view member : ours) {
-        const bool may_be_missing = member == "parts" || member == "anchors";
+        // A successor omits `ledger` for its predecessors' leaves.
+        const bool may_be_missing =
+            member == "parts" || member == "anchors" || (member == "ledger" && !has_unknown);
         if (!may_be_missing && receipt.find(member) == nullptr) {
             fail(Exit::unproven, "{}: the field \"{}\" is missing", file, member);
         }
     }
-    for (const JsonMember& member : *receipt.object()) {
-        if (!has_parts && std::ranges::count(ours, member.name) == 0) {
-            fail(Exit::unproven, "{}: there is no field \"{}\"", file, member.name);
-        }
+    if (has_unknown && receipt.find("parts") == nullptr) {
+        fail(Exit::unproven, "{}: there is no field \"{}\"", file, unknown->name);
     }
 }
 
