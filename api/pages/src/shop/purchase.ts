@@ -113,8 +113,8 @@ function Asking({
     <p>
       ${isLate
         ? say(
-            '网络异常，请暂勿交付，恢复后将自动重试。请检查网络或改用手机热点。如果其他网页能打开，请改用另一家可信成员的网址打开收银台。',
-            'No connection. Keep the goods while the till retries. Check the network, or use a phone’s hotspot. If other sites load, open the till at another member that you trust.',
+            '网络异常，请暂勿交付，恢复后将自动重试。请检查网络或改用手机热点。如果其他网页能打开，请改用备用收银台（另一家成员的网址）。',
+            'No connection. Keep the goods while the till retries. Check the network, or use a phone’s hotspot. If other sites load, use a spare till on another member’s site.',
           )
         : say('正在查询', 'Looking up the order')}
     </p>
@@ -160,6 +160,13 @@ export function Purchase(scanned: Scanned): View {
   if (check && !isSilent) return html`<${Stop} why=${checkReason(check)} next=${next} />`;
   if (!problem || isSilent)
     return html`<${Asking} trust=${mayTrust ? trust : null} next=${next} />`;
+  if (problem.code === 'no_leader') {
+    const why = say(
+      '此节点暂时无法服务。请稍后重试，或改用备用收银台（另一家成员的网址）。',
+      'This node cannot serve now. Try again later, or use a spare till on another member’s site.',
+    );
+    return html`<${Stop} why=${why} next=${next} />`;
+  }
   const isUnknown = problem.status === 404 || problem.status === 403;
   const why = isUnknown ? say('本店查无此订单', 'Order not found at this shop') : problem.detail;
   return html`<${Stop} why=${why} next=${next} />`;

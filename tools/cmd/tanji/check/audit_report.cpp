@@ -468,7 +468,7 @@ void print_audit(const CliContext& tool, const Audited& audited) {
     if (audited.lacks_originals) {
         const Message doubt =
             tr("The node refused the originals of withheld entries. If this token is a registrar's "
-               "or verifier's, audit another member's node.");
+               "or verifier's, audit another member's node. With other tokens, this is normal.");
         tool.out << "  ? " << doubt.in(tool.language) << '\n';
     }
     if (audited.debts != nullptr) {
