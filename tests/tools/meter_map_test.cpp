@@ -71,6 +71,20 @@ TEST_F(MeterMapTest, ADayWithAGapIsRejectedAndACopyCountsOnce) {
     EXPECT_EQ(std::get<RejectedRow>(read[3]).reason, "day_incomplete");
 }
 
+TEST_F(MeterMapTest, EachDayHasTheKeysOfItsOwnRows) {
+    methodology.keys = {{.name = "claimed", .values = {"none", "certificate"}, .meaning = ""}};
+    std::string map = meter + "[keys.claimed]\ncolumn = \"claim\"\n";
+    map.replace(map.find("mean_before = \"2d\""), 18, "value = 9");
+    const auto read = rows(
+        map,
+        "meter,time,kwh,claim\n"
+        "M1,2026-06-01 00:00,1,none\nM1,2026-06-01 12:00,1,none\n"
+        "M1,2026-06-02 00:00,1,certificate\nM1,2026-06-02 12:00,1,certificate\n"
+    );
+    ASSERT_EQ(read.size(), 2U);
+    EXPECT_NE(record(read[0]).keys, record(read[1]).keys);
+}
+
 TEST_F(MeterMapTest, TheSumOfADayIsNoMeter) {
     for (const std::string sum : {"合计", "Sub total:", "TOTAL"}) {
         const auto read = rows(meter, "meter,time,kwh\n" + sum + ",2026-06-01 00:00,9\n");

@@ -249,7 +249,7 @@ public:
             add_up_registers(readings);
             add_days(readings);
         }
-        if (describes_meters() || ratio_column_) {
+        if (describes_meters() || ratio_column_ || !map_->keys.empty()) {
             reject_days_of_two_series();
         }
     }
@@ -379,11 +379,12 @@ private:
         meter.subject = account;
         columns_.names.describe(row, meter);
         const Amount ratio = ratio_in(row);
-        std::string name = fmt::format("{}\n{}\n{}", meter.event, meter.subject, ratio);
+        std::string name =
+            fmt::format("{}\n{}\n{} {}", meter.event, meter.subject, ratio, meter.keys);
         if (describes_meters()) {
             meter.inputs = columns_.amounts.read_without_ways(row, meter_day_s);
             meter.inputs[reading_input()] = 0;
-            name += fmt::format("\n{} {}", meter.inputs, meter.keys);
+            name += fmt::format("\n{}", meter.inputs);
         }
         const auto [known, is_new] =
             meter_numbers_.try_emplace(name, static_cast<std::uint32_t>(meters_.size()));
