@@ -18,7 +18,9 @@ export const nameOf = ({ name, number }: Till): string =>
 export function soldText(bought: Redemption, till: Till): string {
   const at = clock(bought.sold_at ?? bought.confirmed_at ?? 0);
   const isOwn = bought.sold_by === till.key;
-  const by = isOwn ? say('本机', 'this till') : bought.till ? tillText(bought.till) : '';
+  // An owner's key file can be open on several devices.
+  const own = till.number ? say('本机', 'this till') : say('本密钥', 'this key');
+  const by = isOwn ? own : bought.till ? tillText(bought.till) : '';
   const sold = by
     ? say(`已于 ${at} 核销（${by}）`, `Sold at ${at} by ${by}`)
     : say(`已于 ${at} 核销`, `Sold at ${at}`);
