@@ -12,6 +12,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     options.month = size % 2 == 0 ? "2025-05" : "";
     options.consecutive = size % 3 == 0;
     options.language = size % 5 == 0 ? "zh" : "en";
+    options.codes_max = 2'000;  // one short range can stand for a million codes
     const auto list = certificates_in(std::string(tanji::fuzz::bytes_of(data, size)), options);
     if (!list) {
         require(!list.error().english.empty());

@@ -630,7 +630,7 @@ private:
     }
 
     void check_room(Int128 count) const {
-        if (listed_ + count > certificates_max) {
+        if (listed_ + count > options_.codes_max) {
             stop("the list has more than 1,000,000 certificates: split it");
         }
     }

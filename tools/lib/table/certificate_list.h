@@ -24,10 +24,11 @@ struct CertificateOptions {
     std::string quantity_column;
     std::string month_column;
     std::string month;  // `2026-03`: for rows without a month; rows of other months are left out
-    std::vector<std::string> statuses;  // only rows with one of these count
-    bool consecutive = false;           // a code with a quantity is the first of a block
-    bool letters = false;               // codes may have capital letters, as from rules 4 on
-    std::string language = "en";        // of notes and refusals
+    std::vector<std::string> statuses;         // only rows with one of these count
+    bool consecutive = false;                  // a code with a quantity is the first of a block
+    bool letters = false;                      // codes may have capital letters, as from rules 4 on
+    std::string language = "en";               // of notes and refusals
+    std::size_t codes_max = certificates_max;  // only tests lower it
 };
 
 struct CertificateList {
