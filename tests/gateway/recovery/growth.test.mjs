@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import net from 'node:net';
 import { before, describe, test } from 'node:test';
 import { startPostgres } from '../databases.mjs';
-import { lacks, launch, root } from '../machine.mjs';
+import { isPostgres, lacks, launch, root } from '../machine.mjs';
 import { Citizen, DAY, advance, alarms, folder, forgetAlarms, found, fresh, freshCard, gateways, hire, iso, jobs } from './world.mjs';
 import { metro, night, now, ok, person, port, read, report, request, ride, run, until, wallet } from './world.mjs';
 
@@ -65,7 +65,7 @@ test("the guide pays an old scheme's balances once, in parts, across a crash and
   await assert.rejects(pay({ ...rows[1], points: 1 }), /conflict/);
 });
 
-describe('the move to PostgreSQL', { skip: lacks('postgresql') }, () => {
+describe('the move to PostgreSQL', { skip: isPostgres || lacks('postgresql') }, () => {
   let bin, server;
   const backups = {};
   const psql = async (url, input) => (await run(`${bin}/psql`, ['-XAtq', '-v', 'ON_ERROR_STOP=1', url], { input })).trim();
