@@ -10,6 +10,7 @@
 #include "ledger/log/sample.h"
 #include "tools/cmd/demo/assets.h"
 #include "tools/cmd/demo/sender.h"
+#include "tools/lib/base/json_builder.h"
 
 #include <algorithm>
 #include <array>
