@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import { hostname } from 'node:os';
 import { afterEach, test } from 'node:test';
 import { env } from '../machine.mjs';
-import { DAY, advance, alarms, folder, forgetAlarms, freshCard, hire, metro, night, now, ok, person, report, ride, until } from '../recovery/world.mjs';
+import { DAY, advance, alarms, folder, forgetAlarms, freshCard, hire, metro, night, now, ok, person, report, request, ride, until } from '../recovery/world.mjs';
 import { alarmed, nodes, refusal, trusted, trusting } from './nodes.mjs';
 
 const rider = await person();
@@ -68,7 +68,7 @@ test(`the gateway's own clock, ${days} days ahead, pauses jobs but no requests`,
 test(`a sole node, ${days} days ahead, pauses jobs`, async () => {
   await metro.restart({ nodes: [trusted.url] });
   setDate(trusted, days);
-  await until(async () => refusal(await metro.call('/readyz')) === '503 clock_wrong');
+  for (const { url } of metro.instances) await until(async () => refusal(await request(`${url}/readyz`)) === '503 clock_wrong');
   assert.equal(refusal(await retention()), '503 clock_wrong');
   await assertNothingLost();
   trusted.reset();
