@@ -83,7 +83,9 @@ write_licences() {
     while read -r package _; do
         cp "$sysroot/usr/share/doc/$package/copyright" "$folder/share/licences/copyright.$package"
     done <"$bundled_packages"
-    cat "$sysroot"/usr/share/icu/*/LICENSE >"$folder/share/licences/LICENSE.icu"  # Debian's notice omits the dictionaries
+    # Debian's notice omits ICU's dictionaries. Only Debian 12 also installs ICU's own file.
+    cp "$sysroot"/usr/share/icu/*/LICENSE "$folder/share/licences/LICENSE.icu" 2>/dev/null ||
+        echo "warning: this system lacks ICU's LICENSE file: if you pass the packages on, add the one of ICU's source" >&2
     jq --slurp --rawfile packages "$bundled_packages" --from-file "$templates/sbom.jq" \
         "$folder"/share/doc/{tanji,tanjid}/sbom.cdx.json >"$work/sbom"
     mv "$work/sbom" "$manual/sbom.cdx.json"
