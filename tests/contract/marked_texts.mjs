@@ -76,7 +76,7 @@ export class MarkedLedger {
     const entry = await this.send('offer.publish', offer, ['shop']);
     const order = { account: this.account, offer: offer.offer, quantity: 1, points: '1', hold_s: 900, instruction: null };
     this.purchase = await this.send('redemption.reserve', order, ['wallet-1']);
-    await this.send('redemption.confirm', { redemption: this.purchase.id, points: '1', voucher: hex(32) }, ['shop']);
+    this.sale = await this.send('redemption.confirm', { redemption: this.purchase.id, points: '1', voucher: hex(32) }, ['shop']);
     return [entry, { ...offer, programme: undefined, stock: undefined }];
   }
 
@@ -128,12 +128,15 @@ export class MarkedLedger {
     const first = this.entries.renamed.leaf;
     const bearers = [undefined, this.alliance.grant(this.account, this.alliance.key('wallet-1')), this.alliance.grant('shop', this.alliance.key('shop'))];
     const month = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 7);
+    // Who sponsored the points that the demo's account spends depends on the date.
+    const { debts } = (await this.ask(`/v1/leaves/${this.sale.leaf}/debts`, { bearer: bearers.at(-1) })).json;
+    const { debtor } = JSON.parse(debts[0].debt);
     const queries = {
       '/v1/leaves': `from=${first}`,
       '/v1/events': `after=${first - 1}.0`,
       '/v1/redemptions': 'merchant=shop',
       '/v1/sales': 'merchant=shop',
-      '/v1/clearing/rows': `programme=green-points&month=${month}&first=metro&second=shop`,
+      '/v1/clearing/rows': `programme=green-points&month=${month}&first=${debtor}&second=shop`,
     };
     const found = new Set();
     for (const [route, { get }] of Object.entries(contract.paths).filter(([, item]) => item.get)) {
