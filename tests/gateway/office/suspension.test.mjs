@@ -5,7 +5,7 @@ import { before, describe, test } from 'node:test';
 
 process.env.TANJI_FOUNDING_RULES = '5';
 const { city, fresh, sha256, until, wallet } = await import('../city.mjs');
-const { attest, people, phone, report, ride, settle, submit } = await import('../people.mjs');
+const { attest, grantPoints, people, phone, report, ride, settle, submit } = await import('../people.mjs');
 const { localTime } = await import('../providing.mjs');
 const { openWallets } = await import('../wallets.mjs');
 const { look, lookOnPhone, openOffice, press, skip, textIn } = await import('./browser.mjs');
@@ -162,6 +162,23 @@ describe('a suspension', () => {
       await page.evaluate('localStorage.clear()');
       await does({ web: [() => page.goto(`${city.url}/#/wallet/signin`), () => page.reload(), '验证身份，找回账户'], mini: [() => page.reload(), '登录已有账户'] });
       await does(told, omits(/申请找回|冻结并找回/));
+    }
+  });
+
+  test('both wallets say that an open order cannot be collected, and offer no cancellation', { skip }, async (test) => {
+    const wallets = await openWallets();
+    test.after(wallets.close);
+    for (const kind of ['web', 'mini']) {
+      const { page, does, goHome, storedAccount } = await wallets[kind]();
+      await does('开通碳账户', '已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }, '立即开通');
+      await does({ web: () => page.waitForURL(/link$/), mini: '先逛逛，稍后再绑' });
+      const account = await storedAccount();
+      await grantPoints([account], 200);
+      await does(goHome, '兑好礼', () => page.click('[data-buy="shop.coffee"], .goods [data-offer="shop.coffee"]'));
+      await does({ web: '确认兑换 · 200 积分', mini: '确认兑换' }, /请向店员出示.*取消兑换/);
+      await suspend({ account });
+      await does({ web: () => page.reload(), mini: () => page.evaluate('pageNow().onShow()') }, /冻结或封禁期间不能领取/);
+      assert.doesNotMatch(await page.innerText('body'), /请向店员出示|取消兑换/);
     }
   });
 

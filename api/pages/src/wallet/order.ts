@@ -58,6 +58,7 @@ function Countdown({
 function PickupCode({
   wallet,
   site,
+  overview,
   refresh,
   pickup,
   order,
@@ -66,6 +67,11 @@ function PickupCode({
   const { code, title, details, merchantName, isAnswered } = pickup;
   // The ledger does not say that a shop sends a code by itself, so the pickup code stays within reach.
   const isCoupon = order?.redemption.pickup.demanded === false && details?.icon === 'voucher';
+  // The code stays, because an offline phone may not know that the freeze has ended.
+  const isFrozen = overview.home.warnings.some(({ kind }) => kind === 'frozen');
+  const heading = isCoupon
+    ? say('正在发放券码，请稍候', 'Your code is on its way')
+    : say('请向店员出示', 'Show this to the staff');
   const forTill = html`
     <${Code} text=${code} title=${say('取货码', 'Pickup code')} />
     <code class="w-digits" data-code>
@@ -77,21 +83,21 @@ function PickupCode({
       ${say('没有网络也能出示，请勿截图转发', 'Works offline. Do not pass on a screenshot')}
     </small>
     ${fault}
-    <button
+    ${!isFrozen && html`<button
       class="quiet"
       data-cancel
       disabled=${isBusy || !isAnswered}
       onClick=${() => run(() => wallet.cancel(pickup.redemption).then(refresh))}
     >
       ${say('取消兑换，退回积分', 'Cancel and get the points back')}
-    </button>
+    </button>`}
   `;
   return html`<${Screen} back="rewards" title=${say('待领取', 'To collect')} foot=${foot}>
     <div class="w-center">
       <h1>
-        ${isCoupon
-          ? say('正在发放券码，请稍候', 'Your code is on its way')
-          : say('请向店员出示', 'Show this to the staff')}
+        ${isFrozen
+          ? say('冻结或封禁期间不能领取', 'A frozen or suspended account cannot collect this')
+          : heading}
       </h1>
       <p class="soft">
         ${parts(
