@@ -183,7 +183,7 @@ std::vector<Alarm> MonitorRound::run() {
         look(seen);
     }
     if (!trust_ && setup_error_) {
-        throw CliError(*setup_error_);
+        throw CliError{*setup_error_};
     }
     compare_with_others(nodes);
     TreeSize greatest = 0;
