@@ -127,9 +127,11 @@ export class MarkedLedger {
     const values = await this.#parameters();
     const first = this.entries.renamed.leaf;
     const bearers = [undefined, this.alliance.grant(this.account, this.alliance.key('wallet-1')), this.alliance.grant('shop', this.alliance.key('shop'))];
-    const month = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 7);
+    const asShop = async (path) => (await this.ask(path, { bearer: bearers.at(-1) })).json;
+    const { sold_at: soldAt } = await asShop(`/v1/redemptions/${this.purchase.id}`);
+    const month = new Date(soldAt + 8 * 3_600_000).toISOString().slice(0, 7);
     // Who sponsored the points that the demo's account spends depends on the date.
-    const { debts } = (await this.ask(`/v1/leaves/${this.sale.leaf}/debts`, { bearer: bearers.at(-1) })).json;
+    const { debts } = await asShop(`/v1/leaves/${this.sale.leaf}/debts`);
     const { debtor } = JSON.parse(debts[0].debt);
     const queries = {
       '/v1/leaves': `from=${first}`,
