@@ -108,7 +108,7 @@ try {
     assert.deepEqual(window.faults, []);
   }
   await readLargeCity(browser, alliance, folder);
-  await readReport(browser, alliance, programs, folder, revoked.leaf_index + 1, { whole, twice });
+  await readReport(browser, alliance, programs, folder, revoked.leaf_index + 1, { whole, twice, time: revoked.time });
   await readMoney(browser, alliance, folder);
   await exportLists(browser, alliance, folder);
   console.log(`figures: the report, exports, and ${pages.length} pages in two languages`);

@@ -204,19 +204,19 @@ export async function readLargeCity(browser, { url, facts }, folder) {
 }
 
 /** The month in which the batches were revoked names them. */
-async function readRevocation({ page }, url, { whole: revoked, twice }) {
-  const now = localDay(Date.now()).slice(0, 7);
-  await page.goto(`${url}/#/report?period=${now}`);
+async function readRevocation({ page }, url, { whole: revoked, twice, time }) {
+  const month = localDay(time).slice(0, 7);
+  await page.goto(`${url}/#/report?period=${month}`);
   assert.match(await page.innerText('.r-attention'), /revoked/);
-  const { revocations } = await json(`${url}/v1/report?period=${now}`);
+  const { revocations } = await json(`${url}/v1/report?period=${month}`);
   const rows = revocations.filter((each) => revoked.methodology.startsWith(each.methodology) && each.reason === 'false_data');
   assert.deepEqual(['consent', 'other'].map((reason) => revocations.find((each) => each.reason === reason).records), [2, twice.header.count - 2]);
   const { counted, cut } = revoked.counts;
-  assert.deepEqual(rows.map((each) => [each.revoked_in, each.records, each.grams]), [[now, counted + cut, revoked.live_grams]]);
+  assert.deepEqual(rows.map((each) => [each.revoked_in, each.records, each.grams]), [[month, counted + cut, revoked.live_grams]]);
   assert.match(await page.innerText('.r-revocations tbody'), new RegExp(`the data was false\\s+${counted + cut}\\s+≥`));
 }
 
-/** `size`: the signed sums must cover this many entries. `revoked` has batches as they were before their revocation. */
+/** `size`: the signed sums must cover this many entries. `revoked` has batches as they were before their revocation, and its `time`. */
 export async function readReport(browser, alliance, programs, folder, size, revoked) {
   const { url } = alliance;
   const signed = async () => JSON.parse((await json(`${url}/log/savings/2`)).savings ?? '{"size":0}');
