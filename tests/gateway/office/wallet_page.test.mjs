@@ -231,9 +231,10 @@ describe('the wallet with a back office', { skip }, () => {
     await look('download', () => page.getByRole('button', { name: /下载我的数据|Download my data/ }).dispatchEvent('click'));
   });
 
-  test('the mini-program offers the same', async () => {
+  test('the mini-program offers the same', async (test) => {
     const { picture, sees, tap } = inWeChat;
     const page = await host.openPhone({ stored: stateOf(other) });
+    test.after(() => page.context().close()); // the next test counts the gateway's requests
     page.setDefaultTimeout(patienceMs);
     const back = () => page.evaluate(() => globalThis.phone.back());
     const step = async (text) => (await inWeChat.idle(page), tap(page, text));
@@ -256,7 +257,9 @@ describe('the wallet with a back office', { skip }, () => {
     await sees(page, '还没有送齐');
     await step('仍有疑问，提交反馈');
     await step('积分不对');
-    await page.fill('textarea', '少了一次');
+    await page.focus('textarea');
+    await page.evaluate('pageNow().onShow()'); // a refresh while the citizen types
+    await page.keyboard.insertText('少了一次');
     await picture(page, 'case-form');
     await step('提交');
     await sees(page, '处理中');

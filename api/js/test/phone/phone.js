@@ -252,8 +252,15 @@ function templateOf(path) {
   return tree.documentElement;
 }
 
+// A field of WeChat keeps its focus and selection while its page changes. Without them, typed text would be lost.
 function draw() {
+  const fields = () => [...document.querySelectorAll('input, textarea')];
+  const place = fields().indexOf(document.activeElement);
+  const { selectionStart, selectionEnd } = document.activeElement;
   document.getElementById('page').replaceChildren(...children(templateOf(`${page.path}.wxml`), page.data));
+  const focused = fields()[place];
+  focused?.focus();
+  focused?.setSelectionRange(selectionStart, selectionEnd);
 }
 
 Object.assign(globalThis, { phone, pageNow: () => page });
