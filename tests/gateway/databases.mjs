@@ -131,7 +131,9 @@ async function postgres(name) {
     ...{ address: `${server}/${name}`, dump, clear, backup: dump },
     async sql(text) {
       const hasRows = /^\s*(SELECT|WITH)\b|\bRETURNING\b/i.test(text);
-      const output = await psql(name, hasRows ? `WITH found AS (${text}) SELECT json_agg(found) FROM found` : text);
+      // Warnings, such as about a connection that has just ended, would precede the JSON.
+      const query = `SET client_min_messages = error; WITH found AS (${text}) SELECT json_agg(found) FROM found`;
+      const output = await psql(name, hasRows ? query : text);
       return (hasRows && output.trim() && JSON.parse(output)) || [];
     },
     async restore(script) {
