@@ -108,6 +108,8 @@ async function openMenu(page, pages) {
   const found = links.map(({ hash }) => hash);
   for (const hash of pages) assert.ok(found.includes(hash), `${hash} is not in the menu`);
   for (const { hash, right } of links) assert.ok(right <= phone.width, `${hash} is out of sight`);
+  // The menu listens for keys from its first frame on.
+  await page.evaluate(() => new Promise((resolve) => globalThis.requestAnimationFrame(() => setTimeout(resolve))));
   await page.keyboard.press('Escape');
   assert.equal(await page.locator('#menu').count(), 0);
   assert.equal(await page.evaluate(() => document.activeElement.id), 'open-menu');
