@@ -163,6 +163,11 @@ describe('the wallet page', () => {
     await shows(page, '[data-renew]');
     await lookAt(first, 'removed');
     const ended = await storedOn(page);
+    // The gateway reports a finished recovery until its next round. That must not make the old phone wait for it.
+    await page.route(`${wallet.url}/v1/me`, async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, json: { ...(await response.json()), recovery: { at: 1, disputed: false } } });
+    });
     await page.click('[data-check-account]');
     await shows(page, '[role=status]', 'still exists');
     await page.click('[data-renew]');

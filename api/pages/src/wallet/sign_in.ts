@@ -358,7 +358,9 @@ export function Login(visit: Visit | Shown): View {
     if (!account || account_lost)
       return answers ? openAccount(visit, answers, () => setStep('rebind')) : setStep('signup');
     if (rebinding?.state !== 'done') remember('rebinding', null);
-    const recovery = account === wallet.account() && (await gateway.me()).recovery;
+    // A key that has opened the account before has ended, so no recovery can be for it.
+    const recovery =
+      account === wallet.account() && !wallet.last() && (await gateway.me()).recovery;
     return recovery ? awaitRecovery(visit, recovery) : setStep('recover');
   }
   useEffect(() => run(finish), []);
