@@ -66,6 +66,8 @@ describe('the two codes', () => {
     await restarted.wallet.finishPairing(answer);
     assert.equal(await keysOf(next), 2);
     await refuses(home, answer, { code: 'forbidden' });
+    await next.wallet.home();
+    assert.equal((await next.reopen()).wallet.pairingAnswer(), null);
   });
 
   test('refuse an unsolicited text, a second answer, an earlier code, another account and garbage', async () => {

@@ -2,7 +2,7 @@
 // the key as text on an iPhone, and the recovery on a second phone.
 import assert from 'node:assert/strict';
 import { afterEach, describe, test } from 'node:test';
-import { city, fresh, lacks, openId, shop, wallet } from './city.mjs';
+import { city, fresh, lacks, openId, sha256, shop, wallet } from './city.mjs';
 import { run } from './machine.mjs';
 import { freshCard, report, ride, settle, ticketFor } from './people.mjs';
 
@@ -83,6 +83,22 @@ describe('the wallet page', () => {
     const storedOn = (page) => page.evaluate("JSON.parse(localStorage['tanji.wallet'])");
     const accountOn = async (page) => (await storedOn(page)).account;
 
+    /** The old phone objects and wins. The new one learns of it by signing in, and is back at the form. */
+    async function loseRuling(oldPhone, newPhone) {
+      await newPhone.click('[data-recover-now]');
+      await shows(newPhone, '.w-point', 'Ready on');
+      await oldPhone.reload();
+      await oldPhone.click('[data-warning=recovery] button');
+      await oldPhone.click('[data-act=yes]');
+      await oldPhone.locator('dialog').waitFor({ state: 'detached' });
+      const ruling = { account: await accountOn(oldPhone), recover: false, evidence: sha256('passport') };
+      await city.apply('account.settle', ruling, city.key('registry'));
+      await wallet.runJobs('notices', 'reviews');
+      await newPhone.getByRole('button', { name: 'Sign in to check the status' }).click();
+      await shows(newPhone, '.w-point', 'Your last recovery has failed');
+      assert.equal(await newPhone.evaluate("localStorage['tanji.recovery']"), undefined);
+    }
+
     async function bindLoginAfterRestore(window) {
       await wallet.sql(`UPDATE users SET login = NULL WHERE account = '${await accountOn(window.page)}'`);
       // As if both gateways had lost the link.
@@ -149,6 +165,8 @@ describe('the wallet page', () => {
     await second.page.getByRole('button', { name: 'Get a code' }).click();
     await shows(second.page, '[data-support-code]', /\d{4} \d{4}/);
     await lookAt(second, 'recover');
+    await loseRuling(page, second.page);
+    await lookAt(second, 'recover-again');
     await second.page.click('[data-recover-now]');
     await shows(second.page, '[data-recovery]');
     await second.page.reload();

@@ -72,7 +72,7 @@ export function pairingCalls(inside: Inside, phones: ReturnType<typeof phoneCall
       return text;
     },
 
-    /** That confirmation code while it is valid, because the phone may restart the app meanwhile. */
+    /** That confirmation code while it is valid and unused, because the phone may restart the app meanwhile. */
     pairingAnswer: (): string | null =>
       state.pairingAnswer && now() <= state.pairingAnswer.until ? state.pairingAnswer.text : null,
 

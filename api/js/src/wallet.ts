@@ -91,6 +91,7 @@ function accountCalls(inside: Inside, around: Surroundings) {
     const home = { ...{ warnings: [] }, ...answer };
     await update(() => {
       state.home = home;
+      delete state.pairingAnswer; // the account has accepted this key
       const { index: reached, time } = home.as_of;
       const isNewer = ({ index, hold_until: until }: { index: number; hold_until: number }) =>
         index > reached && until > time; // a successor of the ledger may have begun again before it

@@ -43,7 +43,7 @@ function Device({ wallet, phone, done }: { wallet: Wallet; phone: Phone; done: (
       title: say(`“${shown}”丢失或被盗？`, `Is “${shown}” lost or stolen?`),
       text: say(
         '账户会马上冻结，那部手机随后停用。30 天内谁都不能使用积分和减排量，您也不能；钱包运营方核实后可以提前解冻。新的积分仍会到账。',
-        'Your account is frozen at once, and that phone is removed. For 30 days nobody can spend anything, you neither, unless the operator of the wallet ends it sooner. New points still arrive.',
+        'Your account is frozen at once, and that phone is removed later. For 30 days nobody can spend anything, you neither, unless the operator of the wallet ends it sooner. New points still arrive.',
       ),
       button: say('马上冻结', 'Freeze it now'),
       act: act(() => wallet.stopPhone(keyid)),

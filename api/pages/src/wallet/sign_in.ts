@@ -264,7 +264,7 @@ function awaitRecovery({ reopen }: Visit, recovery: Me['recovery']): void {
   reopen();
 }
 
-function Recover(visit: Visit): View {
+function Recover(visit: Visit & { hasFailed: boolean }): View {
   const [version, setVersion] = useState(0);
   const { value: me } = useAnswer('me', async () => visit.gateway?.me(), version);
   const { isBusy, fault, run } = useWork();
@@ -285,6 +285,15 @@ function Recover(visit: Visit): View {
   return html`<${Screen} back="signin">
     <h1>${say('找回您的碳账户', 'Recover your account')}</h1>
     <${RebindingWarning} gateway=${visit.gateway} me=${me} done=${() => setVersion(version + 1)} />
+    ${visit.hasFailed &&
+      point(
+        'stop',
+        say('上次找回未成功', 'Your last recovery has failed'),
+        say(
+          '账户没有转到这部手机。再次申请前，请携带身份证明联系运营方',
+          'The account did not move to this phone. Before you try again, contact the operator with proof of your identity',
+        ),
+      )}
     ${recall('rebinding') &&
       point(
         'tick',
@@ -325,6 +334,7 @@ export function Login(visit: Visit | Shown): View {
   const { isBusy, fault, run } = useWork();
   const [step, setStep] = useState<'signup' | 'reopen' | 'recover' | 'rebind' | null>(null);
   const [asked, setAsked] = useState<Rebinding>();
+  const [hasFailed, setFailed] = useState(false);
   async function finish(): Promise<void> {
     const { attempt, answers, change, unlink } = JSON.parse(
       swapInTab('login') || '{}',
@@ -359,9 +369,15 @@ export function Login(visit: Visit | Shown): View {
       return answers ? openAccount(visit, answers, () => setStep('rebind')) : setStep('signup');
     if (rebinding?.state !== 'done') remember('rebinding', null);
     // A key that has opened the account before has ended, so no recovery can be for it.
-    const recovery =
-      account === wallet.account() && !wallet.last() && (await gateway.me()).recovery;
-    return recovery ? awaitRecovery(visit, recovery) : setStep('recover');
+    if (account !== wallet.account() || wallet.last()) return setStep('recover');
+    const { recovery } = await gateway.me();
+    if (recovery) return awaitRecovery(visit, recovery);
+    // Without a date, the gateway may not have heard of this phone's recovery yet.
+    if (recallJson<Me['recovery']>('recovery')?.at) {
+      remember('recovery', null);
+      setFailed(true);
+    }
+    return setStep('recover');
   }
   useEffect(() => run(finish), []);
   if (step === 'rebind') {
@@ -375,7 +391,8 @@ export function Login(visit: Visit | Shown): View {
   if (step === 'reopen') return html`<${SignUp} ...${visit} isLoggedIn isLost />`;
   if (step === 'recover' && wallet.last())
     return html`<${Screen} back=""><${Removed} ...${visit} isLoggedIn /><//>`;
-  if (step) return html`<${step === 'signup' ? SignUp : Recover} ...${visit} isLoggedIn />`;
+  if (step === 'recover') return html`<${Recover} ...${visit} hasFailed=${hasFailed} />`;
+  if (step === 'signup') return html`<${SignUp} ...${visit} isLoggedIn />`;
   return html`<${Screen} back="" heading=${say('登录', 'Sign in')}>
     ${isBusy && Waiting()}
     ${fault}
