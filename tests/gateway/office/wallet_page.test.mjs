@@ -262,7 +262,7 @@ describe('the wallet with a back office', { skip }, () => {
     await page.keyboard.insertText('少了一次');
     await picture(page, 'case-form');
     await step('提交');
-    await sees(page, '处理中');
+    await sees(page, /处理中，.*前答复/);
     const opened = await caseOf(other);
     assert.deepEqual([opened.kind, opened.day, opened.text], ['wrong_points', dayOf(0), '少了一次']);
     await clerk.ok(`/v1/cases/${opened.case}/answer`, { text: '明天到账。' });
