@@ -231,6 +231,12 @@ describe('Today', () => {
     assert.match(window.page.url(), /#\/decisions$/);
   });
 
+  test('a provider that has not counted its rides yet gives a valid answer', async () => {
+    await metro.sql("DELETE FROM marks WHERE name = 'rides.summary'");
+    assert.equal(memberOf(await todayAt(bureau), 'metro').state, 'answers');
+    assert.deepEqual(await metro.runJobs('rides_summary'), []);
+  });
+
   test('a peer speaks only for itself, and an answer out of bounds is ignored', async () => {
     const { yesterday } = await todayAt(bureau);
     const item = { kind: 'alarms', count: 1, causes: ['key_ending'], since: 2 ** 50, member: 'metro', waits_for: ['registry'], text: '<b>' };

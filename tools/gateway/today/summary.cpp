@@ -85,8 +85,10 @@ std::optional<Json> checked_summary(const Answer& answer, const std::string& pee
     for (const std::string& outcome : outcomes.names()) {
         counts.add(outcome, outcomes.integer(outcome, 0, summary_count_max));
     }
+    // A provider sends an empty day before its first count.
+    const bool has_day = !member_of(answer.json, "rides").text_in("day").empty();
     const Json figures = json_object({
-        {"day", rides.text_or("day", "", 10)},
+        {"day", has_day ? rides.text("day", 10) : ""},
         {"outcomes", counts},
         {"last_delivery", read_past_time(rides, "last_delivery")},
         {"lost", rides.integer("lost", 0, summary_count_max, 0)},
