@@ -19,8 +19,8 @@ function untilWhen(warning: Warning): string {
   if (canStop(warning)) return say(`${time(until)} 生效。`, `It takes effect on ${time(until)}.`);
   return kind === 'frozen'
     ? say(
-        `最晚 ${day(until)} 自动解冻。如需提前解冻，请联系钱包运营方。`,
-        `It ends on ${day(until)} at the latest. The operator of the wallet can end it sooner.`,
+        `预计 ${day(until)} 自动解冻。如需提前解冻，请联系钱包运营方。`,
+        `It is due to end on ${day(until)}. The operator of the wallet can end it sooner.`,
       )
     : say(`最晚 ${day(until)} 有结果。`, `It is decided by ${day(until)}.`);
 }
