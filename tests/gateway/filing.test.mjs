@@ -143,7 +143,7 @@ describe('a launch in China', { skip }, () => {
     const drawn = (name) => `${city.root}/tools/cmd/demo/${name}.png`;
     const dress = (...looks) => wallet.restart({ wallet: { look: looks, login: { origins: [city.url, host.origin] } } });
     const hasLoaded = (page, image) => page.locator(image).first().evaluate((found) => found.decode());
-    const styleOf = (page, part) => page.locator(part).first().evaluate((found) => globalThis.getComputedStyle(found).backgroundColor);
+    const styleOf = (page, part) => page.evaluate(`getComputedStyle(document.querySelector('${part}')).backgroundColor`);
     await dress({ name: { zh: '江城碳惠' }, slogan: { zh: '<b>绿满江城</b>' }, colour: '#B3261E', logo: drawn('logo') });
     await shop.ok('/v1/offers/shop.coffee/details', { image: fs.readFileSync(drawn('cup'), 'base64') });
 

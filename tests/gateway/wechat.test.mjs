@@ -122,6 +122,7 @@ describe('the WeChat mini-program', { skip }, () => {
     await tap(page, '我的');
     await page.evaluate(() => Array.from({ length: 12 }, () => void globalThis.pageNow().onPullDownRefresh()));
     await tap(page, '兑好礼');
+    await idle(page);
     await page.click('[data-offer="shop.coffee"]');
     await tap(page, '确认兑换');
     await until(async () => (await dataOf(page)).pickup?.isAnswered);

@@ -224,6 +224,7 @@ describe('decisions in the browser', { skip }, () => {
 
     // A second value in that year leaves the days before it as they are.
     await refresh(office);
+    await page.locator('tr:has([name^="row sz-electric-bus"])', { hasText: '25.05' }).waitFor(); // the new set's form
     await page.fill('[name^="row sz-electric-bus"]', '24');
     await page.fill('[name=from]', `${year + 1}-07-01`);
     await page.getByLabel('Source (').fill('SYNTHETIC');

@@ -224,6 +224,7 @@ describe('the wallet with a back office', { skip }, () => {
     await shows('dialog', /Records: 3. Saved so far: 1,401 g.*Ask their providers: metro/is);
     const [csv, json] = [await saved('CSV'), await saved('JSON')];
     const { total_grams: total, ledger, operator } = JSON.parse(json);
+    await wallet.runJobs('notices', 'reviews');
     assert.deepEqual([csv[0], gramsIn(csv), total], ['\uFEFF', [0, 934, 467], (await me.ask()).body.lifetime_grams]);
     assert.deepEqual(ledger.history, (await me.wallet.history()).data);
     assert.deepEqual([ledger.orders, operator.cases, operator.messages, operator.reads].map(({ length }) => length), [1, 2, 2, 6]);
