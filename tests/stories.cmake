@@ -30,8 +30,9 @@ tests_named(essential audit corrections crowds forget importing kill_rounds manu
 # These have elections, kills or full disks, whose deadlines need a processor at once. But they mostly wait, so they
 # run beside other tests, one at a time.
 tests_named(with_elections alarms away backup chain chain_contradiction chain_move cluster collusion erasure horizon
-    joining kill_rounds large_state membership mixed newer_rules_in_use operate pages.killed_leader pages.pinned_till
-    poison proxies purge_cycle race records rewritten rules_4 snapshot stopped timestamps trust two_away wrong_time)
+    joining kill_rounds large_state membership mixed newer_rules_in_use operate pages.killed_leader pages.operator
+    pages.pinned_till poison proxies purge_cycle race records rewritten rules_4 snapshot stopped timestamps trust
+    two_away wrong_time)
 # Only `tools/test --long` runs these: the upgrades need an older release, and CI has PostgreSQL for the races and a
 # part of the office.
 tests_named(long gateway_upgrade mixed gateway_postgresql.*)

@@ -125,7 +125,10 @@ describe('peers', () => {
   test("a citizen's reloads and invented tickets are limited at the operator, and others still link cards", async () => {
     const [me, other] = [await person(), await person({ cards: [] })];
     await wallet.restart({ requests_a_second: 1000 });
-    await me.ask('?expand=news');
+    // Each instance keeps its own last answer, and has its own burst of 20 questions.
+    for (const instance of wallet.instances.keys()) {
+      for (let n = 0; n < 20; n++) await wallet.ok('/v1/me?expand=news', undefined, { as: null, bearer: me.token, instance });
+    }
     const homes = await times(100, () => me.ask('?expand=news'));
     assert.deepEqual(homes.map(({ body }) => body.news.rides[me.links.metro]?.unsent), Array(100).fill(0));
     const previews = await times(100, () => me.ask('/links/preview', { ticket: `metro.${fresh()}` }));

@@ -124,8 +124,9 @@ async function onTrust(till) {
   await shop.tanji(shop.keyFile('shop'), 'confirm', late, '--points', '20', '-y');
   await page.unroute('**/v1/**');
   await page.locator('[data-trusted=lost]').waitFor();
+  await page.locator('[data-trusted=waits]').waitFor({ state: 'detached' }); // it may take another round
   await look(till, 'not-paid');
-  must((await page.locator('[data-trusted]').count()) === 1, 'what was sold still waits');
+  must((await page.locator('[data-trusted]').count()) === 1, 'what was sold is still listed');
   const kinds = (await shop.sales()).map(({ kind }) => kind);
   must(kinds.length === before + 3 && kinds.includes('unpaid'), `the list of sales has ${kinds}`);
   await page.getByRole('button', { name: '知道了' }).click();
@@ -198,10 +199,11 @@ async function endTill(till, other) {
 async function reloadInSale(till) {
   const { page } = till;
   const bodies = [];
+  let isLost = true;
   const lose = async (route) => {
     bodies.push(route.request().postData());
-    if (bodies.length > 1) return route.continue();
-    await route.fetch();
+    if (!isLost) return route.continue();
+    if (bodies.length === 1) await route.fetch();
     return route.abort();
   };
   await page.route('**/confirm?*', lose);
@@ -210,6 +212,7 @@ async function reloadInSale(till) {
   await page.waitForSelector('[data-ticket=wait]');
   await look(till, 'waiting');
   await page.reload();
+  isLost = false;
   await answered(till, 'good');
   must(bodies.length > 1 && new Set(bodies).size === 1, 'the command was not sent again with the same bytes');
   await page.reload();
