@@ -47,6 +47,16 @@ async function answer(phone, accountCode) {
 const orderCoffee = (phone) =>
   phone.does('兑好礼', () => phone.page.click('[data-buy="shop.coffee"], .goods [data-offer="shop.coffee"]'), { web: '确认兑换 · 200 积分', mini: '确认兑换' });
 
+async function cancelsOrderOf(phone, other) {
+  await other.goHome();
+  await orderCoffee(other);
+  await other.does(/请向店员出示/);
+  await phone.follow('orders');
+  await phone.page.locator('a[href*="/order/"], .row.lined').first().click();
+  await phone.does(/请在下单的应用中出示取货码/, '取消兑换，退回积分', { mini: '确定' }, /兑换已取消/, phone.goHome);
+  await other.does(/兑换已取消/);
+}
+
 /** Runs in the page: the texts below 18 points, and the targets below 44 pixels. */
 function tooSmall() {
   const isSmall = (element) => {
@@ -177,7 +187,7 @@ const tasks = {
     await phone.page.close();
   },
 
-  async 'adds another app without a camera, which then removes itself'(phone, openPhone) {
+  async 'adds another app without a camera, which cancels an order, and removes itself'(phone, openPhone) {
     const [next, swindler] = [await openPhone(), await sdkPhone()];
     await phone.does('我的', '在其他应用中使用', /切勿发给他人/);
     const confirmation = await answer(next, await phone.copies('复制账户口令'));
@@ -185,7 +195,8 @@ const tasks = {
     await phone.does(/如果是别人发来的，请勿使用/, { mini: '知道了' });
     await phone.pastes(confirmation, '粘贴确认口令');
     await phone.does(/使用您的全部积分、查看出行记录，也可以注销账号。它自称/, '允许', /添加成功/);
-    await next.does(/1\.12\s*公斤/, '我的', '注销账号', /移除本应用.*对所有应用同时生效/, '移除本应用', /本应用立即退出/, { web: '确认移除', mini: '确定' }, /开通碳账户/);
+    await next.does(/1\.12\s*公斤/, () => cancelsOrderOf(next, phone));
+    await next.does('我的', '注销账号', /移除本应用.*对所有应用同时生效/, '移除本应用', /本应用立即退出/, { web: '确认移除', mini: '确定' }, /开通碳账户/);
     await next.page.close();
     await phone.goHome();
     await phone.page.reload();

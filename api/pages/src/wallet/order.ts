@@ -55,20 +55,33 @@ function Countdown({
   `;
 }
 
-function PickupCode({
-  wallet,
-  site,
-  overview,
-  refresh,
-  pickup,
-  order,
-}: Shown & { pickup: Pickup; order: OrderState | null }): View {
+const isAccountFrozen = ({ overview }: Shown): boolean =>
+  overview.home.warnings.some(({ kind }) => kind === 'frozen');
+
+/** Any of an account's apps can cancel its order, unless the account is frozen. */
+function Cancel(shown: Shown & { id: string; isSending?: boolean }): View {
+  const { wallet, refresh, id, isSending } = shown;
   const { isBusy, fault, run } = useWork();
+  return html`
+    ${fault}
+    ${!isAccountFrozen(shown) && html`<button
+      class="quiet"
+      data-cancel
+      disabled=${isBusy || isSending}
+      onClick=${() => run(() => wallet.cancel(id).then(refresh))}
+    >
+      ${say('取消兑换，退回积分', 'Cancel and get the points back')}
+    </button>`}
+  `;
+}
+
+function PickupCode(shown: Shown & { pickup: Pickup; order: OrderState | null }): View {
+  const { wallet, site, pickup, order } = shown;
   const { code, title, details, merchantName, isAnswered } = pickup;
   // The ledger does not say that a shop sends a code by itself, so the pickup code stays within reach.
   const isCoupon = order?.redemption.pickup.demanded === false && details?.icon === 'voucher';
   // The code stays, because an offline phone may not know that the freeze has ended.
-  const isFrozen = overview.home.warnings.some(({ kind }) => kind === 'frozen');
+  const isFrozen = isAccountFrozen(shown);
   const heading = isCoupon
     ? say('正在发放券码，请稍候', 'Your code is on its way')
     : say('请向店员出示', 'Show this to the staff');
@@ -82,15 +95,7 @@ function PickupCode({
     <small>
       ${say('没有网络也能出示，请勿截图转发', 'Works offline. Do not pass on a screenshot')}
     </small>
-    ${fault}
-    ${!isFrozen && html`<button
-      class="quiet"
-      data-cancel
-      disabled=${isBusy || !isAnswered}
-      onClick=${() => run(() => wallet.cancel(pickup.redemption).then(refresh))}
-    >
-      ${say('取消兑换，退回积分', 'Cancel and get the points back')}
-    </button>`}
+    <${Cancel} ...${shown} id=${pickup.redemption} isSending=${!isAnswered} />
   `;
   return html`<${Screen} back="rewards" title=${say('待领取', 'To collect')} foot=${foot}>
     <div class="w-center">
@@ -154,6 +159,7 @@ function Outcome(shown: Shown & { pickup: Pickup | null; order: OrderState }): V
     expired: say('兑换已过期', 'Order expired'),
   };
   const foot = html`
+    ${state === 'reserved' && html`<${Cancel} ...${shown} id=${id} />`}
     <div class="w-actions">
       <a class="button quiet" href=${to('wallet', 'rewards')}>${say('再逛逛', 'Browse more')}</a>
       <a class="button" data-done href=${to('wallet')}>${say('完成', 'Done')}</a>

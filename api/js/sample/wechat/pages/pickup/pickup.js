@@ -65,7 +65,7 @@ Page({
     if (this.unwatch) return;
     this.unwatch = app.watchOrder(this.redemption, ({ state, redemption }) => {
       this.programme = redemption.programme;
-      this.setData({ state, headline: plainly(headlines[state]) }, () => this.paint(session));
+      this.setData({ state, isOnLedger: true, headline: plainly(headlines[state]) }, () => this.paint(session));
     });
   },
 
