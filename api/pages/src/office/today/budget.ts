@@ -49,7 +49,10 @@ function costs(budget: Budget): View {
       </p>
     `;
   return html`<small>
-    ${say('本单位没有出资的积分计划。', 'This member pays for no points.')}
+    ${say(
+      '截至上次统计，本单位还没有出资发放过积分。每小时至多统计一次。',
+      'You had not sponsored any points at the last count, which is at most hourly.',
+    )}
   </small>`;
 }
 

@@ -176,8 +176,8 @@ function screen(day: Day, context: OfficeContext, reload: () => void): View {
         ${sayRides('昨天的出行', "Yesterday's rides")}
         <small>
           ${sayRides(
-            '只计已绑定的卡。收到 = 未计入 + 等待中 + 已到账',
-            'Linked cards only. Received = not counted + waiting + credited',
+            '只计已绑定的卡。收到 = 未计入 + 等待中 + 已到账（含超限记 0 克的）',
+            'Linked cards only. Received = not counted + waiting + credited (with 0 g if over a limit)',
           )}
         </small>
       </h2>
