@@ -908,7 +908,7 @@ Scan to see the progress`),address:ke()+x("inventory",e.id)};return a`<${v} back
     ${e.hasFailed&&F("stop",n("上次找回未成功","Your last recovery has failed"),n("账户没有转到这部手机。再次申请前，请携带身份证明联系运营方","The account did not move to this phone. Before you try again, contact the operator with proof of your identity"))}
     ${Ht("rebinding")&&F("tick",n("换绑已完成","The account has your new login"),n("还差最后一步：把账户找回到这部手机","One step is left: move it to this phone"))}
     <p class="soft">
-      ${n("您已有账户。如果它在其他应用或手机上还能打开，则无需找回：","You already have an account. If another app or phone still opens it, you need no recovery:")}
+      ${n("您已有账户。如果它在其他应用或手机上还能打开，且没有手机被盗，则无需找回：","You already have an account. If another app or phone still opens it, and none was stolen, you need no recovery:")}
     </p>
     ${We()}
     <p class="soft">
@@ -1507,7 +1507,7 @@ Scan to see the progress`),address:ke()+x("inventory",e.id)};return a`<${v} back
     </p>
     ${t&&a`<${Lt} take=${r} fail=${c} accepts=${Yi} />`}
     <p class="fault" role="alert">${s}</p>
-  </div>`}function Sl({wallet:e,phone:t,done:o}){let{ask:s,asked:i}=re(),{keyid:r,name:c,isThis:l,from:d,until:u}=t,m=c||(l?n("这部手机","This phone"):n("其他应用或手机","Another app or phone")),p=h=>async()=>(await A(h()),o(),""),f=()=>s({title:n(`移除“${m}”？`,`Remove “${m}”?`),text:y(le.removal),button:n("移除","Remove it"),act:p(()=>e.removePhone(r))}),$=()=>s({title:n(`“${m}”丢失或被盗？`,`Is “${m}” lost or stolen?`),text:n("账户会马上冻结，那部手机随后停用。30 天内谁都不能使用积分和减排量，您也不能；钱包运营方核实后可以提前解冻。新的积分仍会到账。","Your account is frozen at once, and that phone is removed later. For 30 days nobody can spend anything, you neither, unless the operator of the wallet ends it sooner. New points still arrive."),button:n("马上冻结","Freeze it now"),act:p(()=>e.stopPhone(r))});return a`<li>
+  </div>`}function Sl({wallet:e,phone:t,done:o}){let{ask:s,asked:i}=re(),{keyid:r,name:c,isThis:l,from:d,until:u}=t,m=c||(l?n("这部手机","This phone"):n("其他应用或手机","Another app or phone")),p=h=>async()=>(await A(h()),o(),""),f=()=>s({title:n(`移除“${m}”？`,`Remove “${m}”?`),text:y(le.removal),button:n("移除","Remove it"),act:p(()=>e.removePhone(r))}),$=()=>s({title:n(`“${m}”丢失或被盗？`,`Is “${m}” lost or stolen?`),text:n("账户会马上冻结，那部手机随后停用。30 天内谁都不能使用积分和减排量，您也不能；钱包运营方核实后可以提前解冻。新的积分仍会到账。窃贼可以阻止停用，手机被盗的还请在未登录的手机或浏览器上找回账户。","Your account is frozen at once, and that phone is removed later. For 30 days nobody can spend anything, you neither, unless the operator of the wallet ends it sooner. New points still arrive. A thief can cancel the removal, so after a theft also recover your account, on a phone or browser that is not signed in."),button:n("马上冻结","Freeze it now"),act:p(()=>e.stopPhone(r))});return a`<li>
     <${P}
       lead=${q("phone",l)}
       title=${m}

@@ -42,8 +42,8 @@ function Device({ wallet, phone, done }: { wallet: Wallet; phone: Phone; done: (
     ask({
       title: say(`“${shown}”丢失或被盗？`, `Is “${shown}” lost or stolen?`),
       text: say(
-        '账户会马上冻结，那部手机随后停用。30 天内谁都不能使用积分和减排量，您也不能；钱包运营方核实后可以提前解冻。新的积分仍会到账。',
-        'Your account is frozen at once, and that phone is removed later. For 30 days nobody can spend anything, you neither, unless the operator of the wallet ends it sooner. New points still arrive.',
+        '账户会马上冻结，那部手机随后停用。30 天内谁都不能使用积分和减排量，您也不能；钱包运营方核实后可以提前解冻。新的积分仍会到账。窃贼可以阻止停用，手机被盗的还请在未登录的手机或浏览器上找回账户。',
+        'Your account is frozen at once, and that phone is removed later. For 30 days nobody can spend anything, you neither, unless the operator of the wallet ends it sooner. New points still arrive. A thief can cancel the removal, so after a theft also recover your account, on a phone or browser that is not signed in.',
       ),
       button: say('马上冻结', 'Freeze it now'),
       act: act(() => wallet.stopPhone(keyid)),

@@ -302,8 +302,8 @@ function Recover(visit: Visit & { hasFailed: boolean }): View {
       )}
     <p class="soft">
       ${say(
-        '您已有账户。如果它在其他应用或手机上还能打开，则无需找回：',
-        'You already have an account. If another app or phone still opens it, you need no recovery:',
+        '您已有账户。如果它在其他应用或手机上还能打开，且没有手机被盗，则无需找回：',
+        'You already have an account. If another app or phone still opens it, and none was stolen, you need no recovery:',
       )}
     </p>
     ${joinRow()}

@@ -152,8 +152,8 @@ const monthTask = (item: Item, { about, memberName }: OfficeContext, state: stri
 
 const peerRemedies: Words = {
   silent: [
-    '请联系对方检查网关。这里显示的是它最后一次的数字',
-    'Ask them to check it. Its last figures are shown',
+    '这里显示的是它最后一次的数字。超过 5 分钟仍未恢复，请联系对方检查网关',
+    'Its last figures are shown. If this stays for over five minutes, ask them to check it',
   ],
   invalid: [
     '它的应答不合规范，已忽略。请联系对方',
@@ -437,10 +437,10 @@ const tasks: Record<string, Describe | undefined> = {
     isUrgent: true,
   }),
   node_silent: () => ({
-    title: say('网关读不到账本', 'The gateway cannot read the ledger'),
+    title: say('网关上次未能读取账本', 'The gateway failed to read the ledger'),
     detail: say(
-      '批次、决议和结算可能已过时，请运维检查节点',
-      'Batches, proposals and months may be out of date. Ask your IT staff to check the node',
+      '批次、决议和结算可能已过时。网关会在 5 分钟内重试，仍未恢复请运维检查节点',
+      'Batches, proposals and months may be out of date. If this stays for over five minutes, ask your IT staff to check the node',
     ),
     isUrgent: true,
   }),

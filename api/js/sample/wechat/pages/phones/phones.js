@@ -52,8 +52,8 @@ Page({
    */
   stop({ currentTarget }) {
     const question = say(
-      '马上冻结账户并停用那部手机吗？30 天内谁都不能使用积分和减排量，您也不能。钱包运营方核实后可以提前解冻。',
-      'Freeze the account now and stop that phone? For 30 days nobody can spend anything, you neither, unless the operator of the wallet ends it sooner.',
+      '马上冻结账户并停用那部手机吗？30 天内谁都不能使用积分和减排量，您也不能。钱包运营方核实后可以提前解冻。窃贼可以阻止停用，手机被盗的还请在未登录的手机或浏览器上找回账户。',
+      'Freeze the account now and stop that phone? For 30 days nobody can spend anything, you neither, unless the operator of the wallet ends it sooner. A thief can cancel the removal, so after a theft also recover your account, on a phone or browser that is not signed in.',
     );
     return act(this, async ({ wallet }) => (await ask(question)) && wallet.stopPhone(currentTarget.dataset.phone));
   },
