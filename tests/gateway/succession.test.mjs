@@ -48,8 +48,10 @@ const book = (me, points) => books.set(me, (books.get(me) ?? 0) + points);
 /** Everybody rides 12 km, and `earners` must get its 560 points. */
 async function everybodyRides(...earners) {
   const cards = new Set([...books.keys()].map((me) => me.cards.metro));
-  await report('metro', [...cards].map((card) => ride(card, 12_000, Date.now() + 1000)));
+  const end = Date.now() + 1000; // after the second in which a link began
+  await report('metro', [...cards].map((card) => ride(card, 12_000, end)));
   await settle();
+  await until(() => Date.now() > end); // an erasure leaves rides that end after it
   for (const me of earners) book(me, 560);
   assert.deepEqual(await Promise.all([...books.keys()].map((me) => me.points())), [...books.values()]);
 }
