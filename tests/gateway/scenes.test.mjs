@@ -382,7 +382,7 @@ describe('scenes', () => {
       await page.reload();
       await sees('me', '[data-card]', '服务方已解绑');
       await page.click('[data-card]');
-      await sees('ended', '[data-without-points]', '此前几天的用电量不全');
+      await sees('ended', '[data-without-points]', '此前的用量数据不足');
       await page.click('[data-unlink]');
       await until(async () => (await me.ask()).body.links[0].reason === 'user');
     });

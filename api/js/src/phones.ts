@@ -138,7 +138,7 @@ export function phoneCalls(inside: Inside) {
     freeze: (): Promise<Outcome> =>
       send('/v1/commands', 'account.freeze', () => ({ account: state.account, instruction: null })),
 
-    /** A phone was stolen: removes its key, and freezes the account until the key has ended. */
+    /** A phone was stolen: removes its key after the waiting time, and freezes the account at once. */
     async stopPhone(keyid: string): Promise<Outcome> {
       await calls.removePhone(keyid).catch(() => null); // another change may be under way
       return calls.freeze();

@@ -149,6 +149,8 @@ export async function ownData({ page }, see) {
   await tap(page, 'me');
   await see('me');
   await page.click('[data-card=metro]');
+  await page.locator('dialog .w-terms').waitFor();
+  assert.equal(await page.locator('[data-without-points]').count(), 0, 'a credited ride is listed as faulty');
   await see('unlink');
   await page.click('[data-unlink]');
   await page.locator('[data-card]').waitFor({ state: 'detached' });

@@ -131,6 +131,8 @@ async function stop(young, old) {
   await young.page.locator('[data-stop]').click();
   await young.page.getByRole('button', { name: 'Freeze it now' }).click();
   await waitFor(young, '[data-warning=frozen]');
+  await waitFor(young, '[data-frozen]');
+  assert.equal(await young.page.locator('[data-stop]').count(), 0);
   await lookAt(young, 'a frozen account');
   await visit(old.page, 'rewards/shop.coffee');
   await old.page.click('[data-redeem]');

@@ -179,6 +179,7 @@ describe('a suspension', () => {
       await suspend({ account });
       await does({ web: () => page.reload(), mini: () => page.evaluate('pageNow().onShow()') }, /冻结或封禁期间不能领取/);
       assert.doesNotMatch(await page.innerText('body'), /请向店员出示|取消兑换/);
+      await does(goHome, '我的', { web: () => page.click('a[href$=devices]'), mini: '登录设备' }, /冻结或封禁期间不能增减设备/);
     }
   });
 

@@ -26,6 +26,14 @@ export const appTexts = {
     '等待期过后，它不能再使用账户，账户和积分保留。在此之前可以反悔，但不能增减其他应用、删除数据或注销账号。',
     'It stops working after the waiting period. Your account and points stay. Until then you can change your mind, but not add or remove other apps, delete data or close the account.',
   ),
+  stopping: both(
+    '账户会马上冻结，那部手机随后停用。冻结期间您也不能使用积分和减排量，新的积分仍会到账。30 天后、找回账户后或经钱包运营方核实后解冻。',
+    'Your account is frozen at once, and that phone is removed later. New points still arrive, but even you cannot spend any. The freeze ends after 30 days, after a recovery, or when the operator of the wallet lifts it.',
+  ),
+  whileFrozen: both(
+    '冻结或封禁期间不能增减设备。如手机被盗，请再用未登录的手机或浏览器找回账户，因为窃贼可以阻止移除。',
+    'A frozen or suspended account cannot add or remove devices. If a phone was stolen, also recover your account on a phone or browser that is not signed in, because the thief can cancel a removal.',
+  ),
   leaving: both(
     '本应用立即退出，账户、积分和绑定在其他应用中照常使用，请先确认那里还能打开。在本应用下单的取货码和券码不会转过去。等待期结束前，不能增减应用、删除数据或注销账号。开户时的登录账号仍可查看、冻结和找回账户。',
     'This app signs out at once. Your account, points and cards stay in your other apps, so check that one still opens. Pickup codes and vouchers ordered here do not move. During the waiting period you cannot add or remove apps, delete data or close the account. The login that opened the account can still read, freeze and recover it.',

@@ -159,6 +159,15 @@ const ofRides: Record<string, Sentence> = {
 
 const otherOutcome = repairable('报送方未能计入这条记录', 'The provider could not count it');
 
+const sentenceOf = (outcome: string): Sentence =>
+  new Map(Object.entries(ofRides)).get(outcome) || otherOutcome;
+
+/** Null for records that have their points, or will get them without anybody's help. */
+export function whyNoPoints(outcome: string): Bilingual | null {
+  const [prospect, zh, en] = sentenceOf(outcome);
+  return prospect === 'none' || prospect === 'possible' ? { zh, en } : null;
+}
+
 const withoutRides = {
   future: ['unknown', '这一天还没有到。', 'This day has not come yet.'],
   before_link: final('这一天还没有绑定', 'This day is before the link began'),
@@ -256,8 +265,5 @@ export function explainDay(
     const why = whyNoRide(link, day);
     return [explain(why, 0, withoutRides[why])];
   }
-  const known = new Map(Object.entries(ofRides));
-  return found.map(({ outcome, count }) =>
-    explain(outcome, count, known.get(outcome) || otherOutcome),
-  );
+  return found.map(({ outcome, count }) => explain(outcome, count, sentenceOf(outcome)));
 }

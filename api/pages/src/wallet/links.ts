@@ -2,6 +2,7 @@
 // returning to `#/wallet/link?ticket=…`. The holder then sees its last digits and signs the provider's consent text.
 import { isInterrupted } from '../../../js/src/app/overview.js';
 import { linkStatus } from '../../../js/src/app/help.js';
+import { whyNoPoints } from '../../../js/src/app/outcomes.js';
 import type { Link as Linked, LinkStatus, LinkTerms } from '../../../js/src/gateway.js';
 import { Camera } from '../parts/camera.js';
 import { type IconName, icon, iconFor, picture, pictureFor } from '../parts/icons.js';
@@ -13,9 +14,9 @@ import { type Bilingual, day, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { askMetroApp, demoProvider, isDemoCity, termsText } from './demo.js';
 import { notEarning, useEarning } from './earning.js';
-import { sayPlainly } from './elder.js';
+import { plainly, sayPlainly } from './elder.js';
 import { Row, Screen, Sheet, aside, disc, fact, go, head, more, point, ticked } from './layout.js';
-import type { Shown } from './session.js';
+import { type Shown, isAccountFrozen } from './session.js';
 import { leaveForLogin } from './sign_in.js';
 import { useAbout } from './sign_in.js';
 import { dayName, parts } from './words.js';
@@ -41,27 +42,6 @@ const whyEnded = ({ reason }: Linked): string =>
 const sharedBy = ({ kind }: Kind): string =>
   kind === 'meter' ? say('用电量', 'meter readings') : say('记录', 'records');
 
-/** Why a ride or a meter's day earns nothing. Empty for outcomes that need no explanation. */
-function whyNoPoints(outcome: string): string {
-  if (/^(ride|cancelled|moved|lowered)$/.test(outcome)) return '';
-  const known: { [outcome: string]: string } = {
-    usual_unknown: say(
-      '当天或此前几天的用电量不全',
-      'readings of this or earlier days are missing',
-    ),
-    readings_missing: say('当天的读数不全', 'readings of this day are missing'),
-    meter_silent: say('当天电量为零', 'the meter counted nothing'),
-    entry_missing: say('缺少进站记录', 'the entry is missing'),
-    exit_missing: say('缺少出站记录', 'the exit is missing'),
-    same_station: say('同站进出', 'entry and exit at one station'),
-    same_times: say('与另一条记录时间重叠', 'overlaps another record'),
-    too_fast: say('用时与里程不符', 'too fast for the distance'),
-    blocked: say('目前无法入账', 'not accepted by the ledger'),
-    too_late: sayPlainly('已超过报送期限', 'reported too late'),
-  };
-  return known[outcome] ?? say('数据有误，请联系服务方', 'faulty data: ask the provider');
-}
-
 function WithoutPoints({ days = [] }: NonNullable<LinkStatus['rides']>): View {
   const newest = days
     .filter(({ outcome }) => whyNoPoints(outcome))
@@ -75,7 +55,7 @@ function WithoutPoints({ days = [] }: NonNullable<LinkStatus['rides']>): View {
         ${parts(
           dayName(day),
           count > 1 && say(`${count} 条`, `${count} records`),
-          whyNoPoints(outcome),
+          plainly(titleOf(whyNoPoints(outcome))),
         )}
       </div>`,
     )}
@@ -300,8 +280,7 @@ function Unlink(shown: Asking & { link: Linked }): View {
   const [delivered, until] = [rides?.last_delivery, rides?.covers_until];
   const shared = sharedBy(link);
   async function unlink(): Promise<void> {
-    const isFrozen = overview.home.warnings.some(({ kind }) => kind === 'frozen');
-    if (isFrozen && !gateway?.isGuest() && overview.me?.logins?.[0] === 'oidc')
+    if (isAccountFrozen(shown) && !gateway?.isGuest() && overview.me?.logins?.[0] === 'oidc')
       return leaveForLogin(shown, { unlink: link.id });
     await gateway?.unlink(link.id);
     refresh();

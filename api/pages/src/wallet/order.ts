@@ -19,7 +19,7 @@ import { failedProof } from './home.js';
 import { Row, Screen, fact, meter, stacked, ticked, useInterval } from './layout.js';
 import { withPhoto } from './look.js';
 import { Shortfalls } from './points.js';
-import type { Shown } from './session.js';
+import { type Shown, isAccountFrozen } from './session.js';
 import { parts, pointsText } from './words.js';
 
 /** In groups, to read out: customer service finds the account by it. */
@@ -54,9 +54,6 @@ function Countdown({
     </small>
   `;
 }
-
-const isAccountFrozen = ({ overview }: Shown): boolean =>
-  overview.home.warnings.some(({ kind }) => kind === 'frozen');
 
 /** Any of an account's apps can cancel its order, unless the account is frozen. */
 function Cancel(shown: Shown & { id: string; isSending?: boolean }): View {

@@ -16,42 +16,40 @@ import { sayPlainly } from './elder.js';
 import { keyFileOf } from './key_file.js';
 import { Row, Screen, disc } from './layout.js';
 import { ScanJoin } from './scan.js';
-import { type Shown, isKept, keep, ownSeed } from './session.js';
+import { type Shown, isAccountFrozen, isKept, keep, ownSeed } from './session.js';
 import { leaveForLogin, useAbout } from './sign_in.js';
 import { parts } from './words.js';
 
-function Device({ wallet, phone, done }: { wallet: Wallet; phone: Phone; done: () => void }): View {
+function Device({ phone, ...shown }: Shown & { phone: Phone }): View {
+  const { wallet, refresh } = shown;
   const { ask, asked } = useQuestion();
   const { keyid, name, isThis, from, until } = phone;
-  const shown =
+  const title =
     name ||
     (isThis ? say('这部手机', 'This phone') : say('其他应用或手机', 'Another app or phone'));
   const act = (work: () => Promise<unknown>) => async (): Promise<string> => {
     await told(work());
-    done();
+    refresh();
     return '';
   };
   const remove = (): void =>
     ask({
-      title: say(`移除“${shown}”？`, `Remove “${shown}”?`),
+      title: say(`移除“${title}”？`, `Remove “${title}”?`),
       text: titleOf(appTexts.removal),
       button: say('移除', 'Remove it'),
       act: act(() => wallet.removePhone(keyid)),
     });
   const stop = (): void =>
     ask({
-      title: say(`“${shown}”丢失或被盗？`, `Is “${shown}” lost or stolen?`),
-      text: say(
-        '账户会马上冻结，那部手机随后停用。30 天内谁都不能使用积分和减排量，您也不能；钱包运营方核实后可以提前解冻。新的积分仍会到账。窃贼可以阻止停用，手机被盗的还请在未登录的手机或浏览器上找回账户。',
-        'Your account is frozen at once, and that phone is removed later. For 30 days nobody can spend anything, you neither, unless the operator of the wallet ends it sooner. New points still arrive. A thief can cancel the removal, so after a theft also recover your account, on a phone or browser that is not signed in.',
-      ),
+      title: say(`“${title}”丢失或被盗？`, `Is “${title}” lost or stolen?`),
+      text: titleOf(appTexts.stopping),
       button: say('马上冻结', 'Freeze it now'),
       act: act(() => wallet.stopPhone(keyid)),
     });
   return html`<li>
     <${Row}
       lead=${disc('phone', isThis)}
-      title=${shown}
+      title=${title}
       end=${isThis && name && html`<small>${say('本应用', 'This app')}</small>`}
       detail=${parts(
         from ? say(`${time(from)} 起`, `Since ${time(from)}`) : '',
@@ -65,7 +63,7 @@ function Device({ wallet, phone, done }: { wallet: Wallet; phone: Phone; done: (
       )}
       <code>${keyid}</code>
     </p>`}
-    ${!isThis && html`<p class="buttons">
+    ${!isThis && !isAccountFrozen(shown) && html`<p class="buttons">
       <button data-stop=${keyid} onClick=${stop}>${say('丢失或被盗', 'Lost or stolen')}</button>
       ${until === null && html`<button class="quiet" onClick=${remove}>
         ${say('移除', 'Remove')}
@@ -211,15 +209,11 @@ export function Phones(shown: Shown): View {
     ${problem && html`<${Problems} problem=${problem} />`}
     ${!problem && !phones && Waiting()}
     <ul class="w-entries">
-      ${phones?.map(
-        (phone) => html`<${Device}
-          key=${phone.keyid}
-          wallet=${wallet}
-          phone=${phone}
-          done=${refresh}
-        />`,
-      )}
+      ${phones?.map((phone) => html`<${Device} key=${phone.keyid} ...${shown} phone=${phone} />`)}
     </ul>
+    ${isAccountFrozen(shown) && html`<p class="w-aside" data-frozen>
+      ${titleOf(appTexts.whileFrozen)}
+    </p>`}
     <${Row}
       lead=${disc('phone')}
       href=${to('wallet', 'apps')}

@@ -51,6 +51,10 @@ export interface Shown extends Visit {
   verifyMonth: (month: string) => Promise<Overview>;
 }
 
+/** Also while it is suspended. */
+export const isAccountFrozen = ({ overview }: Shown): boolean =>
+  overview.home.warnings.some(({ kind }) => kind === 'frozen');
+
 const siteKey = (): string => `wallet site ${nodeAddress()}`;
 let knownSite = recallJson<Site>(siteKey());
 

@@ -18,6 +18,8 @@ Page({
       name: isThis ? say('本应用', 'This app') : name || say('其他应用或手机', 'Another app or phone'),
       hint: until ? say(`${timeOf(until)} 停用`, `Ends ${timeOf(until)}`) : from ? say(`${timeOf(from)} 起`, `Since ${timeOf(from)}`) : '',
     }));
+    const isFrozen = (await wallet.home()).warnings.some(({ kind }) => kind === 'frozen');
+    this.setData({ whileFrozen: isFrozen ? titleOf(appTexts.whileFrozen) : '' });
     this.setData({ phones, isShared: phones.some(({ canStop }) => canStop) }, () => showCode('account', wallet.account()));
     if (!gateway) return;
     const [about, { phone, rebinds_at, may_replace_login }] = await Promise.all([gateway.about(), gateway.me()]);
@@ -51,11 +53,7 @@ Page({
    * @param {import('../../page').Tap} tap
    */
   stop({ currentTarget }) {
-    const question = say(
-      '马上冻结账户并停用那部手机吗？30 天内谁都不能使用积分和减排量，您也不能。钱包运营方核实后可以提前解冻。窃贼可以阻止停用，手机被盗的还请在未登录的手机或浏览器上找回账户。',
-      'Freeze the account now and stop that phone? For 30 days nobody can spend anything, you neither, unless the operator of the wallet ends it sooner. A thief can cancel the removal, so after a theft also recover your account, on a phone or browser that is not signed in.',
-    );
-    return act(this, async ({ wallet }) => (await ask(question)) && wallet.stopPhone(currentTarget.dataset.phone));
+    return act(this, async ({ wallet }) => (await ask(titleOf(appTexts.stopping))) && wallet.stopPhone(currentTarget.dataset.phone));
   },
 
   /** @param {import('../../page').Tap} tap */
