@@ -212,7 +212,7 @@ tanji_embed(anchor
 tanji_library(ledger
     ledger ledger/state/store ledger/carbon/parties ledger/carbon/methodology ledger/inventories
     ledger/carbon/credits ledger/carbon/points ledger/carbon/activities ledger/governance ledger/erasure
-    ledger/declarations ledger/history ledger/state/execution ledger/snapshot ledger/verify/audit)
+    ledger/declarations ledger/history ledger/older_rules ledger/state/execution ledger/snapshot ledger/verify/audit)
 target_link_libraries(ledger PUBLIC proof PRIVATE cereal::cereal)
 
 # The shipped kinds of declarations, as one JSON array.
@@ -291,7 +291,7 @@ tanji_library(node
     node/archive tools/cmd/tanjid)
 target_link_libraries(node
     PUBLIC api client replica cluster files anchors
-    PRIVATE characters defaults permissions text version rocks_store RocksDB::rocksdb cereal::cereal OpenSSL::SSL
+    PRIVATE characters defaults retired permissions text version rocks_store RocksDB::rocksdb cereal::cereal OpenSSL::SSL
             PkgConfig::toml PkgConfig::systemd PkgConfig::libzstd spdlog::spdlog prometheus-cpp::core Threads::Threads)
 
 tanji_embed(node docs/systemd/tanjid.service systemd_unit)
@@ -336,6 +336,10 @@ target_link_libraries(characters PUBLIC proof)
 # What `--defaults` adds to the settings of nodes and gateways.
 tanji_library(defaults node/defaults)
 target_link_libraries(defaults PRIVATE PkgConfig::toml)
+
+# Settings that releases wrote, and that no longer choose anything.
+tanji_library(retired node/retired)
+target_link_libraries(retired PUBLIC PkgConfig::toml)
 
 # The modes and owners of files, for all programs.
 tanji_library(permissions node/permissions)
@@ -430,7 +434,7 @@ list(TRANSFORM cli_folders PREPEND tools/cmd/tanji/)
 tanji_library(cli tools/cmd/tanji ${cli_folders})
 target_link_libraries(cli
     PUBLIC terminal rides verify anchor seal
-    PRIVATE defaults postgres qr_code version Boost::json CLI11::CLI11 PkgConfig::xlsxwriter)
+    PRIVATE defaults retired postgres qr_code version Boost::json CLI11::CLI11 PkgConfig::xlsxwriter)
 tanji_embed(cli
     api/pages/dist/import/index.html import_page
     api/pages/dist/tanji.html saved_page
@@ -462,7 +466,7 @@ list(TRANSFORM gateway_folders PREPEND tools/gateway/)
 tanji_library(gateway ${gateway_folders} tools/cmd/gateway)
 target_link_libraries(gateway
     PUBLIC terminal facts verify
-    PRIVATE defaults postgres http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite
+    PRIVATE defaults retired postgres http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite
             PkgConfig::sodium PkgConfig::systemd OpenSSL::Crypto Threads::Threads)
 tanji_embed(gateway
     tools/gateway/openapi.json gateway_openapi_json
