@@ -4,14 +4,23 @@ import http.client
 import json
 import pathlib
 import random
+import re
 import signal
 import time
 
 from ed25519 import SigningKey
 from ports import free_ports
-from story import check, command_envelope, start, until
+from story import TESTS, check, command_envelope, start, until
 
 READY_WAIT_S = 600  # ends a test that hangs
+FORMS = json.loads((TESTS / "ledger/command_fields.json").read_text())
+NEWEST_RULES = int(re.search(r"closed_rules = (\d+)", (TESTS / "../ledger/base/rules.h").read_text())[1])
+
+
+def version_of(kind, body):
+    """The first version of the command that has the body's fields."""
+    return min(form["v"] for form in FORMS
+               if form["type"] == kind and {field["name"] for field in form["fields"]} == set(body))
 
 
 class Api:
@@ -83,18 +92,18 @@ class Alliance:
     def draw(self, size):
         return self.dice.getrandbits(8 * size).to_bytes(size, "big")
 
-    def sign(self, kind, body, *keys, version=1, until=None, command_id=""):
-        """(id, DSSE envelope) of a command; `version` is that of its body. It is valid until then, or
-        for an hour."""
+    def sign(self, kind, body, *keys, version=None, until=None, command_id=""):
+        """(id, DSSE envelope) of a command; `version` is that of its body, and follows from the fields
+        by default. It is valid until then, or for an hour."""
         number = bytes.fromhex(command_id) or self.draw(16)
         payload = json.dumps({
-            "type": kind, "v": version, "ledger": self.facts["ledger"], "id": number.hex(),
-            "not_after": int((until or time.time() + 3_600) * 1000), "salt": self.draw(16).hex(),
-            "body": body,
+            "type": kind, "v": version or version_of(kind, body), "ledger": self.facts["ledger"],
+            "id": number.hex(), "not_after": int((until or time.time() + 3_600) * 1000),
+            "salt": self.draw(16).hex(), "body": body,
         }, separators=(",", ":")).encode()
         return number.hex(), command_envelope(payload, *keys)
 
-    def offer(self, name, price, stock):
+    def offer(self, name, price, stock, pickup=False):
         """Body of an offer of the shop, open for a day."""
         now = int(time.time() * 1000)
         return {
@@ -102,12 +111,13 @@ class Alliance:
             "programme": "green-points", "price": str(price),
             "stock": None if stock is None else str(stock), "opens_at": now - 60_000,
             "closes_at": now + 86_400_000, "limit": None, "cooldown_s": 0, "quantity_max": 100,
-            "hold_s_max": 86_400, "refund_days": 14, "terms": self.draw(32).hex(),
+            "hold_s_max": 86_400, "refund_days": 14, "terms": self.draw(32).hex(), "pickup": pickup,
         }
 
     def reserve(self, holder, offer, points, quantity=1, hold_s=3_600):
         return {"account": holder["account"], "offer": offer, "quantity": quantity,
-                "points": str(points), "hold_s": hold_s, "instruction": None}
+                "points": str(points), "hold_s": hold_s, "instruction": None, "pickup": None, "box": None}
 
-    def confirm(self, redemption, points):
-        return {"redemption": redemption, "points": str(points), "voucher": self.draw(32).hex()}
+    def confirm(self, redemption, points, pickup=None):
+        return {"redemption": redemption, "points": str(points), "pickup": pickup, "sealed": None,
+                "invoice": None, "voucher": self.draw(32).hex()}

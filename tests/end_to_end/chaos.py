@@ -44,15 +44,12 @@ from cluster_check import Checker
 from cluster_load import Book, Clients, Gap, Teller
 from kill_desk import ANY
 from story import TESTS, Failed, check, set_clock, until
-from upgrades import LaterTeller
 
 KINDS = ("kill", "pause", "cut", "disk", "clock")
 DAY_S = 86_400
 
 
 class Story:
-    teller = Teller
-
     def __init__(self, options):
         self.options = options
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="tanji-chaos-", dir=options.folder))
@@ -67,7 +64,7 @@ class Story:
         """The demo seeds its ledger; then its nodes start as processes of their own."""
         cluster, kinds = self.cluster, self.options.kinds
         cluster.alliance.start_demo()
-        self.desk = self.teller(cluster.alliance, random.Random(f"{self.options.seed}/desk"))
+        self.desk = Teller(cluster.alliance, random.Random(f"{self.options.seed}/desk"))
         api = Api(cluster.alliance.port)
         self.desk.prologue(api)
         self.desk.open_counters(api)
@@ -218,10 +215,7 @@ class Story:
 class CycleStory(Story):
     """Needs tests/story, whose clock it moves for the clients."""
 
-    teller = LaterTeller
-
     def prepare(self):
-        self.cluster.alliance.options = ("--rules", "latest")
         self.cluster.settings["storage.purge_cycle_from_mb"] = 0
         self.cluster.use_clocks(time_passes=True)
         self.requests = []  # the block of each day's erasure

@@ -110,7 +110,7 @@ class Teller(Desk):
             account, key = self.riders[number]
             return self.counted(f"rider {number}", "credit.retire", {
                 "account": account, "class": self.metro_class, "amount": "1",
-                "purpose": "voluntary", "beneficiary": "chaos", "commitment": None,
+                "purpose": "voluntary", "beneficiary": None, "commitment": self.alliance.draw(32).hex(),
                 "statement": "SYNTHETIC", "inventory": None, "instruction": None}, key)
         if kind == "restock":
             name = f"counter-{self.dice.randrange(COUNTED)}"

@@ -25,7 +25,6 @@ class Erasure:
         self.cluster = Cluster(self.build, self.folder, SEED, 4, places=5,
                                settings={"storage.log_keep_blocks": 0, "storage.min_free_mb": 16})
         self.alliance = self.cluster.alliance
-        self.alliance.options = ("--rules", "3")
         self.texts = self.folder / "texts"
         self.backup = self.folder / "backup"
         self.old_backup = self.folder / "old-backup"  # from before the request

@@ -2,19 +2,19 @@
 at a time when it can be applied. Most are; who spends asks for too much now and then."""
 
 import base64
-import calendar
 import dataclasses
 import hashlib
-import hmac
 import json
 import pathlib
 import time
 
 from alliance import SigningKey
+from rides import batch_of, metro_header, metro_ride, year_of
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 GOVERNORS = ("ev", "metro", "registry", "shop", "wallet")  # five of seven, and every owner
 OFFERS = {"shop.bag": 80, "shop.pin": 2}  # of the demo; of the prologue
+PICKUP = bytes(range(10))  # the secret of every order
 KEPT = 4  # of what the next step of a story needs: for the failure points, not for the load
 
 ANY = "any type"  # the row of POST /v1/commands; without records, which have their own path
@@ -52,22 +52,17 @@ OF_A_YEAR = {
 AT_THE_COUNTER = {  # counter.py sends these
     "redemption.unpaid", "voucher.ask", "voucher.send", "voucher.use"}
 AT_THE_END_OF_A_MONTH = {"clearing.close", "clearing.paid"}
-# The ledger of this desk has older rules.
-FROM_RULES_3 = {
-    form["type"] for form in json.loads((ROOT / "tests/ledger/command_fields.json").read_text())
-    if form["rules"] > 2 and form["v"] == 1}
+OF_OTHER_STORIES = {
+    "account.erase", "account.vouch", "declaration.file", "draw_key.add", "history.set",
+    "inventory.file", "inventory.green", "member.rename", "role.limit", "scheme.review"}
 NOT_DRIVEN = {
     "/v1/estimate": "records nothing",
-    "/v1/groups": "needs rules 3, and the ledger of this desk has older ones",
+    "/v1/groups": "its commands take the path of /v1/commands, and tests/api/groups_test.cpp repeats them",
     "/v1/proposals": "takes one type, which year.py sends",
     "/v1/proposals/{id}/vote": "takes one type, which year.py sends",
     "/v1/recompute": "records nothing",
     "/witness/add-checkpoint": "no command, no receipt: the answer is a cosignature",
 }
-
-
-def digest_of(pack):
-    return hashlib.sha256((ROOT / f"packs/{pack}.json").read_bytes()).hexdigest()
 
 
 @dataclasses.dataclass
@@ -120,7 +115,7 @@ class Desk:
         types = contract["components"]["schemas"]["Command"]["properties"]["type"]["enum"]
         assert posts == {*ROUTES.values(), *NOT_DRIVEN}, posts ^ {*ROUTES.values(), *NOT_DRIVEN}
         elsewhere = (
-            BY_NODES | OF_A_YEAR | AT_THE_COUNTER | AT_THE_END_OF_A_MONTH | FROM_RULES_3)
+            BY_NODES | OF_A_YEAR | AT_THE_COUNTER | AT_THE_END_OF_A_MONTH | OF_OTHER_STORIES)
         driven = {*types, ANY} - elsewhere
         assert driven == {*ROUTES}, driven ^ {*ROUTES}
 
@@ -147,8 +142,10 @@ class Desk:
         return self.signed(row, kind, subject, *self.makers[kind](subject))
 
     def signed(self, row, kind, subject, body, keys, record=None):
-        version = 3 if kind == "activity.attest" and "method" in body else 1
-        number, text = self.alliance.sign(kind, body, *keys, version=version)
+        number = self.alliance.draw(16)
+        if kind == "redemption.reserve":  # its id is the commitment's salt
+            body["pickup"] = hashlib.sha256(b"tanji/commit@v1\npickup\n" + number + PICKUP).hexdigest()
+        number, text = self.alliance.sign(kind, body, *keys, command_id=number.hex())
         path = ROUTES[row].format(batch=body.get("batch"), offer=body.get("offer"),
                                   id=body.get("redemption"))
         media = "application/json"
@@ -190,8 +187,8 @@ class Desk:
         return self.ride(holder["account"], self.dice.randrange(200, 2_000))
 
     def attest(self, batch):
-        return {"batch": batch, "verdict": "accept", "except": [], "level": "limited",
-                "sampled": 1, "report": self.alliance.draw(32).hex(), "reason": None}, \
+        return {"batch": batch, "verdict": "accept", "except": [], "method": "all", "draw": None,
+                "level": "limited", "statement": "SYNTHETIC", "report": self.alliance.draw(32).hex()}, \
             [self.keys["verico"]]
 
     def revoke(self, batch):
@@ -210,7 +207,7 @@ class Desk:
     def retire(self, _):
         holder, key = self.dice.choice(self.alliance.holders)
         return {"account": holder["account"], "class": holder["class"], "amount": self.grams(),
-                "purpose": "voluntary", "beneficiary": "kill rounds", "commitment": None,
+                "purpose": "voluntary", "beneficiary": None, "commitment": self.alliance.draw(32).hex(),
                 "statement": "SYNTHETIC", "inventory": None, "instruction": None}, [key]
 
     def transfer(self, _):
@@ -252,7 +249,7 @@ class Desk:
         return self.alliance.reserve(holder, offer, price - self.is_wrong()), [key]
 
     def confirm(self, reserved):
-        return self.alliance.confirm(*reserved), [self.keys["shop"]]
+        return self.alliance.confirm(*reserved, PICKUP.hex()), [self.keys["shop"]]
 
     def release(self, reserved):
         return {"redemption": reserved[0], "reason": "SYNTHETIC", "instruction": None}, \
@@ -260,7 +257,7 @@ class Desk:
 
     def refund(self, confirmed):
         number, points = confirmed
-        return {"redemption": number, "points": str(points // 2), "stock": "return",
+        return {"redemption": number, "points": str(points // 2), "units": 0,
                 "reason": "SYNTHETIC"}, [self.keys["shop"]]
 
     def is_wrong(self):
@@ -282,25 +279,10 @@ class Desk:
     def ride(self, account, metres):
         """(body of a batch of one metro ride, who signs, its record)."""
         end = int(time.time()) - 60
-        year = time.gmtime(end + 8 * 3600).tm_year
-        start = max(end - 1200, calendar.timegm((year, 1, 1, 0, 0, 0)) - 8 * 3600)  # a batch lies in one year
-        secret = bytes.fromhex((self.alliance.data / f"keys/event-{year}.hex").read_text().strip())
-        text = f"tanji/nullifier@v1\nmetro.exit\nSYNTHETIC/{self.alliance.draw(8).hex()}"
-        record = json.dumps({
-            "record": 1, "account": account, "source": "event",
-            "tag": hmac.digest(secret, text.encode(), "sha256").hex(), "start": start,
-            "end": end, "region": "440305", "quality": "A", "inputs": [str(metres)], "keys": [],
-            "readings": None, "evidence": None, "salt": self.alliance.draw(16).hex(),
-        }, separators=(",", ":"))
-        return {
-            "provider": "metro", "scheme": "sz-ph", **self.documents, "programme": "green-points",
-            "rank": "operator", "region": "440300", "period_start": start, "period_end": end,
-            "count": 1, "inputs": [{"name": "distance_m", "sum": str(metres)}],
-            "reduction_ug": str(metres * 46_700),
-            "records_root": hashlib.sha256(b"\0" + record.encode()).hexdigest(),
-            "evidence_count": 0, "evidence_root": hashlib.sha256(b"").hexdigest(),
-            "corrects": None,
-        }, [self.keys["metro"]], record
+        event_key = self.alliance.data / f"keys/event-{year_of(end)}.hex"
+        ride = metro_ride(account, metres, end, event_key, self.alliance.draw)
+        body, record = batch_of(metro_header(), [ride])
+        return body, [self.keys["metro"]], record
 
     # --- before the first kill ---
 
@@ -308,11 +290,7 @@ class Desk:
         """The metro comes to owe grams and to hold some, ev to hold some; an offer is opened; and
         every next step has something to be about."""
         self.check_routes()
-        year = time.gmtime(time.time() + 8 * 3600).tm_year
-        self.metro_class = f"sz-ph:metro-shenzhen@1:440300:{year}"
-        self.documents = {
-            "methodology": "metro-shenzhen@1", "methodology_digest": digest_of("metro-shenzhen"),
-            "factors": "public-factors-core@1", "factors_digest": digest_of("factors")}
+        self.metro_class = f"sz-ph:metro-shenzhen@1:440300:{year_of(time.time())}"
 
         def must(kind, *parts):
             command = self.signed(ANY if kind != "activity.submit" else kind, kind, None, *parts)
@@ -320,7 +298,7 @@ class Desk:
             assert status < 300, f"{kind} gave {status}: {reply[:300]}"
             return command
 
-        pin = self.alliance.offer("pin", OFFERS["shop.pin"], 1_000_000)
+        pin = self.alliance.offer("pin", OFFERS["shop.pin"], 1_000_000, pickup=True)
         must("offer.publish", pin, [self.keys["shop"]])
         rider, account = SigningKey(self.alliance.draw(32)), self.alliance.draw(16).hex()
         must("account.open", {

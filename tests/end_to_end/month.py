@@ -19,7 +19,7 @@ import subprocess
 import tempfile
 import time
 
-from alliance import Api, SigningKey
+from alliance import Api, SigningKey, version_of
 from cluster import Client, Cluster
 from kill_desk import Desk
 from month_books import CHINA, Books, read_statement
@@ -144,7 +144,7 @@ class Months:
     def envelope(self, kind, body, *keys):
         number = self.dice.randbytes(16).hex()
         payload = json.dumps({
-            "type": kind, "v": 1, "ledger": self.alliance.facts["ledger"], "id": number,
+            "type": kind, "v": version_of(kind, body), "ledger": self.alliance.facts["ledger"], "id": number,
             "not_after": int(self.now() * 1000) + 3_600_000, "salt": self.dice.randbytes(16).hex(),
             "body": body}, separators=(",", ":")).encode()
         return number, command_envelope(payload, *keys)
@@ -174,13 +174,11 @@ class Months:
             points = quantity * SHOPS[shop]
             number, text = self.envelope("redemption.reserve", {
                 "account": account, "offer": f"{shop}.latte", "quantity": quantity,
-                "points": str(points), "hold_s": 3_600, "instruction": None}, key)
+                "points": str(points), "hold_s": 3_600, "instruction": None, "pickup": None, "box": None}, key)
             reserved.append(((shop, number, points), text))
         confirmed = []
         for shop, number, points in self.send(reserved):
-            _, text = self.envelope("redemption.confirm", {
-                "redemption": number, "points": str(points),
-                "voucher": self.dice.randbytes(32).hex()}, self.keys[shop])
+            _, text = self.envelope("redemption.confirm", self.alliance.confirm(number, points), self.keys[shop])
             confirmed.append(((shop, number, points), text))
         done = self.send(confirmed)
         self.sold += done
@@ -195,7 +193,7 @@ class Months:
             shop, number, points = self.sold.pop()
             back = self.dice.randint(1, points)
             _, text = self.envelope("redemption.refund", {
-                "redemption": number, "points": str(back), "stock": "return", "reason": "cold"},
+                "redemption": number, "points": str(back), "units": 0, "reason": "cold"},
                 self.keys[shop])
             refunds.append((number, text))
         self.applied += len(self.send(refunds))

@@ -35,7 +35,6 @@ class Sitting:
                 **json.loads((PACKS / "green-points.json").read_text()), "slug": slug, "version": version,
                 "sponsor": sponsor, "clearing": {"currency": "CNY", "micro_per_point": "4970"}})
 
-        self.governors = desk.governors
         self.keys = {shop: self.admit(decide, shop) for shop in self.shops}
         decide("role.grant", {"member": "wallet", "role": "programme", "scope": ["fine-a", "fine-b"],
                               "rank": None, "until": None})
@@ -48,6 +47,7 @@ class Sitting:
         publish("fine-b", 2, "ev")
         self.story.ride(api, desk, b_ev[0], "fine-b")
         self.revocation = desk.revoke(self.story.ride(api, desk, both[0], "fine-b"))
+        self.cheat = both, "fine-b"
 
     def admit(self, decide, shop):
         seed = self.alliance.draw(32)
@@ -71,13 +71,15 @@ class Sitting:
         assert self.story.send([(number, text)]) == [number]
         return number
 
-    def sell(self, shop, customer, quantity=1):
+    def hold(self, shop, customer, quantity):
         (account, key), programme = customer
-        points = str(100 * quantity)
-        number = self.send("redemption.reserve", {
-            "account": account, "offer": f"{shop}.{programme}", "quantity": quantity, "points": points,
-            "hold_s": 3_600, "instruction": None}, key)
-        self.send("redemption.confirm", self.alliance.confirm(number, points), self.keys[shop])
+        return self.send("redemption.reserve", {
+            "account": account, "offer": f"{shop}.{programme}", "quantity": quantity, "points": str(100 * quantity),
+            "hold_s": 3_600, "instruction": None, "pickup": None, "box": None}, key)
+
+    def sell(self, shop, customer, quantity=1):
+        number = self.hold(shop, customer, quantity)
+        self.send("redemption.confirm", self.alliance.confirm(number, 100 * quantity), self.keys[shop])
         return number
 
     def go_to(self, start):
@@ -87,8 +89,6 @@ class Sitting:
     def trade(self, before, first):
         """Each shop earns 0.497 three times. The first one also refunds 1.491 of the month before."""
         self.go_to(before)
-        for rules in (3, 4, 5):  # the last one has the sponsors' books
-            self.send("rules.activate", {"rules": rules, "block": None}, *self.governors)
         for shop in self.shops:
             for programme in ("fine-a", "fine-b"):
                 offer = self.alliance.offer(programme, 100, None)
@@ -100,8 +100,9 @@ class Sitting:
         for shop in self.shops:
             for customer in self.customers:
                 self.sell(shop, customer)
-        self.send("redemption.refund", {"redemption": early, "points": "300", "stock": "return", "reason": "cold"},
+        self.send("redemption.refund", {"redemption": early, "points": "300", "units": 3, "reason": "cold"},
                   self.keys[self.shops[0]])
+        self.hold(self.shops[0], self.cheat, 88)  # of ev's points, so that the revocation cannot take them
         self.send("activity.revoke", *self.story.flat(self.revocation))
 
     def clearing(self, member, *words, status=0):
@@ -135,9 +136,9 @@ class Sitting:
                               for n, payee in enumerate([*self.shops, "ev"]))]
         metro, ev = (self.table(sponsor, month, accounts) for sponsor in ("metro", "ev"))
         assert {key: row["Amount"] for key, row in ev.items()} == {(shop, "TJ"): "0.49" for shop in self.shops}
-        # Revoking ev's ride took 8,873 points of the metro, which no longer pays shops for them.
+        # Revoking ev's ride took 8,800 points of the metro, which no longer pays shops for them.
         assert {key: row["Amount"] for key, row in metro.items()} == \
-            {**{(shop, "TJ"): "0.98" for shop in self.shops}, (refunder, "TJ"): "0.49", ("ev", "TR"): "44.09"}
+            {**{(shop, "TJ"): "0.98" for shop in self.shops}, (refunder, "TJ"): "0.49", ("ev", "TR"): "43.73"}
         assert list(metro[by_ids, "TJ"].values())[1:6] == \
             [f"'={by_ids}", "咖啡（1）店", "'000112345678", "工商银行", f"'{TAXPAYER}"]
         assert list(metro[by_ids, "TJ"].items())[-1] == ("联行号", "'001584000001")

@@ -14,7 +14,8 @@ import tempfile
 import threading
 import time
 
-from alliance import Alliance, Api
+from alliance import READY_WAIT_S, Alliance, Api
+from cluster import Client
 
 
 def check(holds, sentence):
@@ -116,7 +117,7 @@ class Race:
     def for_the_refund(self, redemption, price):
         part = price // 3
         commands = [self.alliance.sign("redemption.refund", {
-            "redemption": redemption, "points": str(part), "stock": "return",
+            "redemption": redemption, "points": str(part), "units": 0,
             "reason": "race"}, self.shop) for _ in range(self.clients)]
         codes = self.run(commands)
         check(codes.count("ok") == price // part and
@@ -125,11 +126,13 @@ class Race:
         print(f"race: {len(codes)} refunds of a third: {codes.count('ok')} applied")
 
     def check_sums(self):
-        summary = Api(self.alliance.port).json("/v1/summary")
-        for each in summary["points"]:
-            rest = sum(int(each[bucket]) for bucket in (
-                "pending", "available", "held", "frozen", "redeemed", "expired", "revoked"))
-            check(rest == int(each["awarded"]), f"points do not add up: {each}")
+        """Only the programme's owner reads them."""
+        token = (self.alliance.data / "keys/wallet.token").read_text().strip()
+        supply = Client(self.alliance.port, READY_WAIT_S).ask(
+            "GET", "/v1/programmes/green-points", Authorization=f"Bearer {token}").json()["supply"]
+        rest = sum(int(supply[bucket]) for bucket in (
+            "pending", "available", "held", "frozen", "redeemed", "expired", "revoked"))
+        check(rest == int(supply["awarded"]), f"points do not add up: {supply}")
 
 
 def main():

@@ -15,11 +15,11 @@ import threading
 import time
 import zlib
 
-from alliance import Api, SigningKey
+from alliance import NEWEST_RULES, Api, SigningKey
 from cluster import RECOVERY_S, Client, Cluster, Node
 from cluster_check import Checker
 from cluster_load import Book, Clients, Teller
-from kill_desk import ANY
+from kill_desk import ANY, PICKUP
 from story import Failed, check, keep_waiting, sign, until
 
 NODES, SEED, SHOPS = 4, 15, 10
@@ -43,7 +43,7 @@ class Year:
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="tanji-year-"))
         self.cluster = Cluster(build, self.folder, SEED, NODES, places=NODES + 2)
         self.alliance = self.cluster.alliance
-        self.alliance.options = ("--rules", "1")
+        self.alliance.options = ("--rules", str(NEWEST_RULES - 1))
         self.dice = random.Random(SEED)
         self.receipts = []  # (month, file)
         self.newest = NODES  # number of the newest node
@@ -66,8 +66,8 @@ class Year:
 
     # --- sending ---
 
-    def send(self, kind, body, keys, code=None, node=None):
-        """One command, until any node has its outcome: applied, or refused with `code`."""
+    def send(self, kind, body, keys):
+        """One command, until any node has applied it."""
         with self.book.lock:
             command = self.desk.signed(ANY, kind, None, body, keys)
             self.desk.of_story.add(command.id)
@@ -76,15 +76,28 @@ class Year:
         while True:
             check(time.monotonic() < deadline, f"{kind} has no outcome")
             with contextlib.suppress(OSError):
-                port = (node or self.dice.choice(self.cluster.running())).port
+                port = self.dice.choice(self.cluster.running()).port
                 reply = Client(port, 20).ask("POST", command.path, command.text, command.media)
                 if self.book.keep(command, reply):
                     break
             keep_waiting(0.05, f"{kind} has an outcome")
-        found = reply.json().get("code")
-        check(found == code, f"{kind} {body} gave {found}, not {code}: {reply.text[:400]}")
+        check(reply.status < 300, f"{kind} {body} gave {reply.text[:400]}")
         self.done[command.id] = self.book.outcomes[command.id][0]
         return command
+
+    def attempt(self, kind, body, key, node):
+        """A command whose key may be dead. Returns its leaf, or None if it was turned away, and its code."""
+        with self.book.lock:
+            command = self.desk.signed(ANY, kind, None, body, [key])
+            self.desk.of_story.add(command.id)
+        status, text = Api(node.port).ask("POST", command.path, command.text, command.media)
+        answer = json.loads(text)
+        if status >= 300 and not answer["recorded"]:
+            return None, answer["code"]
+        self.book.note_sent(command)
+        check(self.book.keep(command, Client(node.port, 20).ask("POST", command.path, command.text, command.media)),
+              f"{command.id} has no second answer")
+        return self.book.outcomes[command.id][0], answer.get("code")
 
     def decide(self, kind, body, by_votes=True):
         """The governors agree: in one envelope, or each with a vote at a node of its own."""
@@ -104,11 +117,11 @@ class Year:
         check(effect["state"] == "executed", f"{kind} was {effect}")
         return last
 
-    def ask(self, target):
+    def ask(self, target, node=None):
         """What a node answers. One that is busy or behind is asked again, like any other."""
         deadline = time.monotonic() + RECOVERY_S
         while True:
-            reply = self.dice.choice(self.cluster.running()).ask(target, 15)
+            reply = (node or self.dice.choice(self.cluster.running())).ask(target, 15)
             if reply and reply.status == 200:
                 return reply.json()
             check((reply is None or reply.status == 503) and time.monotonic() < deadline,
@@ -156,9 +169,9 @@ class Year:
     # --- the months ---
 
     def new_rules(self):
-        self.decide("rules.activate", {"rules": 2, "block": None}, by_votes=False)
+        self.decide("rules.activate", {"rules": NEWEST_RULES, "block": None}, by_votes=False)
         for node in self.cluster.nodes:
-            until(lambda node=node: node.ledger()["rules"] == 2, f"node {node.number}: rules")
+            until(lambda node=node: node.ledger()["rules"] == NEWEST_RULES, f"node {node.number}: rules")
 
     def shops(self):
         """The wallet enrols ten shops. One of them sells a coffee with its till."""
@@ -174,12 +187,12 @@ class Year:
             self.shop_keys[shop] = key
         till, entry = self.new_key("cafe-0", ["till"], "100")
         self.send("key.add", {"member": "cafe-0", "key": entry}, [self.shop_keys["cafe-0"]])
-        offer = {**self.alliance.offer("latte", 5, 10), "offer": "cafe-0.latte"}
+        offer = {**self.alliance.offer("latte", 5, 10, pickup=True), "offer": "cafe-0.latte"}
         self.send("offer.publish", offer, [self.shop_keys["cafe-0"]])
         holder, key = self.alliance.holders[0]
         bought = self.send("redemption.reserve",
                            self.alliance.reserve(holder, "cafe-0.latte", 5), [key])
-        self.send("redemption.confirm", self.alliance.confirm(bought.id, 5), [till])
+        self.send("redemption.confirm", self.alliance.confirm(bought.id, 5, PICKUP.hex()), [till])
 
     def verifier(self):
         """A new verifier joins and attests a ride."""
@@ -202,8 +215,10 @@ class Year:
     def suspended(self):
         member = SigningKey.read_pem(self.alliance.data / "keys/verify-b.key")
         self.decide("member.suspend", {"member": "verify-b", "reason": "contract under review"})
-        body = {"key": member.id, "reason": "test"}
-        self.send("key.revoke", body, [member], "member_suspended")
+        body = {"key": member.id, "reason": "lost"}
+        self.ask("/v1/members/verify-b", self.cluster.nodes[0])  # it has the suspension now
+        found = self.attempt("key.revoke", body, member, self.cluster.nodes[0])
+        check(found == (None, "member_suspended"), f"a suspended member got {found}")
         self.decide("member.restore", {"member": "verify-b"}, by_votes=False)
         check(self.ask("/v1/members/verify-b")["status"] == "active", "it was not restored")
 
@@ -223,19 +238,10 @@ class Year:
             while not over.is_set():
                 number += 1
                 offer = {**self.alliance.offer("x", 1, 1), "offer": f"{shop}.loot-{number}"}
-                with self.book.lock:
-                    command = self.desk.signed(ANY, "offer.publish", None, offer, [thief])
-                    self.desk.of_story.add(command.id)
-                    self.book.note_sent(command)
-                with contextlib.suppress(OSError):
-                    client = Client(self.cluster.nodes[number % NODES].port, 20)
-                    reply = client.ask("POST", command.path, command.text, command.media)
-                    if self.book.keep(command, reply):
-                        loot.append((command.id, reply.json().get("code")))
+                loot.append(self.attempt("offer.publish", offer, thief, self.cluster.nodes[number % NODES]))
         thread = threading.Thread(target=steal)
         thread.start()
-        while len(loot) < 5:
-            time.sleep(0.01)
+        until(lambda: len(loot) >= 5, "the thief publishes offers")
         begun = time.monotonic()
         revoked = self.send("key.revoke", {"key": thief.id, "reason": "stolen"},
                             [self.desk.keys["wallet"]])
@@ -243,7 +249,7 @@ class Year:
         dead = self.done[revoked.id]
 
         def late():
-            return [code for number, code in list(loot) if self.book.outcomes[number][0] > dead]
+            return [code for leaf, code in list(loot) if leaf is None or leaf > dead]
         until(late, "the thief tries again")
         over.set()
         thread.join()
@@ -329,7 +335,7 @@ class Year:
         self.prepare()
         first, *_, last = self.cluster.nodes
         for name, act in (
-                ("rules 2", self.new_rules), ("ten shops", self.shops),
+                ("new rules", self.new_rules), ("ten shops", self.shops),
                 ("a verifier comes", self.verifier), ("a member rests", self.suspended),
                 ("a member leaves", self.removed), ("a stolen key", self.stolen_key),
                 ("a node is replaced", lambda: self.replaced(last, "registry")),
