@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Four nodes go to rules 3 while people write, after they have deleted their first blocks. One node is away
 # meanwhile. Then the leader dies, an old batch is corrected, a new node joins, and all disks are lost.
-# The successor goes to rules 4 with a queued correction, a submitted batch and rides in the importer's queue.
+# The successor goes to rules 4 with a queued correction and a submitted batch, and takes today's first import.
 #
 #     tests/end_to_end/newer_rules_in_use.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
@@ -46,29 +46,13 @@ has_pruned() {
     open --until certified
     for each in "${@:2}"; do [ "$(metric "$each" log_first_block)" -gt "$1" ] || return 1; done
 }
-# rides DAYS_AGO FIRST LAST: a table with a ride of 350 g for each of these riders.
-rides() {
-    local day
-    day=$(date -d "$1 days ago" +%F)
-    echo operator,rider,ride,start,end,km
-    for i in $(seq "$2" "$3"); do echo "SZMC,rider-$i,$1-$i,$day 08:00,$day 09:00,7.5"; done
-}
-send() { # FILE OPTIONS...
-    local keys=()
-    for key in city/event-*.hex; do keys+=(--event-key "$key"); done
-    run tanji import "$@" --methodology metro-shenzhen@1 --region 440305 --programme green-points "${keys[@]}" \
-        --account-salt salt.hex --open-accounts --key city/metro/metro.key --yes
-}
-import() { # DAYS_AGO [FIRST LAST]
-    rides "$1" "${2:-1}" "${3:-20}" >"day-$1.csv"
-    send "day-$1.csv"
-}
-accept() { # LEDGER
+# submit DAYS_AGO: prints a batch with a ride of 350 g for each of the first 20 riders.
+submit() { "$here/old_batches.py" city city-ph green-points "$1" "${account_of[@]:0:20}"; }
+accept() { # LEDGER BATCH
     (umask 077 && tanjid token add --member certco --scope read --data-dir "$1/metro/data" >token 2>/dev/null)
-    batch=$(tanji waiting "${certco[@]}" | grep -o '^[0-9a-f]\{32\}')
-    run tanji attest "$batch" --accept "${certco[@]}" --token-file token --yes
+    run tanji attest "$2" --accept "${certco[@]}" --token-file token --yes
 }
-revoke() { run tanji revoke "$1" --reason wrong_method --key city/metro/metro.key --yes; }
+revoke() { run tanji revoke "$@" --reason wrong_method --key city/metro/metro.key --yes; }
 has_saved() { # NODE GRAMS
     curl -sf "http://$(address "$1" 0)/v1/savings" | jq -e "[.months[].grams | tonumber] | add == $2"
 }
@@ -76,7 +60,7 @@ all_have_saved() { for node in "${!pid_of[@]}"; do await has_saved "$node" "$1";
 # have_points FIRST LAST POINTS: on every node, each of these riders has so many.
 have_points() {
     local accounts found
-    accounts=$(for i in $(seq "$1" "$2"); do tanji account of "rider-$i" --account-salt salt.hex; done | paste -sd,)
+    accounts=$(printf '%s\n' "${account_of[@]:$1 - 1:$2 - $1 + 1}" | paste -sd,)
     for node in "${!pid_of[@]}"; do
         found=$(curl -s -H "Authorization: Bearer $(<"$node.token")" "http://$(address "$node" 0)/v1/accounts/{$accounts}" |
             jq '[.points[].available | tonumber] | add // 0' | sort -u)
@@ -91,21 +75,22 @@ run tanjid cluster new --members metro,wallet,registry,certco --origin log.examp
 certco=(--key city/certco/certco.key)
 governors=(--key city/metro/metro.key --also-key city/wallet/wallet.key --also-key city/registry/registry.key --yes)
 (umask 077 && openssl rand -hex 32 >salt.hex)
+mapfile -t account_of < <(for rider in $(seq 24); do tanji account of "rider-$rider" --account-salt salt.hex; done)
 start city metro wallet registry certco
 run tanji publish factors "$packs/factors.json" "${governors[@]}"
 run tanji publish methodology "$packs/metro-shenzhen.json" --scheme city-ph "${governors[@]}"
 jq '.schemes = ["city-ph"]' "$packs/green-points.json" >programme.json
 run tanji publish programme programme.json "${governors[@]}"
-import 6
-accept city
-first=$batch
-import 5
-accept city
-second=$batch
-import 4
+first=$(submit 6)
+accept city "$first"
+second=$(submit 5)
+accept city "$second"
+third=$(submit 4)
+fourth=$(submit 3)
+fifth=$(submit 2)
 block=$(metric metro raft_applied_index)
 await has_pruned "$block" metro wallet registry certco
-echo "the blocks of three batches are deleted, and one of them waits for its verdict"
+echo "the blocks of five batches are deleted, and three of them wait for their verdicts"
 
 end TERM certco
 touch writing
@@ -125,13 +110,12 @@ all_have_saved 14000
 echo "rules 3 came between $(wc -l <opened) commands, and a node that was away has them from a snapshot"
 
 run tanji key draw "${certco[@]}" --yes
-accept city
+accept city "$third"
 await find_leader
 end KILL "$leader"
 start city "$leader"
 revoke "$first"
-import 3
-accept city
+accept city "$fourth"
 all_have_saved 21000
 echo "batches from before the step were accepted and revoked"
 
@@ -164,20 +148,15 @@ for member in "${members[@]}"; do init next "$member" "$member" --genesis next.j
 start next "${members[@]}"
 run tanji trust add next.json
 revoke "$second"
-import 2
-accept next
+accept next "$fifth"
 all_have_saved 21000
 echo "a successor has taken over"
 
 for node in "${members[@]}"; do
     (umask 077 && tanjid token add --member metro --scope read --data-dir "next/$node/data" >"$node.token" 2>/dev/null)
 done
-import 1
-# Rider 1 did not ride, and rider 2 rode twice as far.
-sed '/rider-1,/d; /rider-2,/s/7\.5$/15/' day-2.csv >corrected.csv
-send corrected.csv --corrects day-2.csv --revoke-missing
-import 7 21 23
-has '^4 rides wait for a crowd'
+submit 1 >/dev/null
+revoke "$fifth" --records 0
 have_points 1 1 700
 have_points 2 20 1050
 all_have_saved 21000
@@ -185,16 +164,16 @@ all_have_saved 21000
 run tanji rules activate 4 "${governors[@]}"
 await has_booked_backlog
 all_have_saved 21000 # one rider's correction gets no figure
-import 8 24 24
-run tanji import --waiting
-has 'no records are waiting'
-have_points 2 2 1050 # the old ride counts until its replacement is attested
+day=$(date -d '7 days ago' +%F)
+echo operator,rider,ride,start,end,km >rides.csv
+for rider in $(seq 21 24); do echo "SZMC,rider-$rider,$rider,$day 08:00,$day 09:00,7.5"; done >>rides.csv
+run tanji import rides.csv --methodology metro-shenzhen@1 --region 440305 --programme green-points --open-accounts \
+    --event-key "city/event-${day%%-*}.hex" --account-salt salt.hex --key city/metro/metro.key --yes
 run tanji attest --all --accept --method all "${certco[@]}" --token-file token --yes
 have_points 1 1 1050
-have_points 2 2 1750
-have_points 3 20 1400
+have_points 2 20 1400
 have_points 21 24 350
-echo "under rules 4, everything that was queued has earned its points"
+echo "under rules 4, the batch that waited and a new one have earned their points"
 await open --until certified
 run tanji audit "$TANJI_NODE" --policy next.json
 end TERM "${members[@]}"

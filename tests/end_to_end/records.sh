@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# A longer correction period needs records that all four nodes have deleted. It is refused until one node
-# has them again, and then the others get them from that one. So does a new node whose snapshot is older than
-# that decision.
+# Under rules 2, a longer correction period also covers old batches, whose records all four nodes have deleted. It is
+# refused until one node has them again, and then the others get them from that one. So does a new node whose snapshot
+# is older than that decision.
 #
 #     tests/end_to_end/records.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
@@ -33,7 +33,7 @@ prune() {
 snapshots() { grep -c snapshot.written "$work/metro.log"; }
 
 tanjid cluster new --members metro,wallet,registry,certco --origin log.example/records --out city --loopback \
-    --port "$port" --scheme city-ph --snapshot-every 20 --role registry:registrar \
+    --port "$port" --rules 2 --scheme city-ph --snapshot-every 20 --role registry:registrar \
     --role metro:provider:metro-shenzhen:operator --role certco:verifier:metro-shenzhen >/dev/null
 for member in "${members[@]}"; do start "$member"; done
 for member in "${members[@]}"; do await is_ready "$member"; done
@@ -45,12 +45,7 @@ governors=(--key city/metro/metro.key --also-key city/wallet/wallet.key --also-k
 tanji publish factors "$packs/factors.json" "${governors[@]}"
 tanji publish methodology "$packs/metro-shenzhen.json" --scheme city-ph "${governors[@]}"
 tanji scheme publish city-ph --set correction_days=0 "${governors[@]}"
-(umask 077 && openssl rand -hex 32 >salt.hex)
-day=$(date -d yesterday +%F)
-printf 'operator,rider,ride,start,end,km\nSZMC,c1,1,%s 08:00,%s 08:31,12.34\n' "$day" "$day" >rides.csv
-tanji import rides.csv --methodology metro-shenzhen@1 --region 440300 --key city/metro/metro.key --account-salt salt.hex \
-    --event-key "city/event-${day%%-*}.hex" --open-accounts --yes >import.log
-batch=$(tanji waiting --key city/certco/certco.key | grep -o '^[0-9a-f]\{32\}')
+batch=$("$here/old_batches.py" city city-ph '' 1 "$(openssl rand -hex 16)")
 (umask 077 && tanjid token add --member certco --scope read --data-dir city/metro/data >token)
 tanji attest "$batch" --accept --key city/certco/certco.key --token-file token --yes >attest.log
 prune
@@ -67,7 +62,7 @@ tanji scheme publish city-ph --set obligation_days=80 "${governors[@]}"
 before=$(snapshots)
 until [ "$(snapshots)" -gt "$before" ]; do tanji open --key city/wallet/wallet.key >/dev/null; done
 stop certco
-tanjid records put rides.csv.tanji --data-dir city/certco/data
+tanjid records put "$batch.container" --data-dir city/certco/data
 start certco
 await is_ready certco
 TANJI_NODE=$(node_of certco) tanji scheme publish city-ph --set correction_days=365 "${governors[@]}"

@@ -1,5 +1,5 @@
-"""The property test of report.sh. With an even seed, a ledger begins under rules 2 and is upgraded as far as rules are
-closed; with an odd one it has rules 4. From December on, it gets large, small and late files, revocations,
+"""The property test of report.sh. With an even seed, a ledger begins under rules 2 and is upgraded to the newest;
+with an odd one it begins with those. From December on, it gets large, small and late files, revocations,
 corrections and purchases in random order.
 
 After each step, the test compares the report, the signed sums and the SQL views with its own sums of the leaves and
@@ -18,18 +18,18 @@ import json
 import os
 import pathlib
 import random
-import re
 import signal
 import subprocess
 import tempfile
 import time
 
-from crowds_year import documents
+from alliance import NEWEST_RULES
+from old_batches import OldImporter
 from ports import free_ports
+from rides import gram_a_metre
 from rules_4 import AMOUNT, DIGEST, ROOT, YEAR, ZONE, City, ask
 from story import until
 
-CLOSED_RULES = int(re.search(r"closed_rules = (\d+)", (ROOT / "ledger/base/rules.h").read_text())[1])
 K = 20
 DAY_S = 86_400
 DAY = datetime.timedelta(1)
@@ -93,7 +93,7 @@ def published_grams(leaves):
 class History(City):
     def __init__(self, programs, folder, database, seed, attempt):
         super().__init__(programs, folder)
-        self.database, self.rules = database, 4 if seed % 2 else 2
+        self.database, self.rules = database, NEWEST_RULES if seed % 2 else 2
         self.dice, self.distances = random.Random(seed), random.Random(f"{seed} {attempt}")
         self.files = []  # each with its name, district and rides: [card, start, metres]
         self.batches = {}  # id: the rules of its verdict, or None
@@ -108,18 +108,21 @@ class History(City):
         roles = ("bureau:registrar", "wallet:programme:green-points", "bikes:provider:bike-demo:operator",
                  "shop:provider:bike-demo:app", "certco:verifier:bike-demo", "shop:merchant")
         self.run("tanjid", "cluster", "new", "--members", "wallet", "--guests", "bikes,bureau,certco,shop", "--out",
-                 "city", "--origin", "log.example/report", "--loopback", "--port", self.port, "--rules", self.rules,
-                 "--scheme", "sz-ph", *(word for role in roles for word in ("--role", role)))
+                 "city", "--origin", "log.example/report", "--loopback", "--port", self.port, "--scheme", "sz-ph",
+                 *(("--rules", 2) if self.rules == 2 else ()), *(word for role in roles for word in ("--role", role)))
         self.start("start", "-c", "city/wallet/node.toml", "--set", "drain.delay_s=0", "--set", "rate.ip=[0,0]",
                    "--set", "rate.member=[0,0]")
         self.tanji("trust", "add", "city/genesis.json")
-        factors, methodology = documents(grams_per_metre=1)
+        factors, methodology = gram_a_metre()
         programme = json.loads((ROOT / "packs/green-points.json").read_text())
         programme.update(cap_month=None, validity_days=5)
         for kind, document, *words in (("factors", factors), ("methodology", methodology, "--scheme", "sz-ph"),
                                        ("programme", programme)):
             self.tanji("publish", kind, self.save(f"{kind}.json", json.dumps(document)), *words, by=GOVERNORS)
-        self.tanji("offer", "publish", "shop.tea", "--title", "Tea", "--price", PRICE, "--no-pickup", by="shop")
+        self.submit("offer.publish", [{
+            "offer": "shop.tea", "programme": "green-points", "title": {"zh": "茶", "en": "Tea"}, "price": str(PRICE),
+            "opens_at": 1, "closes_at": int(self.clock.now() + 365 * DAY_S) * 1_000, "limit": None, "cooldown_s": 0,
+            "quantity_max": 1, "hold_s_max": 900, "refund_days": 14, "terms": DIGEST, "stock": None}], "shop")
         for name, member, scope in (*((each, each, "read") for each in ("wallet", "bikes", "certco", "bureau")),
                                     ("clerk", "bureau", "report"), ("other", "wallet", "report")):
             self.tokens[name] = self.run("tanjid", "token", "add", "--member", member, "--scope", scope, "--days", 365,
@@ -133,13 +136,18 @@ class History(City):
         assert done.returncode == 0, done.stderr
         return done.stdout
 
+    def submit(self, kind, bodies, by):
+        """Version 1 of the bodies, which all rules accept. Today's shop commands refuse rules 2 and 3."""
+        name = self.save("commands.ndjson", *(json.dumps({"type": kind, "v": 1, "body": body}) for body in bodies))
+        return self.run("tanji", "submit", name, "--key", self.key_file(by), "--json", "--yes").splitlines()
+
     def attempt(self, *words, by, statuses):
         """A command that the rules may refuse, wholly or in part. Returns its exit status."""
         done = subprocess.run([self.programs / "tanji", "--yes", *map(str, words), "--key", self.key_file(by)],
                               cwd=self.folder, env=self.environment, stdin=subprocess.DEVNULL, capture_output=True)
         assert done.returncode in statuses, done
         if done.returncode == 1:  # each step needs a block, which books what has expired since the last one
-            self.large_file()
+            self.tanji("open", by="wallet")
         return done.returncode
 
     def wait(self, seconds):
@@ -163,6 +171,19 @@ class History(City):
 
     # --- steps ---
 
+    def send_as_old_importer(self, district, rides):
+        header = {"provider": "bikes", "scheme": "sz-ph", "programme": "green-points", "rank": "operator",
+                  "region": district}
+        for kind, path in (("methodology", "/v1/methodologies"), ("factors", "/v1/factors")):
+            document, = self.rows(path)
+            header |= {kind: document["ref"], f"{kind}_digest": document["digest"]}
+        records = [{"record": 1, "account": self.account(card), "source": "event", "tag": os.urandom(32).hex(),
+                    "start": start, "end": start + 9_000, "region": district, "quality": "A", "inputs": [str(metres)],
+                    "keys": [], "readings": None, "evidence": None, "salt": os.urandom(16).hex()}
+                   for card, start, metres in rides]
+        importer = OldImporter(self.port, self.key_file("bikes"), self.key_file("wallet"), self.clock.now)
+        self.batches[importer.submit(header, records, ug_per_m=10**6)[0]] = None
+
     def send(self, district, rides, *words):
         def time_text(seconds):
             return f"{datetime.datetime.fromtimestamp(seconds, ZONE):%F %T}"
@@ -182,7 +203,10 @@ class History(City):
         morning = (int(self.clock.now()) + 8 * 3_600) // DAY_S * DAY_S
         rides = [[card, morning - DAY_S * self.dice.choice(days_ago) + next(self.rides),
                   self.distances.randrange(20_000, 50_000)] for card in self.dice.sample(PEOPLE, people)]
-        self.send(self.dice.choice(DISTRICTS), rides, "--programme", "green-points")
+        if self.rules == 2:
+            self.send_as_old_importer(self.dice.choice(DISTRICTS), rides)
+        else:
+            self.send(self.dice.choice(DISTRICTS), rides, "--programme", "green-points")
         return sum(ride[2] for ride in rides)
 
     def give_verdicts(self):
@@ -226,15 +250,11 @@ class History(City):
         self.keep_secret("a correction", error)
 
     def sell(self, accounts, quantity):
-        def submit(kind, bodies, by):
-            name = self.save("commands.ndjson", *(json.dumps({"type": kind, "body": body}) for body in bodies))
-            return self.run("tanji", "submit", name, "--key", self.key_file(by), "--json", "--yes").splitlines()
-
         points = str(quantity * PRICE)
         order = {"instruction": DIGEST, "offer": "shop.tea", "quantity": quantity, "points": points, "hold_s": 900}
-        held = submit("redemption.reserve", ({"account": each, **order} for each in accounts), "wallet")
-        submit("redemption.confirm", ({"redemption": json.loads(line)["result"]["id"], "points": points,
-                                       "voucher": os.urandom(32).hex()} for line in held), "shop")
+        held = self.submit("redemption.reserve", ({"account": each, **order} for each in accounts), "wallet")
+        self.submit("redemption.confirm", ({"redemption": json.loads(line)["result"]["id"], "points": points,
+                                            "voucher": os.urandom(32).hex()} for line in held), "shop")
         self.sales += [(month_of(self.clock.now()), account, int(points)) for account in accounts]
 
     def purchases(self):
@@ -402,21 +422,24 @@ class History(City):
         for path in (f"/v1/activities/{batch}", "/v1/classes") if self.rules > 3 else ():
             assert self.get(path) == self.get(path, "clerk") != self.get(path, "bureau"), path
 
+    def draw_steps(self, rounds):
+        """Today's programs correct no file below rules 4, and give rules 3 no new batch."""
+        if self.rules == 3:
+            return [self.revoke_a_ride] * rounds + [self.revoke_a_batch]
+        steps = [self.small_file, self.late_file, self.revoke_a_ride, self.purchases]
+        steps = (steps + [self.correct_a_file] * (self.rules > 3)) * rounds
+        order = [self.large_file, *self.dice.sample(steps, len(steps))]
+        order.insert(self.dice.randint(order.index(self.purchases) + 1, len(order)), self.revoke_a_batch)
+        return order + [self.large_file] * (self.rules > 3)  # its figure publishes what still waits
+
     def play(self, rounds):
         """Returns the secrets that the observer found."""
-        steps = [self.small_file, self.late_file, self.revoke_a_ride, self.correct_a_file, self.purchases] * rounds
-        for rules in range(self.rules, max(self.rules, CLOSED_RULES) + 1):
+        for rules in range(self.rules, NEWEST_RULES + 1):
             if rules > self.rules:
                 self.tanji("rules", "activate", rules, by=GOVERNORS)
                 until(lambda: self.get("/v1/ledger")["rules"] == rules, "the rules are upgraded")
             self.rules = rules
-            if rules == 3:
-                self.tanji("key", "draw", by="certco")
-            order = [self.large_file, *self.dice.sample(steps, len(steps))]
-            order.insert(self.dice.randint(order.index(self.purchases) + 1, len(order)), self.revoke_a_batch)
-            if rules > 3:  # its figure publishes what still waits
-                order.append(self.large_file)
-            for step in order:
+            for step in self.draw_steps(rounds):
                 self.done["steps"] += 1
                 print(f"{day_of(self.clock.now())} rules {rules}: {step.__name__}", flush=True)
                 step()

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Over random histories under rules 2 to 5, the report, the signed sums and the SQL replica agree with the
+# Over random histories from rules 2 on, the report, the signed sums and the SQL replica agree with the
 # published figures, and reveal no amount of fewer than k people.
 #
 #     tests/end_to_end/report.sh FOLDER_OF_THE_PROGRAMS [--seed 1 --seeds 20 --rounds 3]
