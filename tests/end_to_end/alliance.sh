@@ -68,15 +68,15 @@ refused role_missing tanji shop enrol kiosk --name-zh 小卖部 --key "$keys/sho
 
 # A till hands out what was redeemed, until its key is revoked.
 read -r account holder < <(jq -r '.accounts[0] | "\(.account) \(.key)"' "$demo/demo.json")
-redeem() { tanji redeem "$1" --account "$account" --key "$2" --json | jq -r .result.id; }
+redeem() { tanji redeem "$1" --account "$account" --key "$2" --json | jq -r .pickup_code; }
 tanji key new --out till.key >keys.log
 tanji key request till.key --member shop --purpose till --refund-limit 500
 tanji key add till.request.json --key "$keys/shop.key"
 first=$(redeem shop.bag "$holder")
 second=$(redeem shop.bag "$holder")
-tanji confirm "$first" --points 80 --voucher-file first.json --key till.key
+tanji confirm "$first" --key till.key
 tanji key revoke till.request.json --reason stolen --key "$keys/shop.key"
-refused key_revoked tanji confirm "$second" --points 80 --voucher-file second.json --key till.key
+refused key_revoked tanji confirm "$second" --key till.key
 tanji key history till.key --key "$keys/shop.key"
 tanji key history till.key --key "$keys/shop.key" --json | jq -se 'map(.type) | index("redemption.confirm") != null' >/dev/null ||
     fail "the history of the till does not show what it did"
@@ -91,13 +91,9 @@ refused 'leave out http' tanji node move 2 http://ev.example:8461 --key "$keys/e
 decided tanji role grant shop acquirer
 tanji shop enrol kiosk --name-zh 小卖部 --key "$keys/shop.key"
 tanji shop list --key "$keys/shop.key" | grep 小卖部
-now=$(date +%s)000
-jq -n --argjson now "$now" '{offer: "kiosk.tea", title: {zh: "茶", en: "Tea"}, programme: "green-points",
-    price: "50", stock: "10", opens_at: $now, closes_at: ($now + 86400000), limit: null, cooldown_s: 0,
-    quantity_max: 5, hold_s_max: 3600, refund_days: 14, terms: ("0" * 64)}' >tea.json
-tanji offer publish tea.json --key "$keys/shop.key"
+tanji offer publish kiosk.tea --title 茶 --price 50 --stock 10 --programme green-points --key "$keys/shop.key"
 tea=$(redeem kiosk.tea "$holder")
-tanji confirm "$tea" --points 50 --voucher-file tea-voucher.json --key "$keys/shop.key"
+tanji confirm "$tea" --key "$keys/shop.key"
 
 # A second phone counts at once. The first one ends after the waiting time.
 tanji key new --out phone.key >keys.log

@@ -16,7 +16,7 @@ sql() { psql -XAtq -v ON_ERROR_STOP=1 "$db" -c "SET search_path = tanji" -c "$1"
 expect() { [ "$(sql "$1")" = "$2" ] || fail "$1: $(sql "$1"), not $2"; }
 
 tanjid cluster new --members metro --guests certco --origin log.example/grants --out city --loopback \
-    --port "$port" --rules latest --scheme sz-ph --role metro:merchant --role metro:programme:green-points \
+    --port "$port" --scheme sz-ph --role metro:merchant --role metro:programme:green-points \
     --role metro:provider:metro-shenzhen,grant,gift:operator --role certco:verifier:metro-shenzhen,grant \
     --role certco:registrar:sz-ph >steps.log 2>&1
 start_one_node -c city/metro/node.toml --set drain.delay_s=0

@@ -97,7 +97,7 @@ fi
 gates=(--gate-rows 2000 --days 2)
 "$benchmark" --programs "$programs" --folder data --only tanji --rows gates "${gates[@]}" --rounds 1 \
     --json gates.json > said 2> gates.log || fail "the gate rows failed"
-jq -e '([.lines[] | select(.rounds["1"] > 0 and (.setup | contains("strict: rides"))) | .work] | sort)
+jq -e '([.lines[] | select(.rounds["1"] > 0) | .work] | sort)
     == ["all CPU a day, s", "last day ÷ first", "per linked ride, µs", "provider\u0027s peak MB"]' gates.json >/dev/null ||
     fail "another shape: $(cat gates.json)"
 [ -z "$(ls data)" ] || fail "it left $(ls data)"

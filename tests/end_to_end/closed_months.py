@@ -67,7 +67,7 @@ class Months(Story):
     terms = {"validity_days": VALIDITY_DAYS, "expiry": "day", "refund_grace_days": 0}
 
     def __init__(self, programs, folder):
-        super().__init__(programs, folder, rules=5)
+        super().__init__(programs, folder)
         self.dice = random.Random(SEED)
         self.price, self.version, self.months = 100, 1, []
         self.prices, self.closed = {}, {}  # by month
@@ -140,11 +140,14 @@ class Months(Story):
         batch, index, sponsor, purse, points, month = self.records.pop(position)
         self.command("activity.revoke", sponsor, batch=batch, records=[[index, index]], reason="false_data",
                      free=False, evidence=None)
-        parts = take(purse.lots, points, newest_first=True)
+        own = take(collections.Counter({lot: left for lot, left in purse.lots.items() if lot[1] == sponsor}), points,
+                   newest_first=True)
+        purse.lots.subtract(own)
+        covered = min(points - own.total(), purse.lapsed)
+        purse.lapsed -= covered
+        parts = own + take(purse.lots, points - own.total() - covered, newest_first=True)
         for (_, owner), part in parts.items():
             self.note(owner, "taken", part)
-        covered = min(points - parts.total(), purse.lapsed)
-        purse.lapsed -= covered
         purse.shortfall += points - parts.total() - covered
         self.note(sponsor, "revoked", points - covered)
         self.journal.append(Entry(month, sponsor, "reversed", points))  # in the month of the activity
@@ -359,18 +362,19 @@ class Months(Story):
     def first_months(self):
         """A revocation takes the shop's points, and another leaves a shortfall, which the patron settles later."""
         self.travel(0, 23)
-        self.award("shop", {0: 4_000})
         self.award("patron", {2: 700, PEOPLE: 900})
         self.award("bikes", {0: 3_000, 1: 2_000})
-        self.confirm(self.hold(1, "shop"), is_whole=True)
-        self.take_back(-1)
-        self.take_back(-1)
+        for person in (0, 1):
+            self.confirm(self.hold(person, "shop"), is_whole=True)
+        self.award("shop", {0: 4_000})
+        self.take_back(-2)
+        self.take_back(-2)
         self.confirm(self.hold(0, "shop"), is_whole=True)
         self.travel(0, 31, hour=20)
         waiting = self.hold(2, "wallet")
         self.travel(1, 1, hour=9)
         self.confirm(waiting)
-        self.refund(self.sales[1])
+        self.refund(self.sales[2])
         self.award("patron", {1: 2_500})
         self.close_month(self.months[0])
         self.travel(2, 2)
@@ -411,7 +415,7 @@ class Months(Story):
         self.check_replica()
         self.command("history.set", GOVERNORS, days=90)
         self.travel(MONTHS + 1, 20)  # the patron's sales stay
-        until(lambda: not any(each["id"] == self.sales[1].id for each in self.get(
+        until(lambda: not any(each["id"] == self.sales[2].id for each in self.get(
             f"/v1/redemptions?account={self.people[0]}&limit=200", "reader")["data"]), "sales are pruned")
         self.check_unchanged(is_pruned=True)
 

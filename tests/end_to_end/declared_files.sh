@@ -7,7 +7,7 @@ set -euo pipefail
 . "$(dirname "$0")/helpers"
 prepare_one_node "$@"
 
-tanjid cluster new --members metro --origin log.example/files --out city --loopback --port "$port" --rules latest \
+tanjid cluster new --members metro --origin log.example/files --out city --loopback --port "$port" \
     >/dev/null 2>&1
 start_one_node -c city/metro/node.toml --set drain.delay_s=0
 as_metro=(--key city/metro/metro.key --until certified)

@@ -12,7 +12,7 @@ export SOFTHSM2_CONF=$work/softhsm.conf SSH_AUTH_SOCK=$work/agent
 ssh-agent -D -a "$SSH_AUTH_SOCK" >/dev/null &
 
 tanjid cluster new --members metro --guests shop --origin log.example/keys --out city --loopback --port "$port" \
-    --rules latest --role shop:merchant >/dev/null
+    --role shop:merchant >/dev/null
 start_one_node -c city/metro/node.toml --set drain.delay_s=0
 metro=(--key city/metro/metro.key)
 shop=(--key city/shop/shop.key)

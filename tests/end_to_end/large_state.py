@@ -8,7 +8,6 @@ import json
 import os
 import pathlib
 import random
-import re
 import shutil
 import signal
 import subprocess
@@ -80,19 +79,19 @@ class Story(snapshot.Story):
         check(done.returncode == 0, f"{program} {words}: {done.stdout}{done.stderr}")
         return done.stdout
 
-    def add_node(self, programs):
+    def add_node(self):
         node = Node(self.folder, len(self.nodes) + 1, self.port + 10 * len(self.nodes))
-        node.program = programs / "tanjid"
+        node.program = self.build / "tanjid"
         self.nodes.append(node)
         return node
 
-    def found(self, voters, rules):
+    def found(self, voters):
         self.run("tanjid", "cluster", "new", "--members", ",".join(MEMBERS[:voters]), "--origin", "log.example/large",
                  "--out", self.folder / "alliance", "--loopback", "--port", self.port, "--snapshot-every", EVERY,
-                 "--rules", rules, "--scheme", "city-ph", "--role", "metro:provider:metro-shenzhen:operator",
+                 "--scheme", "city-ph", "--role", "metro:provider:metro-shenzhen:operator",
                  *["--role", "bike:verifier:metro-shenzhen"] * (voters > 1))
         for _ in range(voters):
-            self.add_node(self.build).launch()
+            self.add_node().launch()
         self.await_ready(self.nodes)
         self.desk.facts = {"ledger": hashlib.sha256((self.folder / "alliance/genesis.json").read_bytes()).hexdigest()}
         self.key = SigningKey.read_pem(self.folder / "alliance/metro/metro.key")
@@ -129,10 +128,10 @@ class Story(snapshot.Story):
             return node.metric("raft_is_leader")
         until(leads, f"node {node.number} does not lead")
 
-    def join(self, programs):
+    def join(self):
         """A new node replaces node 2, and has to take a snapshot. Returns the block of that snapshot."""
         until(lambda: all((node.metric("log_first_block") or 0) > 1 for node in self.nodes), "nothing was pruned")
-        node = self.add_node(programs)
+        node = self.add_node()
         listen = [word for name, at in (("listen", 0), ("address", 1), ("peers", 1), ("admin", 2))
                   for word in (f"--{name}", f"127.0.0.1:{node.port + at}")]
         self.run(node.program, "init", "--genesis", "genesis.json", "--member", "bike", "--join", node.number,
@@ -160,7 +159,7 @@ def skip_alike(story):
     return end
 
 
-def join_by_lone_leader(story, shared, programs):
+def join_by_lone_leader(story, shared):
     """A node without a snapshot skips none. The new node still finds the one that the others have."""
     leader = story.nodes[0]
     leader.end(signal.SIGTERM)
@@ -169,7 +168,7 @@ def join_by_lone_leader(story, shared, programs):
     story.await_ready(story.nodes)
     story.await_snapshot(alone := story.write_to_multiple(EVERY), [leader])
     story.lead(leader)
-    taken = story.join(programs)
+    taken = story.join()
     # The others keep two snapshots, and it takes the first that a majority names.
     check(taken in (shared - STRIDE, shared) and alone not in kept(story.nodes[1]),
           f"it took the snapshot of block {taken}")
@@ -220,34 +219,6 @@ def erase(story):
     print("all erased a person's records and reads")
 
 
-def downgrade(story, node):
-    plain = node.data / time.strftime("access.log.%Y-%m-%d", time.gmtime(time.time() - 86_400))
-    lines = "".join(f'{{"ts":{number}}}\n' for number in range(100_000))
-    plain.write_text(lines)
-    node.end(signal.SIGTERM)
-    node.launch()
-    until(lambda: not plain.exists(), "the access log was not compressed")
-    check(subprocess.check_output(["zstd", "-dc", f"{plain}.zst"], text=True) == lines, "zstd reads other lines")
-    node.end(signal.SIGTERM)
-    story.run("tanjid", "downgrade", "--to", "0.3.0", "--data-dir", node.data)
-    check(plain.read_text() == lines and not list(node.data.glob("*.zst")), "the access log was not restored")
-
-
-def join_beside_released(story, released):
-    """Beside a voter of 0.3.0, nobody skips a snapshot."""
-    old = story.nodes[2]
-    downgrade(story, old)
-    settings = old.folder / "node.toml"
-    settings.write_text(re.sub(r"(?m)^(compress|confirm_after_days) = .*$|^\[clock\]$", "", settings.read_text()))
-    old.program = released / "tanjid"
-    old.launch()
-    story.await_ready(story.nodes)
-    story.lead(old)
-    for _ in range(2):
-        story.await_snapshot(newest := story.write_to_multiple(EVERY))
-    print(f"all wrote blocks {newest - EVERY} and {newest}; joined with that of block {story.join(story.build)}")
-
-
 def measure(story):
     """Prints the bytes of snapshots per command, for a state and for ten times that state."""
     commands, costs = 16 * EVERY, []
@@ -291,24 +262,18 @@ def measure_access_log(story):
 def main():
     words = argparse.ArgumentParser(description=__doc__)
     words.add_argument("build")
-    words.add_argument("--voter", type=pathlib.Path, metavar="DIR", help="join beside a voter with these programs")
-    words.add_argument("--joiner", type=pathlib.Path, metavar="DIR", help="the programs of the new node")
     words.add_argument("--measure", action="store_true", help="only measure what snapshots and reads cost, on one node")
     options = words.parse_args()
     story = Story(options.build, tempfile.mkdtemp(prefix="tanji-large-"))
     try:
-        story.found(*(1, 2) if options.measure else (3, 4))
+        story.found(1 if options.measure else 3)
         if options.measure:
             measure(story)
             measure_access_log(story)
-        elif options.voter:
-            skip_alike(story)
-            join_beside_released(story, options.voter.resolve())
         else:
-            join_by_lone_leader(story, skip_alike(story), (options.joiner or story.build).resolve())
+            join_by_lone_leader(story, skip_alike(story))
             story.nodes.pop(1).end(signal.SIGKILL)  # the new node has replaced it
             erase(story)
-            downgrade(story, story.nodes[1])
     except Failed as fault:
         print(f"FAILED: {fault}\nkept: {story.folder}")
         return 1

@@ -11,8 +11,8 @@ import tempfile
 import urllib.error
 import urllib.request
 
-from crowds_year import documents
 from ed25519 import SigningKey
+from rides import gram_a_metre
 from rules_4 import DIGEST, ROOT, YEAR, City, ask
 from story import until
 from strangers import JSON, NDJSON, compact, envelope, tree_root
@@ -34,9 +34,10 @@ class Story(City):
     more_roles = more_tokens = ()
     terms = {"validity_days": 15, "expiry": "day"}
 
-    def __init__(self, programs, folder, rules):
+    def __init__(self, programs, folder, is_current=True):
+        """A ledger that is not current has rules 4, which store neither grants, shortfalls nor the sponsors' books."""
         super().__init__(programs, folder)
-        self.rules, self.price, self.months = rules, 10_000, [DECEMBER]
+        self.is_current, self.price, self.months = is_current, 10_000, [DECEMBER]
         self.books = collections.Counter()  # by sponsor, month and figure
         self.debts = collections.Counter()  # to the shop, by month and sponsor: points, and micro-units
         self.lost = self.granted_today = 0
@@ -62,10 +63,10 @@ class Story(City):
         programme = json.loads((ROOT / "packs/green-points.json").read_text())
         programme.update(version=version, cap_month=None, schemes=["sz-ph"], **self.terms,
                          clearing={"currency": "CNY", "micro_per_point": str(self.price)})
-        if self.rules > 4:
+        if self.is_current:
             budget = {"member": "patron", **{name: str(points) for name, points in BUDGET.items()}}
             programme.update(schemes=["bonus", "sz-ph"], earns_from=None, budgets=[budget])
-        self.command("programme.publish", GOVERNORS, self.rules - 3, **programme)
+        self.command("programme.publish", GOVERNORS, 2 if self.is_current else 1, **programme)
 
     def start_with_tokens(self):
         for name, member, *scopes in (*((each, each, "money") for each in MEMBERS), ("reader", "wallet", "read"),
@@ -82,17 +83,17 @@ class Story(City):
                  "shop:provider:bike-demo:operator", "patron:provider:grant:operator", "certco:verifier:bike-demo",
                  "shop:merchant", *self.more_roles)
         self.run("tanjid", "cluster", "new", "--members", "wallet", "--guests", ",".join(MEMBERS[1:]), "--out", "city",
-                 "--origin", "log.example/money", "--loopback", "--port", self.port, "--rules", self.rules,
-                 "--scheme", "sz-ph", *(word for role in roles for word in ("--role", role)))
+                 "--origin", "log.example/money", "--loopback", "--port", self.port, "--scheme", "sz-ph",
+                 *(() if self.is_current else ("--rules", 4)), *(word for role in roles for word in ("--role", role)))
         self.start_with_tokens()
         self.keys = {each: SigningKey.read_pem(pathlib.Path(self.key_file(each))) for each in MEMBERS}
         self.ledger = self.get("/v1/ledger")["ledger"]
         self.tanji("trust", "add", "city/genesis.json")
-        factors, methodology = documents(grams_per_metre=1)
+        factors, methodology = gram_a_metre()
         self.tanji("publish", "factors", self.save("factors.json", json.dumps(factors)), by=GOVERNORS)
         self.tanji("publish", "methodology", self.save("bike.json", json.dumps(methodology)), "--scheme", "sz-ph",
                    by=GOVERNORS)
-        if self.rules > 4:
+        if self.is_current:
             self.command("scheme.publish", GOVERNORS, 2, scheme="bonus", title={"zh": "赠送积分", "en": "Grants"},
                          authority="SYNTHETIC", issues="grants", accepts=["platform-rule"], reserve_ppm=0,
                          correction_days=365, obligation_days=90, registrar=None, recovery_days=7)
@@ -190,7 +191,7 @@ class Story(City):
         if is_own:
             for figures in (total, months[-1]):
                 figures.update(dict.fromkeys(FOR_ENDED_MONTHS))
-        if sponsor and self.rules < 5:
+        if sponsor and not self.is_current:
             for figures in (total, *months):
                 figures.update(dict.fromkeys(("expired", "revoked", "taken")))
             for figures in (total, *months) if is_own else months[:-1]:
@@ -273,7 +274,6 @@ class Story(City):
     # --- the story ---
 
     def december(self):
-        has_shortfalls = self.rules > 4
         rides = self.issue("bikes", dict.fromkeys(range(K + 1), RIDE))
         self.issue("shop", {K + 1: 5_000})
         self.sell(K + 1, 1_000, "shop")  # for its own points, so nobody owes it anything
@@ -283,10 +283,10 @@ class Story(City):
         for person, spent in ((1, RIDE), (2, 4_000)):
             self.sell(person, spent, "bikes")
             self.revoke(rides, person)
-            self.enter("bikes", revoked=RIDE if has_shortfalls else RIDE - spent, taken=RIDE - spent)
+            self.enter("bikes", revoked=RIDE if self.is_current else RIDE - spent, taken=RIDE - spent)
         self.command("account.close", "wallet", account=self.people[2], instruction=DIGEST, forfeit=True)
         self.reserve(3, 2_000)
-        if has_shortfalls:
+        if self.is_current:
             self.lost = 4_000
             self.issue("patron", {1: 3_000})
             self.enter("patron", taken=3_000)
@@ -312,7 +312,7 @@ class Story(City):
         for sponsor, points in left.items():
             self.enter(sponsor, expired=points)
         self.issue("shop", {1: 6_000, 6: 7_000})
-        self.enter("shop", taken=6_000 * (self.rules > 4))
+        self.enter("shop", taken=6_000 * self.is_current)
         self.issue("bikes", {7: 8_000})
         self.sell(7, 2_000, "bikes")
         self.check_money()
@@ -326,7 +326,7 @@ class Story(City):
         same("all awards", programme["all"]["total"]["awarded"], self.figures(None, self.months)["awarded"])
         same("corrected awards", [month["awarded"] for month in programme["sponsors"][0]["months"]],
              [self.figures("bikes", [DECEMBER])["awarded"],
-              self.figures("bikes", [JANUARY])["awarded"] if self.rules > 4 else None])
+              self.figures("bikes", [JANUARY])["awarded"] if self.is_current else None])
 
     def check_pruned_sales(self):
         """In April, December is behind the horizon. Its sales then count only in the totals."""
@@ -342,9 +342,9 @@ class Story(City):
 
 def main():
     os.umask(0o077)
-    for rules in (5, 4):
+    for is_current in (True, False):
         with tempfile.TemporaryDirectory() as folder:
-            story = Story(sys.argv[1], pathlib.Path(folder), rules)
+            story = Story(sys.argv[1], pathlib.Path(folder), is_current)
             try:
                 story.found()
                 story.december()

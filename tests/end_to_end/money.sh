@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Under rules 4 and 5, those who pay read exactly what independent books say, and nobody else reads it. Grants change
-# no count, and a single one does not show in the rounded report.
+# Those who pay read exactly what independent books say, and nobody else reads it. Grants change no count, and a single
+# one does not show in the rounded report. The same holds for what rules 4 stored.
 #
 #     tests/end_to_end/money.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail

@@ -70,7 +70,7 @@ class Library:
 
     def found(self) -> None:
         self.run(0, "tanjid", "cluster", "new", "--members", "metro", "--guests", "certco", "--origin",
-                 "log.example/library", "--out", "city", "--loopback", "--port", self.port, "--rules", 3,
+                 "log.example/library", "--out", "city", "--loopback", "--port", self.port,
                  "--scheme", "city-ph", "--role", "metro:registrar", "--role", "metro:verifier:inventory",
                  "--role", "metro:provider:metro-shenzhen:operator",
                  "--role", "certco:verifier:metro-shenzhen,inventory")
@@ -105,11 +105,11 @@ class Library:
                    "--account-salt", "salt.hex", "--open-accounts")
         certco = ("--key", self.key("certco"))
         self.batch = next(word for word in self.tanji("waiting", *certco).split() if len(word) == 32)
-        self.tanji("attest", self.batch, "--accept", "--token-file", "certco", *certco)
+        self.tanji("attest", self.batch, "--accept", "--method", "all", "--token-file", "certco", *certco)
 
     def give(self) -> int:
         """Each gives all it got. Their custodian signs, on their orders. Returns the grams."""
-        self.tanji("keys", "new", "--out", "library.pem")
+        self.tanji("key", "new", "--out", "library.pem")
         self.library = self.sent("open", "--venue", "--keys", "library.pem")["result"]["account"]
         shares = self.ask(f"/v1/activities/{self.batch}/allocations?limit=500")
         given = shares["data"]

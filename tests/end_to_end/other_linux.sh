@@ -74,7 +74,7 @@ pid_of[dns]=$!
 echo 'nameserver 127.0.0.1' >"$system/etc/resolv.conf"
 cd "$system/tmp"
 openssl req -x509 -newkey ed25519 -nodes -subj /CN=city.test -addext subjectAltName=DNS:city.test -keyout api.key -out api.pem
-as_root tanjid init --member metro --data-dir /var/lib/tanji --out /etc/tanji --origin log.example/metro --rules latest
+as_root tanjid init --member metro --data-dir /var/lib/tanji --out /etc/tanji --origin log.example/metro
 "${enter[@]}" 0 tanjid start -c /etc/tanji/node.toml --set api.tls.certificate=/tmp/api.pem --set api.tls.key=/tmp/api.key \
     --set drain.delay_s=0 2>"$work/node.log" &
 pid_of[node]=$!

@@ -32,7 +32,7 @@ jq -e '[.components[].name] | contains(["libc6", "libqrencode", "libkrb5", "rock
 incomplete=$(jq -r '.components[] | select(.licenses == [] or (.purl | test("^pkg:(deb|npm)/") | not)) | .name' "$sbom")
 [ -z "$incomplete" ] || fail "no licence or package is known for $incomplete"
 
-"${inside[@]}" tanjid init --member metro --data-dir data --out . --origin log.example/metro --rules latest >init.log
+"${inside[@]}" tanjid init --member metro --data-dir data --out . --origin log.example/metro >init.log
 for encoding in GB18030 UTF-16 UTF-32; do
     { echo '# 地铁集团的节点配置' && cat system/tmp/node.toml; } | iconv -t $encoding | install /dev/stdin system/tmp/saved.toml
     "${inside[@]}" tanjid config check -c saved.toml

@@ -37,7 +37,7 @@ id_of() {
 
 start_postgres
 tanjid cluster new --members metro --guests certco --origin log.example/replica --out city --loopback \
-    --port "$port" --rules latest --scheme sz-ph --role metro:registrar --role metro:merchant \
+    --port "$port" --scheme sz-ph --role metro:registrar --role metro:merchant \
     --role metro:programme:green-points --role metro:provider:metro-shenzhen:operator \
     --role certco:verifier:metro-shenzhen >steps.log 2>&1
 start

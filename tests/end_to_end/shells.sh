@@ -39,7 +39,7 @@ expect() {
 expect tanji trus -- trust
 expect tanji --json key re -- 'request revoke'
 expect tanji --lang = z -- zh
-expect tanji --key key ke -- 'key keys'  # the first key is a file
+expect tanji --key key ke -- key  # the first key is a file
 expect tanji import --dates '' -- 'day-first month-first year-first swapped'
 expect tanji redeem --tok -- --token-file  # an option of all commands
 expect tanjid conf -- config

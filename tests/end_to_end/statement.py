@@ -1,6 +1,6 @@
 """The story of statement.sh.
 
-The same year is played twice: with the template's retention, and with an old plan that omits it. It has a
+The same year is played twice: with the template's retention, and with a plan that deletes history. It has a
 correction, revocations, erasures, a loss under a `net` methodology, a sale and a refund. The story keeps its own
 books, and every statement must equal them.
 """
@@ -360,13 +360,10 @@ def with_template(city):
     expect_books(city, city.statement("certco"), closed=49, erased=3)
 
 
-def with_old_plan(city):
-    said = city.found_with("")
-    assert len(sys.argv) > 2 or "records close after 90 days" in said and "delete history after 400" in said, said
+def with_short_retention(city):
+    said = city.found_with("correction_days = 90\nhistory_days = 400")
+    assert "records close after 90 days" in said and "delete history after 400" in said, said
     play_year(city)
-    city.stop()
-    city.programs = pathlib.Path(sys.argv[1]).resolve()
-    city.start_node()
 
     city.visit(YEAR + 1, 1, 1)
     warnings = city.warnings()
@@ -405,9 +402,9 @@ def with_old_plan(city):
 
 def main():
     os.umask(0o077)
-    for story, programs in ((with_template, sys.argv[1]), (with_old_plan, sys.argv[-1])):
+    for story in (with_template, with_short_retention):
         with tempfile.TemporaryDirectory() as folder:
-            city = Year(programs, pathlib.Path(folder))
+            city = Year(sys.argv[1], pathlib.Path(folder))
             try:
                 story(city)
             finally:

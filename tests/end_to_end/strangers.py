@@ -1,9 +1,8 @@
 """The differential test of strangers.sh. Routes and command types come from api/openapi.json.
 
 Each private fact has a pair of people. The first ledger applies it to one of them and the second ledger to the
-other, so the two logs differ only in hashes and times. Under rules 4 the ledgers also differ in the amounts of a
-small batch, a correction, a revocation and an obligation. Under rules 5 they differ in the size of a shortfall,
-and in a grant's account, points and reason.
+other, so the two logs differ only in hashes and times. The ledgers also differ in the amounts of a small batch, a
+correction, a revocation and an obligation, in the size of a shortfall, and in a grant's account, points and reason.
 """
 
 import base64
@@ -128,8 +127,7 @@ class Node:
 
 
 class Strangers:
-    def __init__(self, programs, rules):
-        self.rules = rules
+    def __init__(self, programs):
         self.programs = pathlib.Path(programs).resolve()
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="tanji-strangers-"))
         self.dice = random.Random(SEED)
@@ -195,7 +193,7 @@ class Strangers:
                  "pharmacy:provider:grant:operator")
         self.run("tanjid", "cluster", "new", "--members", members[0], "--guests", ",".join(members[1:]), "--origin",
                  "log.example/city", "--out", "first", "--loopback", "--port", self.port, "--scheme", "sz-ph",
-                 "--rules", self.rules, *(word for each in roles for word in ("--role", each)))
+                 *(word for each in roles for word in ("--role", each)))
         self.keys = {each: SigningKey.read_pem(self.key_file(each)) for each in members}
         self.tokens = {each: self.run("tanjid", "token", "add", "--member", each, "--scope", "read", "money",
                                       "--data-dir", "first/metro/data").strip() for each in members}
@@ -206,8 +204,7 @@ class Strangers:
         self.tanji("publish", "factors", ROOT / "packs/factors.json", by=governors)
         self.tanji("publish", "methodology", ROOT / "packs/metro-shenzhen.json", "--scheme", "sz-ph", by=governors)
         self.tanji("publish", "programme", ROOT / "packs/green-points.json", by=governors)
-        if self.rules > 4:
-            self.allow_grants()
+        self.allow_grants()
         self.tanji("key", "draw", by="certco")
         for offer in OFFERS:
             self.apply("offer.publish", [{
@@ -245,8 +242,7 @@ class Strangers:
         node = self.nodes[0]
         batch, = node.json("/v1/activities")["data"]
         self.batch, self.credit_class = batch["id"], batch["class"]
-        method = ["--method", "all"] if self.rules > 3 else []
-        self.tanji("attest", self.batch, "--accept", *method, "--token-file", "certco.token", by="certco")
+        self.tanji("attest", self.batch, "--accept", "--method", "all", "--token-file", "certco.token", by="certco")
         leaf = node.json(f"/v1/leaves/{node.json(f'/v1/commands/{self.batch}')['leaf_index']}")["value"]
         self.header = json.loads(leaf["payload"])["body"]
         self.records = [each["record"] for each in
@@ -345,11 +341,9 @@ class Strangers:
 
     def diverge(self):
         pairs, self.vouchers = self.pairs, []
-        if self.rules > 3:
-            self.change_amounts()
-        if self.rules > 4:
-            self.leave_shortfall()
-            self.give_grant()
+        self.change_amounts()
+        self.leave_shortfall()
+        self.give_grant()
         self.redemptions = [self.buy(pair[0]) for pair in pairs.values()] + [self.buy(pairs["frozen"][0], False)]
         self.retirements = [
             self.for_holders("credit.retire", [pairs[fact][0]] * 2, amount="100", purpose="voluntary", beneficiary=None,
@@ -489,9 +483,8 @@ class Strangers:
             for account in (self.pairs["closed"][0], self.opened[0]):
                 crowd = [{**rides[0], "account": account}, *rides[-19:]]
                 compare("/v1/activities", "an upload", bearer, self.upload(crowd, None, *keys), NDJSON)
-            if self.rules > 3:  # one of the two ledgers has erased this record
-                sent = self.upload(self.records[2:3], None, *keys, corrects=self.batch)
-                compare("/v1/activities", "a correction", bearer, sent, NDJSON)
+            sent = self.upload(self.records[2:3], None, *keys, corrects=self.batch)  # one ledger has erased it
+            compare("/v1/activities", "a correction", bearer, sent, NDJSON)
             compare("/v1/recompute", "a batch", bearer, compact({"batch": self.batch, "records": [2]}))
         check(asked == set(posts), f"nothing is sent to {set(posts) - asked}")
 
@@ -556,12 +549,11 @@ class Strangers:
         first, second = (each["all"] for each in books("wallet"))
         check(first != second, f"the owner reads the same books in both ledgers: {first}")
         check(self.compare("GET /v1/money by certco", "/v1/money", self.tokens["certco"])[0] == 403, "certco reads it")
-        if self.rules > 4:
-            shortfalls = [int(each["shortfall"]["points"]) for each in (first, second)]
-            check(shortfalls == [100 - 4 - 7, 100 - 32], f"the shortfalls are {shortfalls}")
-            own = [[(book["sponsor"], book["total"]["granted"]["points"], book["total"]["taken"])
-                    for book in each["sponsors"] if not each["all"]] for each in books("pharmacy")]
-            check(own == [[("pharmacy", points, None)] for points in ("7", "3000")], f"the grantor reads {own}")
+        shortfalls = [int(each["shortfall"]["points"]) for each in (first, second)]
+        check(shortfalls == [100 - 4 - 7, 100 - 32], f"the shortfalls are {shortfalls}")
+        own = [[(book["sponsor"], book["total"]["granted"]["points"], book["total"]["taken"])
+                for book in each["sponsors"] if not each["all"]] for each in books("pharmacy")]
+        check(own == [[("pharmacy", points, None)] for points in ("7", "3000")], f"the grantor reads {own}")
 
     def check_log(self):
         """A wallet's key puts no text into the log, alone or in a group."""
@@ -595,9 +587,8 @@ class Strangers:
             self.fork()
             self.diverge()
             self.check_differences()
-            if self.rules > 3:
-                self.check_amounts()
-                self.check_money()
+            self.check_amounts()
+            self.check_money()
             grant, rival = self.grant(), self.tokens["rival"]
             self.read([None, grant, rival])
             self.try_commands([(None, []), (grant, []), (grant, [self.eve_key]), (rival, [self.keys["rival"]])])
@@ -609,13 +600,12 @@ class Strangers:
                 node.stop()
         for topic, found in self.leaks.items():
             print(f"{topic}: {len(found)} answers differ, such as {found[0]}")
-        print(f"rules {self.rules}, seed {SEED}: {self.compared} requests to both ledgers, "
+        print(f"seed {SEED}: {self.compared} requests to both ledgers, "
               f"{sum(map(len, self.leaks.values()))} answers differ")
         check(not self.leaks, f"strangers can tell the ledgers apart; they are in {self.folder}")
         shutil.rmtree(self.folder)
 
 
 if __name__ == "__main__":
-    for version in sys.argv[2:] or (3, 4, 5):
-        Strangers(sys.argv[1], int(version)).tell()
+    Strangers(sys.argv[1]).tell()
     print("strangers: ok")

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Two copies of a ledger get the same public history, but other people, shops and amounts stand behind it.
 # Callers without the right must get the same answers from both, on every route and for every command of the
-# contract. It runs under rules 3, 4 and 5.
+# contract.
 #
 #     tests/end_to_end/strangers.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail

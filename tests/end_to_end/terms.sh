@@ -9,10 +9,10 @@ prepare_one_node "$@"
 
 set_clock 2028-03-10T12:00+08:00
 
-# found FOLDER RULES
+# found FOLDER [OPTION…]
 found() {
     tanjid cluster new --members metro --guests certco,shop,registry --origin log.example/terms --out "$1" \
-        --loopback --port "$port" --rules "$2" --scheme sz-ph --role certco:verifier:metro-shenzhen,office-electricity \
+        --loopback --port "$port" "${@:2}" --scheme sz-ph --role certco:verifier:metro-shenzhen,office-electricity \
         --role metro:provider:metro-shenzhen,office-electricity:operator --role metro:programme:green-points \
         --role shop:merchant --role registry:registrar:sz-ph >/dev/null
     start "$1"
@@ -33,14 +33,14 @@ jq '.version = 4 | .schemes += ["grants"]
     | .budgets = [{member: "metro", day: "50000", month: "500000"}]' green-points.json >budget.json
 said 0 check double.json budget.json
 
-found old 4
+found old --rules 4
 said 2 publish programme double.json "${governors[@]}" --propose
 has 'need rules 5: this ledger has rules 4'
 said 2 scheme publish grants.json "${governors[@]}"
 has 'need rules 5'
 halt
 
-found city latest
+found city
 metro=(--key city/metro/metro.key)
 # voted ARGUMENT…: metro proposes it, and two others agree. `said` has what they saw.
 voted() {
