@@ -6,17 +6,15 @@ import statistics
 from collections.abc import Generator, Sequence
 from typing import Any
 
-BATCH = 1_000         # records
-COMMAND_BYTES = 460   # of one that `tanji bench mix` makes, with its signature
+COMMAND_BYTES = 460  # of one that `tanji bench mix` makes, with its signature
 
 # Names of the systems in the tables. The last five are suffixes.
 OURS, BASELINE = "Tanji", "baseline"
 AT_FOLLOWER, IN_GROUPS, SAME_RULES = ", at a follower", ", in groups", ", baseline's rules"
 A_YEAR, NO_NEWS = ", a year", ", no news"
 
-# How many clients send batches or commands, each the next one after the answer. Each system has as many as
+# How many clients send commands, each the next one after the answer. Each system has as many as
 # make it fastest on two cores. PostgreSQL becomes slower with more, unless answers wait for a long line.
-BATCH_CLIENTS = 16
 COMMAND_CLIENTS = 256
 APPLICATION_CLIENTS = 512  # its commits cannot overlap, so it needs large groups
 
@@ -26,8 +24,6 @@ def postgresql_clients(delay_ms: int) -> int:
 
 
 class Work(enum.Enum):
-    RECORDS = "records/s"
-    CPU = "µs of CPU time a record"
     RIDES = "issued rides/s"
     IMPORT_SHARE = "import, % of the time"
     RIDE_CPU = "node CPU per ride, µs"

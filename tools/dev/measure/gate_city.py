@@ -84,7 +84,7 @@ class City:
             demo.terminate()
             demo.wait()
             for file in self.folder.glob("*/*.toml"):
-                text = re.sub(r"(?m)^(cache_mb|demo|grams_a_person_and_day|strict) =.*\n", "", file.read_text())
+                text = re.sub(r"(?m)^(cache_mb|demo|grams_a_person_and_day) =.*\n", "", file.read_text())
                 text = text.replace('"always"', '"never"').replace("round_ms = 1000", "round_ms = 3600000")
                 file.write_text(text.replace("inbox_quiet_s = 1", "inbox_quiet_s = 0"))
             self.forget_demo_work()
@@ -117,21 +117,12 @@ class City:
         self.sql("wallet", "INSERT INTO users (account, login, joined, counted_to) VALUES (?, ?, 1, 0)",
                  ((self.account_of(n), f"wechat app {n}") for n in files.linked))
 
-    def knows(self, member: str, word: str, *jobs: str) -> bool:
-        """Whether the gateway starts without a complaint about this setting or job. It runs no job, because it
-        first finds that there is none named `nothing`."""
+    def knows(self, member: str, job: str) -> bool:
+        """Whether the gateway has this job. It runs none, because it first finds that none is named `nothing`."""
         try:
-            self.place.run(self.jobs(member, *jobs, "nothing"))
+            self.place.run(self.jobs(member, job, "nothing"))
         except Failed as failure:
-            if not re.search(rf"\b({word}|nothing)\b", str(failure)):
+            if not re.search(rf"\b({job}|nothing)\b", str(failure)):
                 raise
-            return not re.search(rf"\b{word}\b", str(failure))
+            return not re.search(rf"\b{job}\b", str(failure))
         raise Failed("the gateway runs a job that it does not have")
-
-    def make_strict(self, member: str, section: str) -> bool:
-        """If the gateway knows the setting."""
-        plain = re.sub(r"(?m)^strict =.*\n", "", self.settings(member).read_text())
-        self.settings(member).write_text(plain.replace(f"[{section}]\n", f"[{section}]\nstrict = true\n"))
-        if not (is_known := self.knows(member, "strict")):
-            self.settings(member).write_text(plain)
-        return is_known

@@ -109,9 +109,7 @@ class Gates:
         days, peak = [0.0] * len(paths), 0.0
         with self.place.servers():
             cluster = city.start()
-            strict = [part for member, part in (("metro", "rides"), ("verico", "verdicts"))
-                      if city.make_strict(member, part)]
-            jobs = {stage: [job for job in names if job not in NEWER_JOBS or city.knows(member, job, job)]
+            jobs = {stage: [job for job in names if job not in NEWER_JOBS or city.knows(member, job)]
                     for stage, (member, names) in STAGES.items()}
             for stage in filter(jobs.get, [] if saved.exists() else STAGES):  # first runs do not count
                 self.place.run(city.jobs(STAGES[stage][0], *jobs[stage]))
@@ -139,7 +137,7 @@ class Gates:
                 if (day, stage) == only:
                     return
             self.check(city)
-            setup = f"rules {city.read('/v1/ledger')['rules']}, strict: {' and '.join(strict) or 'no'}"
+            setup = f"rules {city.read('/v1/ledger')['rules']}"
             cluster.cpu_before = cluster.cpu()
             flush = cluster.stop().cpu_us / 1e6
         yield from self.lines(version.name, setup, days, flush)

@@ -137,7 +137,7 @@ class Market:
         self.port = free_ports(10 * options.nodes + 1)
         self.gateway_port = self.port + 10 * options.nodes
         self.demo = demo = place.start("demo.log", [
-            options.programs / "tanjid", "demo", "--keep", "demo", "--rules", "latest", "--nodes", options.nodes,
+            options.programs / "tanjid", "demo", "--keep", "demo", "--nodes", options.nodes,
             "--port", self.port, "--json"], stdout=subprocess.PIPE)
         if demo.stdout is None or not demo.stdout.readline():
             raise Failed(f"tanjid demo does not start: {(place.folder / 'demo.log').read_text()[-500:]}")

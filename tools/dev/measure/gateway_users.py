@@ -55,7 +55,7 @@ class Operator:
         settings.write_text(
             f'listen = "127.0.0.1:{port}"\n{nodes[0]}\nkey = "gateway.key"\nsecret = "gateway.secret"\n'
             f'database = "{postgresql or "gateway.sqlite"}"\ndaily_at = "never"\nround_ms = 3600000\n'
-            'requests_a_second = 0\n[wallet]\npolicy = "terms.txt"\nlogin = { demo = true }\n')
+            'requests_a_second = 0\n[wallet]\npolicy = "terms.txt"\nlogin = { demo = true, phone = false }\n')
         place.start(f"gateway-{port}.log", [programs / "tanji-gateway", "run", "-c", settings])
         until(lambda: bool(get(port, "/v1/gateway")), "the gateway does not start")
         self.connection = http.client.HTTPConnection("127.0.0.1", port)

@@ -125,9 +125,9 @@ class Ledger(Place):
         return self.start(f"{name}.log", self.words("tanjid", "start", "-c", f"{name}/node.toml",
                                                     *(f"--set={each}" for each in settings)))
 
-    def template(self, *options: str) -> str:
+    def template(self) -> str:
         """The founding plan without its anchors and members."""
-        self.tanji("found", "plan", *options)
+        self.tanji("found", "plan")
         plan = (self.folder / "plan.toml").read_text().partition("\n[anchors]")[0]
         return plan.replace("accept_risks = []", 'accept_risks = ["few-voters", "no-anchor", "example-name"]')
 

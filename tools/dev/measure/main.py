@@ -5,7 +5,6 @@ import contextlib
 import functools
 import json
 import pathlib
-import re
 import shutil
 import signal
 import subprocess
@@ -26,7 +25,6 @@ from page_visits import PageVisits
 from place import Failed, Missing, Place
 from postgresql import PostgreSQL
 from rides import Rides
-from rules import Rules
 from sdk import Sdk
 from simulated_city import CUSTOMERS
 from tables import DELAY_MS, report, summary
@@ -142,9 +140,6 @@ def read_options() -> argparse.Namespace:
                         help=f"some of {','.join(SYSTEMS)}")
     parser.add_argument("--nodes", type=words_of("1", "3", "4"), default=["1", "3", "4"], metavar="LIST",
                         help="only with these numbers of nodes, such as 1,3")
-    parser.add_argument("--rules", type=words_of("1", "2", "3", "4"), default=[], metavar="LIST",
-                        help="instead, compare records on new ledgers under these versions of the rules, such "
-                             "as 2,3")
     parser.add_argument("--json", type=pathlib.Path, metavar="FILE", help="write the value of every round")
     parser.add_argument("--markdown", type=pathlib.Path, metavar="PAGE",
                         help="put all tables but the first two into this page, between its two marks")
@@ -206,10 +201,12 @@ def make_programs(options: argparse.Namespace) -> pathlib.Path:
 
 
 def latest_rules(place: Place, programs: pathlib.Path) -> int:
-    found = re.search(r"--rules .*\[1 - (\d+)\]", place.run([programs / "tanjid", "cluster", "new", "--help"]))
-    if not found:
-        raise Failed(f"the tanjid in {programs} is too old: it does not name its rules versions")
-    return int(found[1])
+    folder = place.folder / "latest-rules"
+    place.run([programs / "tanjid", "cluster", "new", "--members", "metro", "--origin", "log.example/rules", "--out",
+               folder, "--loopback", "--rules", "latest"])
+    rules = int(json.loads((folder / "genesis.json").read_text())["rules"])
+    shutil.rmtree(folder)
+    return rules
 
 
 class Run:
@@ -222,7 +219,6 @@ class Run:
         self.failed = False
         self.rides = Rides(place, options.seconds, options.accounts)
         self.commands = Commands(place, programs, options.seconds, options.accounts)
-        self.submissions: dict[str, Rules] = {}
         founder = options.against.resolve() if options.against else programs
         self.baseline = Version(BASELINE, founder, latest_rules(place, founder), founder)
         rules = latest_rules(place, programs)
@@ -232,10 +228,8 @@ class Run:
         if options.against:
             self.baseline_sdk = Sdk(place, (options.against_sdk or founder / "../../api/js").resolve())
             self.figures.machine[BASELINE] = said(founder / "tanjid", "--version")
-        if not options.rules:
-            self.figures.machine["accounts"] = f"{options.accounts:,}"
-        self.round = [Visit("rules", version, 1) for version in options.rules] or list(
-            filter(self.is_wanted, SUMMARY if options.summary else SUMMARY + DETAILS))
+        self.figures.machine["accounts"] = f"{options.accounts:,}"
+        self.round = list(filter(self.is_wanted, SUMMARY if options.summary else SUMMARY + DETAILS))
 
     def is_wanted(self, visit: Visit) -> bool:
         options = self.options
@@ -297,11 +291,6 @@ class Run:
         programs = self.baseline.programs if system == BASELINE else self.latest.programs
         version = Version(system, programs, self.baseline.rules, self.baseline.founder)
         match row:
-            case "rules":
-                if system not in self.submissions:  # the last one is compared with the others
-                    name = OURS if system == self.options.rules[-1] else f"rules {system}"
-                    self.submissions[system] = Rules(self.place, programs, self.options.seconds, int(system), name)
-                return self.submissions[system].measure(nodes, delay_ms)
             case "rides":
                 return self.rides.on_tanji(self.latest if system == OURS else version)
             case "gates":

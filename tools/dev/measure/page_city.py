@@ -105,7 +105,7 @@ class PageCity(City):
 
         sections = {
             "wallet": f"""peers.metro = "http://{address(GATEWAYS['metro'])}"
-                wallet = {{ policy = "terms.txt", login = {{ origins = ["http://{address(0)}"] }} }}
+                wallet = {{ policy = "terms.txt", login = {{ origins = ["http://{address(0)}"], phone = false }} }}
                 grants = {{ programme = "green-points", secret = "salt.hex", single_seconds = 0, list_seconds = 0 }}
                 office = {{ listen = "{address(6)}", origin = "http://{address(6)}", node = "http://{address(0)}" }}""",
             "metro": f"""peers.wallet = "http://{address(GATEWAYS['wallet'])}"

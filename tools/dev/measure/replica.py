@@ -64,7 +64,7 @@ def measure(place: Place, programs: pathlib.Path, leaves: int) -> bool:
     place.start("pg.log", ["env", "TANJI_FSYNC=1", ROOT / "tests/end_to_end/postgresql_server", "pg", port + 9],
                 ending=signal.SIGQUIT)
     demo = place.start(
-        "demo.log", [tanjid, "demo", "--nodes", 1, "--rules", "latest", "--port", port, "--keep", "demo", "--json"])
+        "demo.log", [tanjid, "demo", "--nodes", 1, "--port", port, "--keep", "demo", "--json"])
     while "{" not in (place.folder / "demo.log").read_text():
         if demo.poll() is not None:
             raise Failed((place.folder / "demo.log").read_text())

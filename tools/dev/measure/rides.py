@@ -51,7 +51,6 @@ class RideLedger:
 
     def start(self, programs: pathlib.Path) -> Cluster:
         self.programs = programs
-        self.attests_all = "--all " in self.tanji("verico", "attest", "--help")
         return Cluster(self.place, programs, [self.folder / "wallet/node.toml"], self.port)
 
     def create(self, programs: pathlib.Path, salt: bytes) -> Cluster:
@@ -65,8 +64,7 @@ class RideLedger:
                                   ["programme", "green-points"]):
             self.tanji("wallet", "publish", kind, ROOT / f"packs/{pack}.json", *more,
                        *(f"--also-key={self.folder}/{member}/{member}.key" for member in MEMBERS[1:]))
-        if self.rules >= 3:
-            self.tanji("verico", "key", "draw")
+        self.tanji("verico", "key", "draw")
         files = {f"{member}.token": self.place.run([programs / "tanjid", "token", "add", "--member", member,
                                                     "--data-dir", self.folder / "wallet/data"]) for member in MEMBERS}
         for name, secret in {**files, "salt.hex": salt.hex()}.items():
@@ -80,18 +78,15 @@ class RideLedger:
              self.folder / member / f"{member}.key"],
             env=dict.fromkeys(("HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME"), str(self.folder)))
 
-    def submit(self, day: pathlib.Path, *words: Word) -> list[str]:
-        """Returns the batches."""
-        said = self.tanji(
+    def submit(self, day: pathlib.Path, *words: Word) -> None:
+        self.tanji(
             "metro", "import", day, "--methodology", f"{METHODOLOGY}@1", "--region", "440300", "--programme",
             "green-points", "--account-salt", self.folder / "salt.hex", "--event-key",
-            self.folder / f"event-{day.name[:4]}.hex", "--out", self.folder / day.stem, "--strict", "--json", *words)
-        return list(json.loads(said.splitlines()[-1])["batches"])
+            self.folder / f"event-{day.name[:4]}.hex", "--out", self.folder / day.stem, "--json", *words)
 
-    def attest(self, batches: list[str]) -> None:
-        for batch in ["--all"] if self.attests_all else batches:
-            self.tanji("verico", "attest", batch, "--accept", "--token-file", self.folder / "verico.token",
-                       *["--method=all"] * (self.rules >= 4))
+    def attest(self) -> None:
+        self.tanji("verico", "attest", "--all", "--accept", "--method=all", "--token-file",
+                   self.folder / "verico.token")
 
     def disk_bytes(self) -> int:
         """Of the node's files. A file with several names counts once."""
@@ -144,7 +139,8 @@ class Rides:
             ledger = RideLedger(self.place, version.rules)
             with self.place.servers():
                 cluster = ledger.create(version.founder, self.salt)
-                ledger.attest(ledger.submit(min(self.days), "--open-accounts"))
+                ledger.submit(min(self.days), "--open-accounts")
+                ledger.attest()
                 cluster.stop()
             self.ledgers[version.rules] = ledger, Kept(self.place, ledger.folder)
         ledger, kept = self.ledgers[version.rules]
@@ -157,9 +153,9 @@ class Rides:
             begin, importing = time.monotonic(), 0.0
             for day in list(self.days)[1:]:
                 started = time.monotonic()
-                batches = ledger.submit(day)
+                ledger.submit(day)
                 importing += time.monotonic() - started
-                ledger.attest(batches)
+                ledger.attest()
             took = time.monotonic() - begin
             grams = sum(int(batch["grams"]) for batch in ledger.batches())
             first = json.loads(ledger.tanji("metro", "show", "account", self.account_of(0), "--json", "--token-file",

@@ -62,7 +62,7 @@ class City:
         self.set_clock()
         self.run("tanjid", "cluster", "new", "--members", ",".join(MEMBERS[:nodes]), "--guests",
                  ",".join(MEMBERS[nodes:]), "--out", "city", "--origin", "log.example/city", "--loopback", "--port",
-                 self.port, "--rules", "latest", "--scheme", "sz-ph", *(f"--role={role}" for role in ROLES))
+                 self.port, "--scheme", "sz-ph", *(f"--role={role}" for role in ROLES))
         self.key_files = {member: next(place.folder.rglob(f"{member}.key")) for member in MEMBERS}
         self.keys = {member: Key(file) for member, file in self.key_files.items()}
         if archives:  # nothing uploads the files, so the folder's size is the archive's
@@ -155,7 +155,7 @@ class City:
         file = self.write("rides.csv", "\n".join(["operator,rider,ride,start,end,km", *rows, ""]))
         self.tanji(["metro"], "import", file, "--methodology",
                    self.methodology, "--programme", "green-points", "--region", "440300", "--account-salt",
-                   "salt.hex", "--event-key", f"city/event-{self.today.year}.hex", "--strict", "--until", "certified",
+                   "salt.hex", "--event-key", f"city/event-{self.today.year}.hex", "--until", "certified",
                    *["--open-accounts", f"--operator-key={self.key_files['wallet']}"] * open_accounts)
         shutil.rmtree(self.place.folder / "rides.csv.tanji")
         batches = self.get("/v1/activities?state=submitted&limit=500")["data"]

@@ -19,8 +19,6 @@ TABLES = (
           (Work.RIDES, Work.IMPORT_SHARE, Work.RIDE_CPU, Work.RIDE_MEMORY, Work.RIDE_DISK)),
     Table("A daily file of gate rows, through the gateways to points",
           (Work.GATE_CPU, Work.GATE_RIDE_CPU, Work.GATE_MEMORY, Work.GATE_GROWTH)),
-    Table("Records in batches of 1,000, submitted but not issued", (Work.RECORDS,)),
-    Table("What a record costs the node", (Work.CPU,)),
     Table("Commands", (Work.COMMANDS, Work.COMMAND_CPU, Work.LEADER_CPU, Work.COMMAND_MEMORY, Work.LOADED)),
     Table("One command at a time", (Work.MEDIAN, Work.SLOWEST)),
     Table("Reading an account", (Work.READS, Work.READ_CPU, Work.READ_MEMORY)),

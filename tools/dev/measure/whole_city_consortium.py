@@ -73,7 +73,7 @@ class Consortium(Ledger):
         return self.words("tanji-gateway", *words, "-c", self.gateway_file(member))
 
     def founding_plan(self) -> str:
-        plan = re.sub(r"expected_users = \d+", f"expected_users = {PLANNED_USERS}", self.template("--defaults=0.7"))
+        plan = re.sub(r"expected_users = \d+", f"expected_users = {PLANNED_USERS}", self.template())
         return plan + "\n[members]\n" + "".join(
             f'{member} = {{ name_en = "{member}", name_zh = "{member}", {ROLES[member]}, port = {port}, '
             f'node = "127.0.0.1:{port + 1}" }}\n' for member, port in self.ports.items())
