@@ -32,7 +32,7 @@ from restores import Restores
 from story import start
 
 # Give each release other ports below 11000, so that its check can run beside the others and the unit tests.
-PORTS = {"city": 10800, "metro": 10820, "certco": 10840, "grid": 10860}  # a gateway listens ten ports higher
+PORTS = {"city": 10600, "metro": 10620, "certco": 10640, "grid": 10660}  # a gateway listens ten ports higher
 DATABASE_PORT = free_ports(1)
 CHINA = datetime.timezone(datetime.timedelta(hours=8))
 GRAMS_OF_A_RIDE = 560

@@ -6,7 +6,8 @@
 tests/released/COMMIT/ gets two packed data directories and a backup, what the node said at many addresses, all
 names that programs and scripts use, and for the unit tests the blocks of the first ledger with the
 roots and manifests that it had. archive.py and consortium.py add an archive, a founding in progress, gateways'
-databases with their offices, a meter, an open recovery and backups, and a replica.
+databases with their offices, a meter, an open recovery and backups, and a replica. local_files.py adds what
+importers, tills, browsers and the access log keep, and plans.py the founding plans.
 The data is synthetic. What a release wrote is never made again: it has to
 open as it is.
 """
@@ -23,6 +24,8 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(HERE))
 import archive  # noqa: E402
 import consortium  # noqa: E402
+import local_files  # noqa: E402
+import plans  # noqa: E402
 from answers import routes, saved  # noqa: E402
 from city import City  # noqa: E402
 from interface import everything  # noqa: E402
@@ -138,6 +141,8 @@ def main() -> int:
         pack(folder / "pruned", target / "pruned.tar.xz")
         archive.record(programs, folder, target)
     consortium.record(programs, target)
+    local_files.record(programs, target)
+    plans.record(programs, target)
     return 0
 
 

@@ -134,11 +134,12 @@ def signed_by(keys: list[str]) -> list[str]:
     return ["--key", keys[0], *(word for key in keys[1:] for word in ("--also-key", key))]
 
 
-def pack(folder: pathlib.Path, archive: pathlib.Path, now: float | None = None) -> None:
+def pack(folder: pathlib.Path, archive: pathlib.Path, now: float | None = None, access_log: bool = False) -> None:
     """Without logs and this machine's paths. With `now`, unpack() can move it, and tells that time."""
     if now:
         (folder / "recorded.json").write_text(json.dumps({"time": now, "folder": str(folder)}))
-    left_out = shutil.ignore_patterns("access.log*", "node.log", "LOG*", "clock", "clock.so", "reserve")
+    logs = ["node.log", "LOG*"] if access_log else ["node.log", "LOG*", "access.log*"]
+    left_out = shutil.ignore_patterns(*logs, "clock", "clock.so", "reserve")
     scratch = re.compile(re.escape(tempfile.gettempdirb()) + rb"/tanji-release-\w+")
     with tempfile.TemporaryDirectory() as copy:
         for file in shutil.copytree(folder, pathlib.Path(copy, folder.name), ignore=left_out).rglob("*"):
@@ -151,7 +152,7 @@ def pack(folder: pathlib.Path, archive: pathlib.Path, now: float | None = None) 
 
 def unpack(archive: pathlib.Path, into: pathlib.Path) -> tuple[pathlib.Path, float]:
     """The folder, with its new path in all settings, and the time at which it was packed."""
-    subprocess.run(["tar", "-xJf", archive], cwd=into, check=True)
+    subprocess.run(["tar", "--warning=no-timestamp", "-xJf", archive], cwd=into, check=True)
     folder, = into.iterdir()
     recorded = json.loads((folder / "recorded.json").read_text())
     for file in folder.rglob("*.toml"):
