@@ -72,7 +72,7 @@ struct ClusterRequest {
     // The member with the role registrar keeps their register.
     std::vector<std::string> schemes = {};
     std::uint64_t snapshot_every_blocks = 65'536;
-    std::uint64_t rules = default_rules;
+    std::uint64_t rules = newest_rules;
     TimeMs time = 0;  // time of block 1
 };
 

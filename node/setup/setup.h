@@ -74,7 +74,7 @@ struct InitRequest {
     std::string listen = "127.0.0.1:8460";
     std::string address = "127.0.0.1:8461";  // the address at which other nodes reach this one
     TimeMs time = 0;                         // time of block 1 when a genesis file is made
-    std::uint64_t rules = default_rules;     // for a genesis file that is made
+    std::uint64_t rules = newest_rules;      // for a genesis file that is made
     Config settings = {};                    // all other settings for its node.toml
     Defaults defaults = Defaults::v0_6;
     // Fills the new data directory, which has block 1, for example from a backup. If it is refused,

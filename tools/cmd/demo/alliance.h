@@ -32,7 +32,7 @@ struct DemoRequest {
     TimeMs time = 0;
     std::vector<std::string> addresses = {};  // peer addresses of the nodes
     TimeMs founded = 0;                       // time of block 1; 0: `time`
-    std::uint64_t rules = default_rules;
+    std::uint64_t rules = newest_rules;
 };
 
 // Makes a consortium with the members metro 地铁, ev 充电, wallet 钱包, registry 登记, shop 商户,

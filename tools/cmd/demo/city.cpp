@@ -400,10 +400,6 @@ std::string DemoCity::office_url(std::string_view member) const {
     );
 }
 
-bool DemoCity::has_grants() const {
-    return have_grants(nodes_.alliance().genesis.rules);
-}
-
 std::string DemoCity::api_key(std::string_view member) const {
     return "demo_" + demo_key(seed_, fmt::format("{}/api-key", member)).id().hex();
 }
@@ -445,7 +441,7 @@ std::string DemoCity::settings(std::size_t gateway) const {
     if (own.member == "wallet" && nodes_.size() > 1) {
         more += fmt::format(second_app_look, nodes_.url(1));
     }
-    if (own.member == "wallet" && has_grants()) {
+    if (own.member == "wallet") {
         more +=
             "\n[grants]\nprogramme = \"city-points\"\nsecret = \"grant.secret\"\nsingle_seconds = "
             "0\nlist_seconds = 0\n";
@@ -521,20 +517,14 @@ void DemoCity::wait_until_ready(std::size_t gateway) {
     }
 }
 
-void DemoCity::start(bool votes_for_rules) {
+void DemoCity::start() {
     const std::string program = path_of_program("tanji-gateway");
     if (::access(program.c_str(), X_OK) != 0) {
         throw StartError{.message = "--city needs the program tanji-gateway beside tanjid"};
     }
     RunningLedger ledger(nodes_.any().service());
     DemoSender sender(ledger, nodes_.alliance(), read_u64(random_bytes(8)));
-    if (has_grants()) {
-        allow_grants(sender);
-    }
-    if (votes_for_rules) {
-        const auto vote = fmt::format(R"({{"rules":{},"block":null}})", sender.genesis().rules + 1);
-        must(sender.send({.type = "rules.activate", .body = vote}, sender.governors()));
-    }
+    allow_grants(sender);
     for (std::size_t gateway = 0; gateway < demo_gateways.size(); ++gateway) {
         const DemoGateway& own = demo_gateways.at(gateway);
         add_service_key(sender, own, service_key(seed_, own.member));
@@ -618,9 +608,6 @@ void DemoCity::check() const {
     await_demo("a ride has earned nothing", [&] {
         return *call("wallet", "/v1/users/new").find("lifetime_grams")->integer() > 0;
     });
-    if (!has_grants()) {
-        return;
-    }
     const std::string account = call("wallet", "/v1/users/new").text_in("account");
     await_demo("the sign-up bonus has not arrived", [&] {
         const auto purses = find_purses(*nodes_.any().service().local(), account);

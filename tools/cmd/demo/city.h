@@ -48,7 +48,7 @@ public:
     // Adds a library, grants and the service keys to the ledger, writes each gateway's folder, and
     // returns when all are ready and work waits. Call it on the main thread. REQUIRES: the nodes
     // are running.
-    void start(bool votes_for_rules);
+    void start();
     // Through the gateways, a counter's user signs up, links a card, rides, and spends the bonus.
     void check() const;
     // The next commuter rides the metro, and buys a coffee if the points suffice.
@@ -67,7 +67,6 @@ public:
     std::string api_key(std::string_view member) const;
     std::string url(std::string_view member) const;
     std::string office_url(std::string_view member) const;
-    bool has_grants() const;
     std::string folder(std::string_view member) const;
 
 private:

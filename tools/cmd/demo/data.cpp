@@ -146,7 +146,7 @@ Status Shops::publish(const DemoOffer& offer) {
         std::string(offer.id), terms, std::string(offer.programme), stock
     };
     ++made_.offers;
-    return order(publish.draft(client::first_rules), offer);
+    return order(publish.draft(sender_.genesis().rules), offer);
 }
 
 Status Shops::redeem(std::size_t number, const DemoOffer& offer, std::size_t fate) {
@@ -167,7 +167,7 @@ Status Shops::redeem(std::size_t number, const DemoOffer& offer, std::size_t fat
         .hold_s = static_cast<std::uint64_t>(fate == 9 ? short_hold_s : hold_s),
         .instruction = sender_.draw_hash(),
     };
-    TRY(sender_.send(reserve.draft(client::first_rules), {sender_.key_of("wallet")}, id));
+    TRY(sender_.send(reserve.draft(sender_.genesis().rules), {sender_.key_of("wallet")}, id));
     ++made_.redemptions;
     if (fate == 8) {
         return order(client::RedemptionRelease{id.hex(), "SYNTHETIC"}.draft(), offer);
@@ -176,7 +176,7 @@ Status Shops::redeem(std::size_t number, const DemoOffer& offer, std::size_t fat
         return {};
     }
     const client::RedemptionConfirm confirm{id.hex(), offer.price, sender_.draw_hash()};
-    TRY(order(confirm.draft(client::first_rules), offer));
+    TRY(order(confirm.draft(sender_.genesis().rules), offer));
     if (fate == 6 || fate == 7) {
         const Amount points = fate == 6 ? offer.price / 2 : offer.price;
         const client::RedemptionRefund refund{

@@ -59,8 +59,8 @@ private:
 
 // Checks the options and chooses the LAN address before there is any file.
 DemoOptions checked(DemoOptions options) {
-    if (options.city && !name_attestation_method(options.rules)) {
-        throw StartError{.message = "--city needs rules 4 or later: leave out --rules"};
+    if (options.city && options.rules < newest_rules) {
+        throw StartError{.message = "--city needs the newest rules: leave out --rules"};
     }
     if (constexpr int max = UINT16_MAX - last_gateway_offset; options.city && options.port > max) {
         throw StartError{
@@ -133,7 +133,7 @@ void Demo::start_chain() {
 
 void Demo::start_city() {
     const DemoProgress progress(options_, "Starting the gateways, with a task for each role");
-    city_->start(options_.votes_for_rules);
+    city_->start();
 }
 
 // Waits until everything can be proven.

@@ -12,9 +12,5 @@ int main(int argc, char** argv) {
     node::add_demo_options(app, options);
     CLI11_PARSE(app, argc, argv);
     options.lan = app.count("--lan") > 0;
-    if (options.city && app.count("--rules") == 0) {
-        options.rules = city_genesis_rules;
-        options.votes_for_rules = true;
-    }
     return node::run_demo(options);
 }

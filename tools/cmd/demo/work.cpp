@@ -299,21 +299,17 @@ std::string WaitingWork::seed() {
     });
     await_points("metro");
     await_points("ev");
-    if (city_.has_grants()) {
-        start_campaign("新人礼 / Welcome", "sign-up", nodes_.data().coffee_points);
-        start_campaign("每日签到 / Check-in", "check-in", check_in_points);
-        const Json complaint = json_object({
-            {"kind", "no_points"},
-            {"link", link},
-            {"day", day(-misnamed_days_ago)},
-            {"text", "上下班坐了地铁，没有积分。 / I took the metro to work, and got no points."},
-        });
-        rider.call("/v1/me/cases", complaint.text());
-        roles.add("clerk", json_object({{"office", city_.office_url("wallet")}}));
-        roles.add(
-            "official", json_object({{"key", pem("registry")}, {"proposal", propose_rate()}})
-        );
-    }
+    start_campaign("新人礼 / Welcome", "sign-up", nodes_.data().coffee_points);
+    start_campaign("每日签到 / Check-in", "check-in", check_in_points);
+    const Json complaint = json_object({
+        {"kind", "no_points"},
+        {"link", link},
+        {"day", day(-misnamed_days_ago)},
+        {"text", "上下班坐了地铁，没有积分。 / I took the metro to work, and got no points."},
+    });
+    rider.call("/v1/me/cases", complaint.text());
+    roles.add("clerk", json_object({{"office", city_.office_url("wallet")}}));
+    roles.add("official", json_object({{"key", pem("registry")}, {"proposal", propose_rate()}}));
     run_wallet_jobs();
     return roles.text();
 }

@@ -39,11 +39,7 @@ int run_demo_program(char** arguments) {
 
 void add_demo_options(CLI::App& command, DemoOptions& options) {
     command.footer("  tanjid demo --city --keep demo");
-    command.add_flag(
-        "--city",
-        options.city,
-        "the latest rules, and gateways at +5 to +9: sign up, link a card and ride"
-    );
+    command.add_flag("--city", options.city, "gateways at +5 to +9: sign up, link a card and ride");
     command.add_option(
         "--keep",
         options.keep,
@@ -94,12 +90,7 @@ void add_demo(CLI::App& app, int& status, char** arguments) {
     const auto options = std::make_shared<DemoOptions>();
     add_demo_options(*sub, *options);
     // The program reads the same words again.
-    sub->callback([&status, options, arguments, sub] {
-        if (sub->count("--rules") == 0 && options->city) {
-            options->rules = city_genesis_rules;
-        } else if (sub->count("--rules") == 0) {
-            warn_of_default_rules();
-        }
+    sub->callback([&status, options, arguments] {
         warn_of_inactive_rules(options->rules);
         status = run_demo_program(arguments);
     });

@@ -19,12 +19,11 @@ struct DemoOptions {
     std::uint16_t port = 8460;
     std::string listen = "127.0.0.1";  // where APIs and offices bind; their URLs do not change
     std::uint64_t seed = 1;
-    std::uint64_t rules = default_rules;
-    bool votes_for_rules = false;  // the city's governors activate the version after `rules`
-    std::string keep;              // folder to keep; empty: a temporary one
-    bool empty = false;            // members and keys, but no data
-    bool city = false;             // with gateways, and by default the newest rules
-    bool json = false;             // print the facts as JSON instead of the banner
+    std::uint64_t rules = newest_rules;
+    std::string keep;    // folder to keep; empty: a temporary one
+    bool empty = false;  // members and keys, but no data
+    bool city = false;   // with gateways, and by default the newest rules
+    bool json = false;   // print the facts as JSON instead of the banner
     bool no_input = false;
     bool check = false;            // run all example commands, then print `demo: ok`
     bool lan = false;              // phones in the same network can open it, over HTTPS

@@ -247,14 +247,6 @@ int run_found_from_member_files(ClusterRequest request, const std::vector<std::s
     return 0;
 }
 
-// Passes the exit status of the founding on.
-int advise_newer_rules(const CLI::App& command, int status) {
-    if (status == 0 && command.count("--rules") == 0) {
-        warn_of_default_rules();
-    }
-    return status;
-}
-
 CLI::Option* add_founding_rules(CLI::App* sub, std::uint64_t& rules) {
     return add_rules_option(*sub, rules)->each([](const std::string& chosen) {
         warn_of_inactive_rules(std::stoull(chosen));
@@ -296,7 +288,7 @@ void add_init(CLI::App& app, int& status) {
         "  tanji found plan    the usual way to found a ledger, instead of init\n"
         "  tanjid init --defaults 0.7 --join 5 --member metro --genesis genesis.json --address "
         "metro.example:8461\n"
-        "  tanjid init --defaults 0.7 --member metro --rules latest --data-dir d --out d"
+        "  tanjid init --defaults 0.7 --member metro --data-dir d --out d"
     );
     init.request.data_dir = "/var/lib/tanji";
     init.request.out = "/etc/tanji";
@@ -363,12 +355,7 @@ void add_init(CLI::App& app, int& status) {
     add_founding_rules(sub, init.request.rules)
         ->excludes("--genesis", "--join", "--from", "--keys-only");
     refuse_invisible(sub, {"--member", "--origin", "--address"});
-    sub->callback([&status, shared_options, sub] {
-        const bool founds = shared_options->genesis_file.empty() && shared_options->from.empty() &&
-                            !shared_options->keys_only;
-        status = founds ? advise_newer_rules(*sub, run_init(*shared_options))
-                        : run_init(*shared_options);
-    });
+    sub->callback([&status, shared_options] { status = run_init(*shared_options); });
 }
 
 void add_cluster(CLI::App& app, int& status) {
@@ -381,8 +368,7 @@ void add_cluster(CLI::App& app, int& status) {
     auto* sub = app.add_subcommand("cluster", "found several nodes by hand, without gateways");
     sub->footer(
         "  tanji found plan    the usual way to found a ledger, instead of cluster\n"
-        "  tanjid cluster new --members metro,ev,shop --origin log.example/try --rules latest "
-        "--out d --loopback"
+        "  tanjid cluster new --members metro,ev,shop --origin log.example/try --out d --loopback"
     );
     sub->require_subcommand(1);
     auto* made =
@@ -404,9 +390,8 @@ void add_cluster(CLI::App& app, int& status) {
         "--address", cluster.addresses, "member=host:port at which others reach its node"
     );
     refuse_invisible(made, {"--members", "--guests", "--address"});
-    made->callback([&status, shared_options, made] {
-        status = advise_newer_rules(*made, run_cluster_new(shared_options->cluster));
-    });
+    made->callback([&status, shared_options] { status = run_cluster_new(shared_options->cluster); }
+    );
     auto* join =
         sub->add_subcommand("join", "make the genesis file for members that made their own keys");
     join->add_option(
@@ -416,11 +401,8 @@ void add_cluster(CLI::App& app, int& status) {
     )
         ->required();
     add_founding_options(join, cluster);
-    join->callback([&status, shared_options, join] {
-        status = advise_newer_rules(
-            *join,
-            run_found_from_member_files(shared_options->cluster, shared_options->member_files)
-        );
+    join->callback([&status, shared_options] {
+        status = run_found_from_member_files(shared_options->cluster, shared_options->member_files);
     });
 }
 
