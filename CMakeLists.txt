@@ -460,8 +460,8 @@ add_executable(tanji tools/cmd/tanji/main.cpp)
 target_link_libraries(tanji PRIVATE cli CLI11::CLI11 $<$<CONFIG:Release>:PkgConfig::jemalloc>)
 
 # What a member runs beside a node, for its users and back ends.
-set(gateway_folders backup campaigns core grants intake link_table links looks office ride_batches ride_data ride_table
-    rides shop support today users verdicts wallet)
+set(gateway_folders backup campaigns core grants intake link_table links looks office older_data ride_batches ride_data
+    ride_table rides shop support today users verdicts wallet)
 list(TRANSFORM gateway_folders PREPEND tools/gateway/)
 tanji_library(gateway ${gateway_folders} tools/cmd/gateway)
 target_link_libraries(gateway

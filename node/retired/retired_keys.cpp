@@ -20,6 +20,7 @@ constexpr auto retired_keys = std::to_array<RetiredKey>({
     {SettingsKind::node, "api.withhold", "true"},
     {SettingsKind::node, "access_log.compress", "true"},
     {SettingsKind::node, "metrics.enabled", ""},
+    {SettingsKind::node, "metrics", ""},  // the empty section that remains
     {SettingsKind::gateway, "confirm_signers", "true"},
     {SettingsKind::gateway, "careful_recovery", "true"},
     {SettingsKind::gateway, "careful_copies", "true"},
@@ -30,6 +31,7 @@ constexpr auto retired_keys = std::to_array<RetiredKey>({
     {SettingsKind::gateway, "office.careful_staff", "true"},
     {SettingsKind::gateway, "grants.welcome_guests", "false"},
     {SettingsKind::plan, "defaults", ""},
+    {SettingsKind::plan, "rules", ""},
 });
 
 std::string unquoted_value(const toml::node& value) {

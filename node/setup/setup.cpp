@@ -280,11 +280,9 @@ Result<FirstBlock> first_block_of(ByteView file) {
 Config node_config(const InitRequest& request) {
     Config config = request.settings;
     config.node.member = request.member;
-    config.access_log.compress = true;
     config.node.data_dir = absolute_path(request.data_dir);
     config.node.genesis = absolute_path(request.out + "/genesis.json");
     config.api.listen = request.listen;
-    config.clock.confirm_after_days = new_confirm_after_days;
     return config;
 }
 
@@ -310,9 +308,7 @@ Result<InitDone> init_node(const InitRequest& request, const MakeFirstBlock& fir
     const Config config = node_config(request);
     auto status = write_genesis(config.node.genesis, genesis, done.files);
     if (status) {
-        const std::string text =
-            with_defaults(request.defaults, SettingsFile::node, commented_node_toml(config));
-        status = write_new(request.out + "/node.toml", text, done.files);
+        status = write_new(request.out + "/node.toml", commented_node_toml(config), done.files);
     }
     if (status) {
         const NodeIdentity identity = {done.ledger, done.node, keys.log.id()};

@@ -9,7 +9,6 @@
 #include "ledger/base/result.h"
 #include "ledger/base/time.h"
 #include "ledger/governance/genesis.h"
-#include "node/defaults/defaults.h"
 #include "node/setup/config.h"
 #include "node/setup/founding.h"
 #include "node/storage/startup.h"
@@ -76,7 +75,6 @@ struct InitRequest {
     TimeMs time = 0;                         // time of block 1 when a genesis file is made
     std::uint64_t rules = newest_rules;      // for a genesis file that is made
     Config settings = {};                    // all other settings for its node.toml
-    Defaults defaults = Defaults::v0_6;
     // Fills the new data directory, which has block 1, for example from a backup. If it is refused,
     // nothing is created.
     std::function<Status(const DataDirectory&, const NodeIdentity&)> fill = {};

@@ -181,7 +181,6 @@ await launches 600
 [ "$(grep -c 'anchor has arrived' said)" = 3 ] || fail "an anchor is missing: $(cat said)"
 await finds ''
 tanjid config show -c city/node.toml >said
-has 'public_text = "organisations"'
 has 'footer = .*粤ICP备\\"1\\"号 @url@.*https://filing.example/\?a=1.*12345'
 
 echo '--- a receipt, and an audit of all anchors'

@@ -86,6 +86,7 @@ def plans():
         (', "no-anchor"', "", "no-anchor: without [anchors]"),
         ('"metro-shenzhen", "metro-shenzhen-2"', '"bike-demo"', "demo-methodology"),
         ("", "k_anonymity = 3\n", "small-k"),
+        ("", "phone = false\n", "no-phone"),
         ("history_days = 0", "history_days = 100", "short-history"),
         ('"operator"]', '"operator", "provider"], carrier = "X"', "own-registrar"),
         ('["provider"]', '["provider", "verifier"]', "own-verifier"),
@@ -308,7 +309,7 @@ def behind_nginx():
         return print("skipped: no nginx (apt install nginx)")
     url = f'url = "https://127.0.0.1:{PORT + 7}", front_proxies = ["127.0.0.8/31", "fd00::/8"], node ='
     plan = Path("plan.toml").read_text().replace("node =", url)
-    Path("other/plan.toml").write_text("network_log_days = 190\n" + plan)
+    Path("other/plan.toml").write_text(plan)
     found("invite --plan other/plan.toml")
     found("join other/city.invitation.json --member city --dir proxy --file oidc.secret")
     subprocess.run("openssl req -x509 -newkey ed25519 -nodes -subj /CN=city -keyout api.key -out api.pem".split(),
@@ -387,7 +388,7 @@ def after_the_launch():
             while "gateway city" in (findings := doctor()) or "gateway_backup city" not in findings:
                 assert gateway.poll() is None
             assert findings.keys() >= {"draft city", "issuer city", "gateway certco"}, findings
-            assert findings.keys() >= {"phone city", "footer city"}, findings
+            assert findings.keys() >= {"footer city"} and "phone city" not in findings, findings
             StartingGateway.asked.clear()
             own = doctor("--dir", ".", cwd="city")
             assert own.keys() == findings.keys() - {"gateway metro"} | {"node_backup city"}, own

@@ -29,7 +29,7 @@ PRICED = """factors = ["factors", "factors-2", "factors-3", "factors-4"]
 methodologies = ["metro-shenzhen", "metro-shenzhen-2"]
 yuan_per_tonne = 100
 """
-RELEASED = 'factors = ["factors"]\nmethodologies = ["metro-shenzhen"]\nprogramme = "green-points"\n'
+UNPRICED = 'factors = ["factors"]\nmethodologies = ["metro-shenzhen"]\nprogramme = "green-points"\n'
 BUDGET = "grant_yuan_day = 500\ngrant_yuan_month = 5000\n"
 
 
@@ -49,7 +49,7 @@ city = "深圳市"
 scheme = "sz-ph"
 recovery_days = 2
 correction_days = 60
-accept_risks = {json.dumps(["few-voters", *(["no-anchor"] if "yuan_per" in terms else []), *risks])}
+accept_risks = {json.dumps(["few-voters", "no-anchor", *risks])}
 {terms}
 [members]
 metro = {{ name_en = "Metro", name_zh = "地铁", roles = ["provider"], carrier = "SZMC", port = {PORT + 3}{metro} }}
@@ -88,10 +88,9 @@ def decide(kind, body):
 
 
 def findings():
-    """Without those about the shop, the gateways and anchors, which this story lacks, retention, and rules 6."""
+    """Without those about the shop, the gateways and anchors, which this story lacks, and retention."""
     said = subprocess.run("tanji doctor --json".split(), stdout=subprocess.PIPE, cwd="metro").stdout
-    ignored = ("history_unarchived", "short_corrections", "merchant", "offer", "gateway", "unchecked", "anchor_missing",
-               "rules_6")
+    ignored = ("history_unarchived", "short_corrections", "merchant", "offer", "gateway", "unchecked", "anchor_missing")
     return [each for each in json.loads(said)["findings"] if each["code"] not in ignored]
 
 
@@ -163,7 +162,7 @@ def refusals():
                          (BUDGET.replace("500\n", "0.5\n"), "members.city.grant_yuan_day must be"),
                          (BUDGET.replace("5000", "499"), "not exceed grant_yuan_month")]:
         invite(says, status=2, terms=PRICED, city=budget)
-    invite("needs yuan_per_tonne", status=2, terms=RELEASED, city=BUDGET)
+    invite("needs yuan_per_tonne", status=2, terms=UNPRICED, city=BUDGET)
     invite("office_url needs a url", status=2, terms=PRICED, city='office_url = "https://city.example:8443"')
 
 
@@ -208,14 +207,12 @@ def old_factors():
     invite("warning: metro-shenzhen@2 values", f"a factor of {year - 8}: reduction", "core@6", terms=terms(6, 8))
 
 
-def a_plan_of_release_0_3_0():
-    says = ("costs 10000.00.", "costs 5.60.", "240,000,000 to 320,000,000", "12,000,000,000 at most",
-            "warning: high-price", "warning: no-anchor")
-    invite(*says, terms=RELEASED)
-    with launched("released", *says, terms=RELEASED):
-        assert get("ledger")["rules"] == 4
-        assert "public_text" not in Path("city/node.toml").read_text()
-        assert "office" not in tomllib.loads(Path("city/gateway/gateway.toml").read_text())
+def a_plan_without_a_price():
+    invite("high-price: points cost 10000.00 yuan", status=2, terms=UNPRICED)
+    says = ("costs 10000.00.", "costs 5.60.", "240,000,000 to 320,000,000", "12,000,000,000 at most")
+    with launched("unpriced", *says, terms=UNPRICED, risks=["high-price"]):
+        assert get("ledger")["rules"] == 6
+        assert "office" in tomllib.loads(Path("city/gateway/gateway.toml").read_text())
         assert [each["scheme"] for each in get("schemes")["data"]] == ["sz-ph"]
         assert [each["ref"] for each in get("methodologies")["data"]] == ["metro-shenzhen@1"]
         pack = json.loads((PACKS / "green-points.json").read_text()) | {"owner": "city"}
@@ -225,10 +222,10 @@ def a_plan_of_release_0_3_0():
 
 
 def a_priced_plan():
-    says = ("rules version 5", "costs 0.056.", "500.00 a day", "is withdrawn within a week")
+    says = ("rules version 6", "costs 0.056.", "500.00 a day", "is withdrawn within a week")
     assert "still open" not in invite(terms=PRICED)
     with launched("priced", *says, terms=PRICED, city=BUDGET):
-        assert get("ledger")["rules"] == 5
+        assert get("ledger")["rules"] == 6
         programme = get("programmes/city-points")
         assert programme.items() >= {
             "schemes": ["sz-ph", "sz-ph-grants"], "cap_day": None, "cap_month": None,
@@ -236,7 +233,7 @@ def a_priced_plan():
             "budgets": [{"member": "city", "day": "5000000", "month": "50000000"}]}.items(), programme
         grants = get("schemes")["data"][1]
         assert grants.items() >= {"grants": True, "accepts": ["platform-rule"], "reviewers": 0, "recovery_days": 2,
-                                  "correction_days": 60}.items(), grants
+                                  "correction_days": 90}.items(), grants
         schemes = {each["ref"]: each["scheme"] for each in get("methodologies")["data"]}
         assert schemes == {"grant@1": "sz-ph-grants", "metro-shenzhen@1": "sz-ph", "metro-shenzhen@2": "sz-ph"}
         assert ("provider", ["grant"], "operator") in [
@@ -335,6 +332,6 @@ with tempfile.TemporaryDirectory() as work:
     sizes()
     refusals()
     old_factors()
-    a_plan_of_release_0_3_0()
+    a_plan_without_a_price()
     a_priced_plan()
 print("priced plans: ok")

@@ -61,7 +61,7 @@ constexpr std::array<DemoGateway, 5> demo_gateways = {{
              "[wallet.pooling]\nterms = \"pooling.txt\"\n"
              "reward.zh = \"每 10 千克换一张地铁票（演示，不实际发放）\"\n"
              "reward.en = \"A metro ticket for every 10 kg (demo: none is issued)\"\n\n"
-             "[wallet.login]\ndemo = true\norigins = [{0}]\n",
+             "[wallet.login]\ndemo = true\nphone = false\norigins = [{0}]\n",
      .terms = "本账户仅供演示，不收集个人信息。\n\n"
               "This account is for the demo only. No personal data is collected.\n"},
     {.member = "metro",

@@ -166,7 +166,6 @@ int Demo::play_story() {
         .urls = urls,
         .event_year = nodes_.alliance().event_keys.rbegin()->first,
         .coffee_points = nodes_.data().coffee_points,
-        .name_option = nodes_.name_option(),
         .is_anchored = chain_.has_value(),
         .stop = [this](std::size_t node) { nodes_.stop(node); },
         .start =

@@ -683,8 +683,8 @@ std::string demo_rides_csv(std::uint64_t seed, std::size_t rides, TimeMs now) {
             );
         };
         const std::uint64_t from = dice.below(40);
-        // some rides end where they began, and the import rejects them
-        const std::uint64_t to = dice.below(40);
+        // Some rides end where they began, and the import rejects them.
+        const std::uint64_t to = i % 40 == 0 ? from : (from + 1 + dice.below(39)) % 40;
         csv += fmt::format(
             "SYNTHETIC{:07},classic_bike,{},{},Stop {},{},Stop {},{},22.{:04},114.{:04},22.{:04},"
             "114.{:04},member\n",

@@ -247,9 +247,7 @@ Config DemoNodes::config_of(std::size_t node) const {
     config.api.cors_origins = {"*"};  // wallets under development may come from any origin
     config.api.language = "en";
     config.api.gateways = gateways_;
-    config.api.withhold = options_.city;
     if (options_.city) {
-        config.api.public_text = "organisations";
         config.consensus.heartbeat_ticks = 4;  // all nodes idle on one machine
     }
     if (!chain_.url.empty()) {

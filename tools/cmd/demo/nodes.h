@@ -68,8 +68,6 @@ public:
     }
     // Without a URL if the nodes do not anchor.
     const ChainSettings& chain() const { return chain_; }
-    // The option of `tanji retire` that names a person. A city's nodes publish no person's text.
-    std::string name_option() const { return options_.city ? "--person" : "--beneficiary"; }
     bool is_temporary() const { return temporary_; }
     const std::string& folder() const { return folder_; }
     std::string file(std::string_view name) const;

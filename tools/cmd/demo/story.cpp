@@ -21,6 +21,8 @@ namespace {
 
 using Words = std::vector<std::string>;
 
+constexpr int rows_rejected = 8;  // the exit status of an import of the demo's file
+
 struct Finished {
     int status = 0;
     std::string output;
@@ -103,10 +105,11 @@ bool Story::step(Words words, int expected) {
 }
 
 bool Story::import_rides(const std::string& provider) {
-    return step({
+    const Words words = {
         "import",
-        "citibike",
         file("rides.csv"),
+        "--map",
+        "citibike",
         "--node",
         url(),
         "--demo",
@@ -127,8 +130,9 @@ bool Story::import_rides(const std::string& provider) {
         file("import-" + provider),
         "--until",
         "certified",
-        "--no-input",
-    });
+        "--yes",
+    };
+    return step(words, rows_rejected);
 }
 
 // Finds a batch that is not attested yet.
@@ -218,10 +222,10 @@ bool Story::redeem_and_refund() {
 
 bool Story::retire(const std::string& amount, const std::string& receipt) {
     return step({
-        "retire",    "--node",           url(),      "--account",   account_,
-        "--class",   credit_class_,      "--amount", amount,        "--purpose",
-        "voluntary", setup_.name_option, "me",       "--key",       key("wallet-1.key"),
-        "--until",   "certified",        "--save",   file(receipt), "-y",
+        "retire",    "--node",      url(),      "--account",   account_,
+        "--class",   credit_class_, "--amount", amount,        "--purpose",
+        "voluntary", "--person",    "me",       "--key",       key("wallet-1.key"),
+        "--until",   "certified",   "--save",   file(receipt), "-y",
     });
 }
 

@@ -18,7 +18,6 @@ struct StorySetup {
     std::vector<std::string> urls;  // of the nodes; most commands go to the first
     std::uint64_t event_year = 0;
     Amount coffee_points = 0;
-    std::string name_option;   // of `tanji retire`
     bool is_anchored = false;  // the folder has an anchors.toml
     std::function<void(std::size_t)> stop;
     std::function<void(std::size_t)> start;

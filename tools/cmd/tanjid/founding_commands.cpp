@@ -26,7 +26,6 @@ namespace {
 
 struct InitOptions {
     InitRequest request;
-    std::string defaults;
     std::string genesis_file;
     std::string from;  // a backup with which a new node begins; empty: it begins with block 1
     bool keys_only = false;
@@ -88,7 +87,7 @@ int FromBackup::prepare(InitOptions& options) {
         options.request.genesis = backup_->genesis().file;
     }
     confirmation_ = {
-        .is_required = options.request.defaults == Defaults::v0_7,
+        .is_required = true,
         .policy = Hash::from_hex(options.request.settings.node.confirmed_policy),
     };
     options.request.fill = [this](const DataDirectory& directory, const NodeIdentity& identity) {
@@ -159,7 +158,6 @@ void warn_of_port(const InitOptions& options, const InitDone& done) {
 
 int run_init(InitOptions& options) {
     options.request.time = now_ms();
-    options.request.defaults = defaults_named(options.defaults);
     if (options.keys_only) {
         return run_keys_only(options);
     }
@@ -211,11 +209,6 @@ int run_init(InitOptions& options) {
         restoring.print();
     }
     warn_of_port(options, *done);
-    if (options.defaults.empty()) {
-        log_message(
-            0, std::string("note: a new installation is safer with --defaults ") + newest_defaults
-        );
-    }
     if (options.request.join != 0) {
         std::cout << "next    send " << options.request.out << "/node-" << options.request.join
                   << ".json to the governors, who decide with `tanji membership decide`\n"
@@ -286,9 +279,9 @@ void add_init(CLI::App& app, int& status) {
         app.add_subcommand("init", "create a node that joins a ledger, or found one by hand");
     sub->footer(
         "  tanji found plan    the usual way to found a ledger, instead of init\n"
-        "  tanjid init --defaults 0.7 --join 5 --member metro --genesis genesis.json --address "
+        "  tanjid init --join 5 --member metro --genesis genesis.json --address "
         "metro.example:8461\n"
-        "  tanjid init --defaults 0.7 --member metro --data-dir d --out d"
+        "  tanjid init --member metro --data-dir d --out d"
     );
     init.request.data_dir = "/var/lib/tanji";
     init.request.out = "/etc/tanji";
@@ -348,10 +341,6 @@ void add_init(CLI::App& app, int& status) {
     sub->add_option("--name-zh", init.request.name_zh, "its name in Chinese");
     sub->add_option("--region", init.request.region, "region of the member, GB/T 2260 or ISO 3166")
         ->capture_default_str();
-    sub->add_option(
-           "--defaults", init.defaults, "write the safer settings of this release; recommended"
-    )
-        ->check(CLI::IsMember({newest_defaults}));
     add_founding_rules(sub, init.request.rules)
         ->excludes("--genesis", "--join", "--from", "--keys-only");
     refuse_invisible(sub, {"--member", "--origin", "--address"});

@@ -452,8 +452,8 @@ std::string Document::in_words(std::string_view language) const {
     for (const auto& [name, risk] : plan.risks) {
         list("risk_list", risk);
     }
-    if (plan.has_price()) {
-        values["if_priced"] = "";
+    if (plan.has_offices()) {
+        values["if_command_keys"] = "";
     }
     values["costs"] = describe_costs(plan, genesis.time).in(language);
     if (!size_values(plan).empty()) {

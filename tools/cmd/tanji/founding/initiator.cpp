@@ -27,12 +27,17 @@ namespace {
 
 struct Initiator {
     std::string plan = "plan.toml";
-    std::string defaults;
     std::vector<std::string> files;
     std::vector<std::string> reissued;
 
     fs::path beside(const std::string& name) const { return fs::path(plan).parent_path() / name; }
     fs::path state(const std::string& name) const { return beside("initiator") / name; }
+    Plan load() const {
+        const fs::path file = beside("founding.json");
+        return load_plan(
+            plan, is_present(file) ? field(read_signed(file, "document").body, "plan") : JsonValue()
+        );
+    }
     // The value of the first call with this name.
     std::string first(const std::string& name, const std::string& value) const {
         if (!is_present(state(name))) {
@@ -52,17 +57,7 @@ struct Initiator {
 
 void write_plan(CliContext& tool, const Initiator& self) {
     if (!is_present(self.plan)) {
-        const bool is_newest = defaults_named(self.defaults) == Defaults::v0_7;
-        write_file(
-            self.plan, render(assets::founding_plan, {{is_newest ? "if_0_7" : "if_0_6", ""}})
-        );
-        if (!is_newest) {
-            tool.log_info(
-                tr("note: a new installation is safer with --defaults {}", newest_defaults)
-            );
-        }
-    } else if (!self.defaults.empty()) {
-        tool.log_info(tr("warning: {} exists, so --defaults does not change it", self.plan));
+        write_file(self.plan, assets::founding_plan);
     }
     tool.log_info(tr("next: edit {}, and run tanji found invite", self.plan));
 }
@@ -95,7 +90,7 @@ void warn_of_old_factors(const CliContext& tool, const Plan& plan) {
 }
 
 void invite(CliContext& tool, const Initiator& self) {
-    const Plan plan = load_plan(self.plan);
+    const Plan plan = self.load();
     check_identifiers(plan);
     rehearse(plan);
     self.first("initiator.key", SigningKey::generate().to_pem());
@@ -175,7 +170,7 @@ Json add_event_keys(
 }
 
 void assemble(CliContext& tool, const Initiator& self) {
-    const Plan plan = load_plan(self.plan);
+    const Plan plan = self.load();
     check_identifiers(plan);
     const SigningKey key = require_private(load_key(self.state("initiator.key")));
     for (const std::string& file : self.files) {
@@ -293,7 +288,7 @@ bool is_applied(Remote& remote, const Document& document, const Action& action) 
 void launch(CliContext& tool, const Initiator& self) {
     const SignedFile founding = read_signed(self.beside("founding.json"), "document");
     const Document document(founding.body);
-    if (Json(load_plan(self.plan).json).text() != Json(document.plan.json).text()) {
+    if (Json(self.load().json).text() != Json(document.plan.json).text()) {
         fail(
             "{} or its packs changed after assemble: undo that, or assemble and approve again",
             self.plan
@@ -365,9 +360,7 @@ void launch(CliContext& tool, const Initiator& self) {
 
 void register_founding(Group& top) {
     Group found = top.group("found", "found a consortium by invitation");
-    found.examples(
-        "tanji found plan --defaults 0.7    then invite, join, assemble, approve and launch"
-    );
+    found.examples("tanji found plan    then invite, join, assemble, approve and launch");
     const auto step = [&](Subcommand& command, auto* action) -> Initiator& {
         Initiator& self = command.run_with(action);
         command.option(
@@ -376,14 +369,8 @@ void register_founding(Group& top) {
         return self;
     };
     Subcommand command = found.add("plan", "initiator: write a commented plan to edit");
-    command.examples("tanji found plan --defaults 0.7");
-    command
-        .option(
-            "--defaults",
-            &step(command, write_plan).defaults,
-            "plan four nodes, and the safer settings of this release; recommended"
-        )
-        .one_of({newest_defaults});
+    command.examples("tanji found plan");
+    step(command, write_plan);
 
     command = found.add("invite", "initiator: check the plan, and write the invitations");
     command.examples("tanji found invite", "tanji found invite --reissue metro");

@@ -296,20 +296,12 @@ struct Machine {
         if (!is_present(gateway / "gateway.toml")) {
             write_file(gateway / "awaiting-launch", "");
         }
-        const std::string text = render(assets::founding_gateway, values);
-        write_settings(
-            gateway / "gateway.toml",
-            with_defaults(plan.defaults(), SettingsFile::gateway, text),
-            0600
-        );
+        write_settings(gateway / "gateway.toml", render(assets::founding_gateway, values), 0600);
     }
 
     void provision_proxy(const Plan& plan, Values values) const {
         if (is_present("/proc/net/if_inet6")) {  // otherwise nginx would not start
             values["if_ipv6"] = "";
-        }
-        if (plan.defaults() == Defaults::v0_7) {
-            values["if_0_7"] = "";
         }
         values["access_log"] = "off";
         if (plan.network_log_days > 0) {
@@ -346,10 +338,7 @@ struct Machine {
         }
         if (!self.node.empty()) {
             provide_folder(data, 0700);
-            const std::string text = render(assets::founding_node, values);
-            write_settings(
-                etc / "node.toml", with_defaults(plan.defaults(), SettingsFile::node, text), 0644
-            );
+            write_settings(etc / "node.toml", render(assets::founding_node, values), 0644);
         }
         for (const std::string& name : key_names(self)) {
             const fs::path file = key_file(self.slug, name);
@@ -406,8 +395,6 @@ struct Machine {
             run_program(
                 {"tanjid",
                  "init",
-                 "--defaults",  // silences the advice about a node.toml that is deleted below
-                 newest_defaults,
                  "--member",
                  slug,
                  "--genesis",
@@ -542,7 +529,7 @@ void join(const CliContext& tool, const Machine& machine) {
     machine.provision(plan, self);
     Json keys = json_object({});
     // Also without a chain, so that adding one to the plan needs no further reply.
-    if (!self.node.empty() && (invited.has_price() || invited.has_chain())) {
+    if (!self.node.empty() && (invited.has_offices() || invited.has_chain())) {
         keys.add("chain", machine.chain_address());
     }
     machine.hand_over_to_services();
@@ -679,9 +666,6 @@ void approve(const CliContext& tool, const Machine& machine) {
     machine.write_settings(genesis, document.genesis.file, 0644);
     write_file(machine.own / "founding.json", read_file(machine.options.file));
     const Trust trust = trust_genesis(document.genesis.file, genesis);
-    if (document.plan.defaults() == Defaults::v0_7) {
-        require_confirmation(trust);
-    }
     pin_genesis(trust, document.genesis.file);
     if (!self.node.empty()) {
         machine.create_node(slug);

@@ -79,9 +79,9 @@ void add_operator_values(Values& values, const Plan& plan, const PlannedMember& 
     if (self.counter_reserves) {
         values["if_reserves"] = "";
     }
-    values[plan.requires_phone ? "if_phone" : "if_no_phone"] = "";
+    values["phone"] = Json(plan.requires_phone).text();
     values["wallet_origins"] = Json(origins).text();
-    if (!gateways.empty()) {  // otherwise a node of an earlier release can read the settings too
+    if (!gateways.empty()) {
         values["other_gateways"] = Json(gateways).text();
     }
 }
@@ -171,9 +171,6 @@ Values settings_of(const Plan& plan, const PlannedMember& self) {
     }
     values.merge(anchor_values(plan));
     values.merge(size_values(plan));
-    if (plan.has_price()) {  // a plan of 0.3.0 keeps accepting what it did
-        values["if_priced"] = "";
-    }
     for (const JsonValue& line : list_of(plan.json, "footer")) {
         const auto quoted = [&](const char* name) { return Json(line.text_in(name)).text(); };
         values["footer"] +=

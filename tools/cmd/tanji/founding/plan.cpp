@@ -1,6 +1,7 @@
 #include "tools/cmd/tanji/founding/plan.h"
 
 #include "ledger/governance/membership.h"
+#include "node/retired/retired_keys.h"
 #include "tools/cmd/tanji/founding/anchors.h"
 #include "tools/cmd/tanji/import/map_dialog.h"
 #include "tools/lib/base/edited_files.h"
@@ -22,6 +23,10 @@ namespace {
 
 constexpr std::size_t plan_bytes_max = 32 * 1024;  // also of each document
 constexpr std::string_view plan_defaults = R"({"k_anonymity":20,"recovery_days":1,
+    "correction_days":550,"grant_correction_days":90,"history_days":0,"network_log_days":190,
+    "issuance":"daily","accept_risks":[]})";
+// What a document that states no rules has filled in.
+constexpr std::string_view defaults_without_rules = R"({"k_anonymity":20,"recovery_days":1,
     "correction_days":90,"history_days":400,"issuance":"daily","accept_risks":[]})";
 constexpr std::string_view priced_programme = "city-points";
 constexpr std::uint64_t yuan_per_tonne_max = 1'000'000;
@@ -114,6 +119,24 @@ void read_footer(JsonReader& in, const JsonValue::Array& lines) {
     });
 }
 
+void read_rules(JsonReader& in, Plan& plan) {
+    if (plan.states_rules()) {
+        const std::uint64_t rules = in.integer("genesis_rules", 6, UINT16_MAX);
+        if (rules > newest_rules) {
+            fail(
+                "the plan founds rules {}, which this program does not know: upgrade tanji", rules
+            );
+        }
+        return;
+    }
+    if (plan.json.find("defaults") != nullptr) {
+        in.text("defaults", 8);
+    }
+    if (plan.json.find("rules") != nullptr) {
+        plan.launch_rules = in.integer("rules", plan.rules(), plan.rules() + 1);
+    }
+}
+
 PlannedMember read_member(JsonReader& in, const JsonMember& json) {
     const auto optional = [&](const char* name) {
         return json.value.find(name) != nullptr ? std::string(table::trimmed(in.text(name, 255)))
@@ -167,9 +190,7 @@ void check_member(const PlannedMember& member, bool is_on_one_machine) {
     if (!member.office_url.empty() &&
         (!member.has_office() || member.url.empty() || !is_https_origin(member.office_url))) {
         fail(
-            "{}: office_url needs a url, a gateway and yuan_per_tonne, and is like "
-            "https://host.example:8443",
-            slug
+            "{}: office_url needs a url and a gateway, and is like https://host.example:8443", slug
         );
     }
     if (!member.front_proxies.empty() &&
@@ -280,7 +301,6 @@ void check_node_addresses(const Plan& plan) {
     }
 }
 
-// Plans of earlier releases name no host, and their members used the first node.
 void choose_host(Plan& plan, PlannedMember& member) {
     const auto runs_node = [](const PlannedMember& each) { return !each.node.empty(); };
     if (runs_node(member)) {
@@ -319,7 +339,7 @@ void check_members(Plan& plan) {
     });
     std::set<std::string> addresses;
     for (PlannedMember& member : plan.members) {
-        member.may_have_office = plan.has_price();
+        member.may_have_office = plan.has_offices();
         check_member(member, is_on_one_machine);
         const bool is_local = is_on_one_machine && (!member.node.empty() || member.has_gateway());
         for (const std::string& address :
@@ -358,11 +378,6 @@ void check_members(Plan& plan) {
         plan.risks.emplace(
             "few-voters", tr("with fewer than three nodes, one failure stops the ledger")
         );
-    } else if (plan.node_urls().size() == 3) {
-        plan.warnings.push_back(
-            tr("three nodes survive an outage, but one dishonest member can mislead a second node, "
-               "and so forge a receipt. Plan four")
-        );
     }
 }
 
@@ -384,7 +399,7 @@ void read_documents(Plan& plan) {
         const auto& each =
             plan.methodologies.emplace_back(unwrap(Exit::usage, ledger::read_methodology(text)));
         check_order(each.ref);
-        if (plan.has_price() && slug_of(each.ref) == "grant") {
+        if (plan.has_offices() && slug_of(each.ref) == "grant") {
             fail("remove grant from methodologies: a member's grant_yuan_day adds it");
         }
         if (!each.covers(plan.json.text_in("city"))) {
@@ -496,15 +511,52 @@ void adopt_programme(Plan& plan) {
     adopt_budgets(plan);
 }
 
-// Release 0.3.0 did not know these risks, so they only warn about its plans.
+// The template's names, and its values that are true only in Shenzhen.
+std::vector<std::string> example_values(const Plan& plan) {
+    std::vector<std::string> found;
+    for (const auto& [name, example] : Values{
+             {"name_en", "Example Carbon Ledger"},
+             {"name_zh", "示例碳账本"},
+             {"origin", "carbon.example/ledger"}
+         }) {
+        if (plan.json.text_in(name) == example) {
+            found.push_back(name);
+        }
+    }
+    if (plan.json.text_in("city").starts_with("4403")) {
+        return found;
+    }
+    if (plan.json.text_in("scheme") == "sz-ph") {
+        found.emplace_back("scheme");
+    }
+    for (const PlannedMember& member : plan.members) {
+        if (member.settings.contains("carrier") && member.settings.at("carrier") == "SZMC") {
+            found.push_back(fmt::format("members.{}.carrier", member.slug));
+        }
+    }
+    return found;
+}
+
+// A signed plan that states no rules was approved without these risks, so there they only warn.
 void check_newer_risks(Plan& plan) {
     const auto add = [&](const char* name, const Message& risk) {
-        if (plan.has_price() || contains(words_of(plan.json, "accept_risks"), name)) {
+        if (plan.states_rules() || contains(words_of(plan.json, "accept_risks"), name)) {
             plan.risks.emplace(name, risk);
         } else {
             plan.warnings.push_back(with_subject(name, risk));
         }
     };
+    for (const std::string& name : example_values(plan)) {
+        add("example-name", tr("the ledger would keep the example's {} permanently", name));
+    }
+    if (plan.node_urls().size() == 3) {
+        add("few-voters",
+            tr("three nodes survive an outage, but one dishonest member can mislead a second node, "
+               "and so forge a receipt. Plan four"));
+    }
+    if (!plan.requires_phone) {
+        add("no-phone", tr("with phone = false, one person can open many accounts"));
+    }
     if (planned_kinds(plan.anchors()).empty()) {
         add("no-anchor",
             tr("without [anchors], the members together could rewrite the history unnoticed"));
@@ -549,11 +601,6 @@ void warn_of_duties(Plan& plan) {
             tr("without a [[footer]], the pages show no filing number and no link for complaints")
         );
     }
-    if (!plan.requires_phone) {
-        plan.warnings.push_back(
-            tr("without phone = true, citizens sign up without a verified phone number")
-        );
-    }
     if (plan.network_log_days < six_months_days) {
         plan.warnings.push_back(
             tr("network logs must be kept for six months: set network_log_days = 190, unless "
@@ -584,17 +631,6 @@ void check_risks(Plan& plan) {
         plan.risks.emplace(
             "small-k", tr("public totals of fewer than 20 accounts can reveal a person's rides")
         );
-    }
-    for (const auto& [name, example] : Values{
-             {"name_en", "Example Carbon Ledger"},
-             {"name_zh", "示例碳账本"},
-             {"origin", "carbon.example/ledger"}
-         }) {
-        if (plan.json.text_in(name) == example) {
-            plan.risks.emplace(
-                "example-name", tr("the ledger would keep the example's {} permanently", name)
-            );
-        }
     }
     Message refused;
     for (const auto& [name, risk] : plan.risks) {
@@ -637,6 +673,13 @@ std::string builtin_pack(std::string_view name) {
     return std::string(pack->text);
 }
 
+std::uint64_t Plan::rules() const {
+    if (states_rules()) {
+        return number_of(json, "genesis_rules");
+    }
+    return has_price() ? 5 : 4;
+}
+
 std::uint64_t Plan::grant_correction_days() const {
     const bool is_stated = json.find("grant_correction_days") != nullptr;
     return number_of(json, is_stated ? "grant_correction_days" : "correction_days");
@@ -654,7 +697,7 @@ bool Plan::withdraws(const ledger::Methodology& methodology) const {
     const auto reports_with_it = [&](const PlannedMember& each) {
         return each.is("provider") && each.settings.at("methodology") == methodology.ref;
     };
-    return has_price() && newest(slug_of(methodology.ref)) != methodology.ref &&
+    return has_offices() && newest(slug_of(methodology.ref)) != methodology.ref &&
            std::ranges::none_of(members, reports_with_it);
 }
 
@@ -700,12 +743,6 @@ Plan read_plan(const JsonValue& json) {
     JsonErrors errors;
     JsonReader in(json, "", errors);
     plan.name = read_names(in);
-    if (json.find("defaults") != nullptr) {
-        if (json.text_in("defaults") != newest_defaults) {
-            fail("this release knows only defaults = \"{}\", with the quotes", newest_defaults);
-        }
-        in.text("defaults", 8);
-    }
     in.text("origin", 200);
     in.region("city");
     in.slug("scheme");
@@ -721,10 +758,8 @@ Plan read_plan(const JsonValue& json) {
     if (json.find("expected_users") != nullptr) {
         in.integer("expected_users", 1, 100'000'000);
     }
-    plan.requires_phone = json.find("phone") != nullptr && in.boolean("phone");
-    if (json.find("rules") != nullptr) {
-        plan.launch_rules = in.integer("rules", plan.rules(), plan.rules() + 1);
-    }
+    plan.requires_phone = json.find("phone") == nullptr || in.boolean("phone");
+    read_rules(in, plan);
     if (json.find("network_log_days") != nullptr) {
         plan.network_log_days = in.integer("network_log_days", 0, 3'650);
     }
@@ -771,8 +806,15 @@ Plan read_plan(const JsonValue& json) {
 
 namespace {
 
-Plan parse_plan(std::string_view source, const fs::path& file) try {
-    const toml::table written = toml::parse(source);
+Plan parse_plan(std::string_view source, const fs::path& file, const JsonValue& assembled) try {
+    toml::table written = toml::parse(source);
+    const bool states_rules = assembled.is_null() || assembled.find("genesis_rules") != nullptr;
+    if (states_rules) {
+        drop_retired_keys(SettingsKind::plan, written);
+        const auto rules =
+            assembled.is_null() ? newest_rules : number_of(assembled, "genesis_rules");
+        written.insert_or_assign("genesis_rules", static_cast<std::int64_t>(rules));
+    }
     std::ostringstream text;
     text << toml::json_formatter(written);
     JsonValue json = unwrap(Exit::usage, parse_tolerant_json(text.str()));
@@ -796,7 +838,7 @@ Plan parse_plan(std::string_view source, const fs::path& file) try {
             };
         }
     }
-    const JsonValue defaults = parsed(plan_defaults);
+    const JsonValue defaults = parsed(states_rules ? plan_defaults : defaults_without_rules);
     std::ranges::copy_if(*defaults.object(), std::back_inserter(fields), [&](const auto& each) {
         return json.find(each.name) == nullptr;
     });
@@ -811,8 +853,8 @@ Plan parse_plan(std::string_view source, const fs::path& file) try {
 
 }  // namespace
 
-Plan load_plan(const fs::path& file) {
-    return parse_plan(read_text(file, plan_bytes_max), file);
+Plan load_plan(const fs::path& file, const JsonValue& assembled) {
+    return parse_plan(read_text(file, plan_bytes_max), file, assembled);
 }
 
 std::optional<std::string> conflicting_operator(std::string_view map, const std::string& carrier) {

@@ -3,8 +3,9 @@
 // founding document carry. Every member validates it again, because its values reach settings
 // files.
 //
-// A plan without `yuan_per_tonne` was written for release 0.3.0. It must give the same genesis file
-// and commands as there, because members may have approved them already.
+// A signed plan must give the same genesis file and commands in every release, because members may
+// have approved them already. So the JSON states `genesis_rules`. Plans that were signed without it
+// keep the rules, the launch vote and the risks with which they were approved.
 
 #pragma once
 
@@ -12,7 +13,6 @@
 #include "ledger/base/text.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/points/programme.h"
-#include "node/defaults/defaults.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/price.h"
@@ -31,7 +31,7 @@ struct PlannedMember {
     std::string host;               // the member whose node it trusts: itself, if it runs one
     std::string url;                // empty: reachable only on its own machine
     std::string office_url;         // empty: likewise
-    bool may_have_office = false;   // plans of 0.3.0 found none
+    bool may_have_office = false;   // see Plan::has_offices
     bool follows_versions = false;  // the plan names its methodology without a version
     bool counter_reserves = false;  // its gateway may spend the points of users without keys
     std::uint64_t port = 0;
@@ -72,20 +72,21 @@ struct Plan {
     std::multimap<std::string, Message> risks;  // by their name in accept_risks
     std::vector<Message> warnings;              // these need no acceptance
     std::string contract;                       // on the chain; only the document knows it
-    bool requires_phone = false;                // at sign-up
+    bool requires_phone = true;                 // at sign-up
     std::uint64_t network_log_days = 0;         // 0: nginx keeps no log
     std::uint64_t launch_rules = 0;  // if above rules(), the launch ends with the vote for them
 
     const JsonValue& anchors() const;  // null without that section
     bool has_chain() const { return anchors().find("chain_url") != nullptr; }
     bool has_price() const { return json.find("yuan_per_tonne") != nullptr; }
-    Defaults defaults() const { return defaults_named(json.text_in("defaults")); }
-    // Never the newest version, because every release must derive the same ledger from a plan.
-    std::uint64_t rules() const { return has_price() ? 5 : 4; }
+    bool states_rules() const { return json.find("genesis_rules") != nullptr; }
+    std::uint64_t rules() const;
+    // Also command keys, and the withdrawal of superseded methodologies.
+    bool has_offices() const { return states_rules() || has_price(); }
     Price price() const { return {terms.rate_points, terms.rate_grams, terms.micro_per_point}; }
     // Whether the member gets a second key, which cannot vote.
     bool adds_command_key(const PlannedMember& member) const {
-        return has_price() && member.governs();
+        return has_offices() && member.governs();
     }
     bool has_grants() const { return std::ranges::any_of(members, &PlannedMember::grants); }
     std::string grant_scheme() const { return json.text_in("scheme") + "-grants"; }
@@ -103,7 +104,9 @@ struct Plan {
 
 // Both fail if the plan is invalid, or has a risk that it does not accept.
 Plan read_plan(const JsonValue& json);
-Plan load_plan(const fs::path& file);
+// `assembled` is the plan of the founding document that was made from this file, or null. Its
+// ledger may have been approved, so it decides the rules.
+Plan load_plan(const fs::path& file, const JsonValue& assembled);
 
 // An http or https URL that settings files and a terminal show unchanged.
 bool is_web_address(std::string_view url);
