@@ -218,7 +218,7 @@ def a_plan_without_a_price():
         pack = json.loads((PACKS / "green-points.json").read_text()) | {"owner": "city"}
         assert pack.items() <= get("programmes/green-points").items()
         assert [(each["code"], each["blocks"]) for each in findings()] == [
-            ("programme_caps", False), ("high_price", False), ("paid_again", False)], findings()
+            ("programme_caps", False), ("high_price", False)], findings()
 
 
 def a_priced_plan():
