@@ -10,8 +10,8 @@ set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile several files as one unit")
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 48 CACHE STRING "Files in a unit; fewer need less memory")
 set(CMAKE_DISABLE_PRECOMPILE_HEADERS ${CMAKE_UNITY_BUILD} CACHE BOOL "Do not precompile the standard headers")
 
-project(tanji VERSION 0.7.0 LANGUAGES CXX)
-set(tanji_is_release ON)  # ON only in the commit of a release
+project(tanji VERSION 0.8.0 LANGUAGES CXX)
+set(tanji_is_release OFF)  # ON only in the commit of a release
 
 include(CMakeDependentOption)
 cmake_dependent_option(TANJI_TESTS "Build the tests" ON "EXISTS \"${PROJECT_SOURCE_DIR}/tests\"" OFF)
