@@ -25,8 +25,8 @@ tests_named(area_sdk kit kit_install wallet gateway.generated_clients gateway.sd
 tests_named(area_docs deployment founding manual manual_zh reference)
 
 # These run in plain `tools/test`, and without TANJI_ALL_TESTS. All others have the label `full`.
-tests_named(essential audit corrections crowds forget importing kill_rounds manual race reference snapshot timestamps
-    wallet gateway.story)
+tests_named(essential audit forget import_corrections import_queue importing kill_rounds manual race reference snapshot
+    timestamps wallet gateway.story)
 # These have elections, kills or full disks, whose deadlines need a processor at once. But they mostly wait, so they
 # run beside other tests, one at a time.
 tests_named(with_elections alarms away backup chain chain_contradiction chain_move cluster collusion erasure horizon
