@@ -89,7 +89,7 @@ foreach(path ${stories} ${scripts}/invitations.py ${scripts}/priced_plans.py)
 endforeach()
 
 foreach(name certificate changes city custody_limits desk door drawn erase figures killed_leader lost_draw_key lying_till
-        operator owner phone pinned_till refunds service_keys slow_phone story taken_back two_people verifier wallet)
+        older_rules operator owner phone pinned_till refunds service_keys slow_phone story taken_back two_people verifier wallet)
     add_story(pages.${name} ${runner} ${scripts}/pages.sh ${TANJI_PROGRAMS} ${name})
 endforeach()
 

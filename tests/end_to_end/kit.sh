@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The kit for wallets, api/js/, against a demo: one test file passes in Node.js, in Chromium, and in a
 # sandbox that has as little as a mini-program. Also its size, its types and its samples, and an erasure and
-# groups of commands on a second demo, whose rules know them.
+# groups of commands on a second demo.
 #     kit.sh BUILD_DIR
 # Without Chromium or Node.js 20, the other surroundings are tested.
 set -eu
@@ -14,7 +14,7 @@ port=$(free_ports 13)
 demo=$work/demo
 erasing=$work/erasing
 start_demo "$demo" "$port"
-start_demo "$erasing" $((port + 10)) --rules 3
+start_demo "$erasing" $((port + 10))
 
 cd "$kit"
 npm run --silent build
@@ -29,7 +29,7 @@ node test/compact.mjs
 node test/actions.mjs
 node test/package.mjs
 
-node test/app.mjs "$demo" "$erasing"
+node test/app.mjs "$demo"
 "$programs/tanji" voucher secret >/dev/null 2>&1 # the tills of the shop share it
 
 CHROMIUM=
@@ -48,9 +48,9 @@ for each in $surroundings; do
 done
 node test/notices.mjs "$demo" "$programs" &
 tested="$tested $!"
-node test/erasing.mjs "$erasing" "$demo" "$programs" &
+node test/erasing.mjs "$erasing" "$programs" &
 tested="$tested $!"
-node test/sender.mjs "$erasing" "$demo" &
+node test/sender.mjs "$erasing" &
 tested="$tested $!"
 node test/failover.mjs "$erasing" &
 tested="$tested $!"

@@ -5936,10 +5936,6 @@ export interface Routes {
     };
     answer: NoticePage;
   };
-  /** @deprecated The same address as `GET /v1/classes/{credit_class}`. */
-  'GET /v1/classes/{class}': Omit<Routes['GET /v1/classes/{credit_class}'], 'path'> & {
-    path: { class: Class };
-  };
 }
 export type Route = keyof Routes;
 export type AnswerOf<Name extends Route> = Routes[Name]['answer'];

@@ -71,8 +71,7 @@ export interface Acceptance {
 export interface LinkTerms {
   ticket: string;
   provider: string;
-  /** A gateway of release 0.3.0 states none. */
-  kind?: 'card' | 'meter';
+  kind: 'card' | 'meter';
   hint: string;
   text: string;
   first_day: string | null;
@@ -150,7 +149,7 @@ export interface Me {
   undated_grams?: number;
   months: { month: string; grams: number }[];
   ahead_of_percent: number | null;
-  /** Offer the monthly board only then. An older gateway has none. */
+  /** Offer the monthly board only then. */
   has_board?: boolean;
   /** The place in this month, or else in the last. */
   board?: { month: string; place: number } | null;

@@ -86,23 +86,14 @@ function openReading(state: State, key: Key, { call, now }: Client, outbox: Outb
   }
   const mine = <Reply>(rest: string) => read<Reply>(`/v1/accounts/${state.account}${rest}`);
 
-  /** Empty once a node has refused the parameter, as those up to 0.3.0 do. */
-  let noCheckpoints = '&checkpoints=false';
-
-  async function eventsAfter(
+  function eventsAfter(
     after: string,
     checkpoints = false,
     unwanted?: Promise<void>,
   ): Promise<EventPage> {
-    const filter = checkpoints ? '' : noCheckpoints;
+    const filter = checkpoints ? '' : '&checkpoints=false';
     const ask: Client['call'] = (path, headers) => call(path, headers, undefined, unwanted);
-    try {
-      return await read(`/v1/events?account=${state.account}&after=${after}&wait=25${filter}`, ask);
-    } catch (thrown) {
-      if (!filter || (thrown as Refusal).code !== 'query_invalid') throw thrown;
-      noCheckpoints = '';
-      return eventsAfter(after, false, unwanted);
-    }
+    return read(`/v1/events?account=${state.account}&after=${after}&wait=25${filter}`, ask);
   }
 
   return { read, mine, eventsAfter };

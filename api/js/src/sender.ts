@@ -1,5 +1,6 @@
 // Sends the commands of one key: that of a custodian's back end, or of a busy till. Commands that wait
 // together are signed as a group, with one signature (docs/formats.md §2.8).
+import { type PinOptions, pinLedger } from './applied.js';
 import { fromBase64, hasLength, toBase64, toHex, utf8 } from './bytes.js';
 import { connect, sleep } from './client.js';
 import type { GroupAnswers, Ledger, Outcome, Problem } from './contract.js';
@@ -7,6 +8,7 @@ import { commandType, groupText, groupType } from './hash.js';
 import { type Envelope, type Key, cosign } from './keys.js';
 import { groupLeaf, treeRoot } from './proof/tree.js';
 import { type Refusal, refuse } from './refusal.js';
+import { voteFirst } from './rules.js';
 import type { Surroundings } from './types.js';
 
 export { keyOf } from './keys.js';
@@ -14,19 +16,14 @@ export { type PartnerOptions, loginTicket } from './partner.js';
 export { Refusal } from './refusal.js';
 export { overFetch, overHost } from './transport.js';
 
-export interface SenderOptions extends Pick<
-  Surroundings,
-  'nodes' | 'request' | 'random' | 'patienceMs'
-> {
+export interface SenderOptions extends PinOptions, Pick<Surroundings, 'random' | 'patienceMs'> {
   key: Key;
-  /** The id of the ledger, from somebody whom you trust and not from the node. */
-  ledger: string;
 }
 
 export interface Sender {
   /** A new command without signatures, valid for ten minutes. Store it before you send it. */
   command(type: string, body: object, version?: number): Promise<string>;
-  /** Signs a command, which others may have signed, and returns its outcome. Sending it twice is safe. */
+  /** Signs a command, which others may have signed, and returns its outcome once a receipt proves it. Sending it twice is safe. */
   send(command: string): Promise<Outcome>;
 }
 
@@ -39,7 +36,6 @@ interface Waiting {
   reject(refusal: unknown): void;
 }
 
-const groupRules = 3;
 const commandsMax = 500;
 const bytesMax = 1_000_000; // a node takes 1 MiB
 const signaturesMax = 16;
@@ -94,11 +90,16 @@ function signAlone(envelope: Envelope, key: Key): string {
   return JSON.stringify({ ...envelope, signatures: [...signatures, ...envelope.signatures] });
 }
 
-/** Asks a node for its time and for the rules of the ledger. */
+/** Asks a node for its time, and for the rules and the voters of the ledger. */
 export async function openSender(options: SenderOptions): Promise<Sender> {
   const { key, ledger, patienceMs = 30_000 } = options;
   const client = connect(options.nodes, options.request, patienceMs);
-  const { rules } = await client.call<Ledger>('/v1/ledger');
+  const [{ rules }, requireApplied] = await Promise.all([
+    client.call<Ledger>('/v1/ledger'),
+    pinLedger(options, patienceMs),
+  ]);
+  const tooOld = voteFirst(rules);
+  if (tooOld) throw refuse({ code: 'forbidden', detail: tooOld.en, detail_zh: tooOld.zh });
   const fresh = async (): Promise<string> => toHex(Uint8Array.from(await options.random(16)));
   const waiting: Waiting[] = [];
   let requests = 0;
@@ -173,8 +174,8 @@ export async function openSender(options: SenderOptions): Promise<Sender> {
         signatures: [],
       });
     },
-    send: (command) =>
-      new Promise((resolve, reject) => {
+    async send(command) {
+      const outcome = await new Promise<Outcome>((resolve, reject) => {
         const { payloadType, payload, signatures } = JSON.parse(command) as Envelope;
         const envelope = {
           payloadType,
@@ -182,8 +183,11 @@ export async function openSender(options: SenderOptions): Promise<Sender> {
           signatures: signatures.filter(({ keyid }) => keyid !== key.id),
         };
         // A node refuses the whole of a group that it cannot read. A broken envelope must not harm the others.
-        const isAlone = rules < groupRules || !isPlain(envelope);
+        const isAlone = !isPlain(envelope);
         enqueue({ envelope, end: Date.now() + patienceMs, isAlone, resolve, reject });
-      }),
+      });
+      await requireApplied(command, outcome);
+      return outcome;
+    },
   };
 }

@@ -134,7 +134,7 @@ export interface RetireOptions {
   class?: string;
   /** A person's name: on the certificate, but not in the ledger. */
   name?: string;
-  /** An organisation's name, which is public for ever. A node with `public_text` refuses it as `forbidden`. */
+  /** The name of a venue's organisation, which is public for ever. A person's account gets `forbidden`. */
   organisation?: string;
   statement?: string;
 }

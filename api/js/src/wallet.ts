@@ -60,10 +60,7 @@ function followEvents(
       [unwanted, cancel] = cancellation();
       try {
         const { events, next } = await eventsAfter(after, checkpoints, unwanted);
-        if (!isOver)
-          events
-            .filter(({ type }) => checkpoints || type !== 'checkpoint.certified')
-            .forEach(listener);
+        if (!isOver) events.forEach(listener);
         after = next || after;
       } catch (thrown) {
         if ((thrown as Refusal).code === 'pruned') after = 'now';

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // Somebody erases what it did: its history is gone, and its points and the coffee that waits for it are not.
-// Under rules 2, and while the account is frozen, it learns why it cannot.
-//     erasing.mjs DEMO_WITH_RULES_3 DEMO_WITH_RULES_2 BUILD
+// While the account is frozen, it learns why it cannot.
+//     erasing.mjs DEMO BUILD
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -10,17 +10,17 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { open, overFetch } from 'tanji-kit';
 
-const [demo, older, build] = process.argv.slice(2);
+const [demo, build] = process.argv.slice(2);
 const weekMs = 7 * 86_400_000;
 
-async function openWallet(folder, n) {
-  const { api, accounts } = JSON.parse(readFileSync(join(folder, 'demo.json'), 'utf8'));
+async function openWallet(n) {
+  const { api, accounts } = JSON.parse(readFileSync(join(demo, 'demo.json'), 'utf8'));
   const { account, key } = accounts[n];
   const pem = readFileSync(key, 'utf8').replace(/-----.*-----/g, '');
   const seed = Buffer.from(pem, 'base64').subarray(-32).toString('hex');
   let text = JSON.stringify({ seed, account, ledger: '', outbox: [] });
   const store = { get: () => text, set: (next) => (text = next) };
-  const policy = readFileSync(join(folder, 'policy.txt'), 'utf8');
+  const policy = readFileSync(join(demo, 'policy.txt'), 'utf8');
   return open({ nodes: [api], policy, request: overFetch(fetch), random: randomBytes, store });
 }
 
@@ -29,7 +29,7 @@ const confirm = (code) => {
   execFileSync(join(build, 'tanji'), ['confirm', code, '--key', join(demo, 'keys/shop.key'), '--node', api, '-y']);
 };
 
-const wallet = await openWallet(demo, 0);
+const wallet = await openWallet(0);
 const coffee = (await wallet.offers()).find(({ offer }) => offer === 'shop.coffee');
 const purchase = await wallet.buy(coffee);
 const before = await wallet.home();
@@ -49,13 +49,8 @@ assert.deepEqual(wallet.codes().map(({ code }) => code), [purchase.code]);
 confirm(purchase.code);
 assert.equal((await purchase.done()).state, 'confirmed');
 
-const frozen = await openWallet(demo, 1);
+const frozen = await openWallet(1);
 await frozen.freeze();
 await assert.rejects(frozen.erase(), { code: 'account_frozen' });
 assert.ok((await frozen.history()).data.length > 0);
-
-const early = await openWallet(older, 0);
-await assert.rejects(early.erase(), { code: 'command_type_unknown' });
-assert.equal(early.unanswered(), 0);
-assert.ok((await early.history()).data.length > 0);
 console.log('kit: erasing: the history is gone, and the balance and an open purchase are not');

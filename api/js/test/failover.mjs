@@ -15,8 +15,7 @@ const [demo] = process.argv.slice(2);
 const text = (path) => readFileSync(path, 'utf8');
 const seedOf = (file) => Buffer.from(text(file).replace(/-----.*-----/g, ''), 'base64').subarray(-32);
 const { api, accounts } = JSON.parse(text(join(demo, 'demo.json')));
-const facts = await (await fetch(`${api}/v1/ledger`)).text();
-const { ledger } = JSON.parse(facts);
+const { ledger } = await (await fetch(`${api}/v1/ledger`)).json();
 const server = createServer(() => {});
 await new Promise((done) => server.listen(0, '127.0.0.1', done));
 const silent = `http://127.0.0.1:${server.address().port}`;
@@ -55,7 +54,7 @@ async function readsMoveOnAndStay() {
 /** The node answers reads, and freezes before the command. */
 async function aCommandMovesOn() {
   const { asked, request } = watched(async (method, url, ...rest) =>
-    method === 'GET' ? { status: 200, body: facts } : plain(method, url, ...rest),
+    plain(method, method === 'GET' ? url.replace(silent, api) : url, ...rest),
   );
   const key = keyOf(seedOf(join(demo, 'keys/wallet.key')));
   const sender = await openSender({ nodes: [silent, api], ledger, key, request, random: randomBytes, patienceMs: 600_000 });

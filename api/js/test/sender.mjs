@@ -1,7 +1,7 @@
 #!/usr/bin/env node
-// A custodian's back end sends many commands at once. Under rules 3 it signs them once, and each has its own
-// receipt or refusal. Under rules 2 it signs each of them.
-//     sender.mjs DEMO_WITH_RULES_3 DEMO_WITH_RULES_2
+// A custodian's back end sends many commands at once. It signs them once, and each has its own receipt or refusal. It
+// believes no node without that receipt.
+//     sender.mjs DEMO
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -12,13 +12,13 @@ import { keyOf, openSender, overFetch } from 'tanji-kit/sender';
 
 /** @typedef {import('tanji-kit/sender').Sender} Sender */
 
-const [demo, older] = process.argv.slice(2);
+const [demo] = process.argv.slice(2);
 
 /**
  * The sender of a member. `posts` are the paths to which it has sent something.
  * @param {string} folder
  * @param {string} member
- * @param {(reply: string) => string} [change] what happens to replies on their way
+ * @param {(reply: string, path: string) => string} [change] what happens to replies on their way
  */
 async function backEnd(folder, member, change = (reply) => reply) {
   const { api } = JSON.parse(readFileSync(join(folder, 'demo.json'), 'utf8'));
@@ -31,7 +31,7 @@ async function backEnd(folder, member, change = (reply) => reply) {
   const request = async (method, url, headers, body) => {
     if (method === 'POST') posts.push(new URL(url).pathname);
     const answer = await overFetch(fetch)(method, url, headers, body);
-    return { ...answer, body: change(answer.body) };
+    return { ...answer, body: change(answer.body, new URL(url).pathname) };
   };
   const policy = readFileSync(join(folder, 'policy.txt'), 'utf8');
   /** @param {object} receipt */
@@ -85,18 +85,29 @@ assert.deepEqual(repeated.map(({ replayed, code }) => code ?? replayed), [true, 
 
 // Only the command that a node wants later is sent again.
 const later = { status: 503, body: { code: 'outcome_unknown', retryable: true, retry_after_s: 0.01 } };
-const busy = await backEnd(demo, 'wallet', (reply) => {
-  const { answers } = JSON.parse(reply);
-  return answers ? JSON.stringify({ answers: [answers[0], later] }) : reply;
-});
+const busy = await backEnd(demo, 'wallet', (reply, path) =>
+  path === '/v1/groups' ? JSON.stringify({ answers: [JSON.parse(reply).answers[0], later] }) : reply,
+);
 const both = await sendAll(busy.sender, [await opening(sender), await opening(sender)]);
 assert.deepEqual(both.map(({ replayed }) => replayed), [false, true]);
 assert.deepEqual(busy.posts, ['/v1/groups', '/v1/commands']);
 
-const early = await backEnd(older, 'wallet');
-const each = await sendAll(early.sender, [await opening(early.sender), await opening(early.sender)]);
-assert.ok(each.every(({ receipt }) => early.verify(receipt).ok));
-assert.deepEqual(early.posts, ['/v1/commands', '/v1/commands']);
+// A node answers with the reply to an earlier command, or calls a refusal a success.
+const replaying = await backEnd(demo, 'wallet', (reply, path) => (path === '/v1/commands' ? JSON.stringify(first) : reply));
+await assert.rejects(replaying.sender.send(await opening(sender)), { code: 'outcome_unknown', isPending: true });
+const praising = await backEnd(demo, 'wallet', (reply, path) => {
+  if (path !== '/v1/groups') return reply;
+  const answers = JSON.parse(reply).answers.map(({ body }) => ({ status: 200, body: { ...body.outcome, outcome: 'applied' } }));
+  return JSON.stringify({ answers });
+});
+const twice = await sendAll(praising.sender, [commands[1], commands[1]]);
+assert.deepEqual(twice.map(({ code }) => code), ['account_exists', 'account_exists']);
+
+// It shows another ledger, or voters of its own choice.
+for (const [lied, from, to] of [['/v1/genesis', 'tanji.example', 'other.example'], ['/log/policy', /^quorum .*/m, 'quorum metro']]) {
+  const opened = backEnd(demo, 'wallet', (reply, path) => (path === lied ? reply.replace(from, to) : reply));
+  await assert.rejects(opened, { code: 'wrong_ledger' });
+}
 
 // The code of a retirement that was signed in a group, as the C++ tests make it. Metro's seed is 32 times `F`.
 /** @param {string} name */
@@ -104,4 +115,4 @@ const golden = (name) => readFileSync(new URL(`../../../tests/golden/proof/${nam
 const metro = keyOf(new Uint8Array(Buffer.alloc(32, 'F')));
 const printed = verifyCompact(golden('group_compact.txt'), golden('policy.txt'), verifySignature, [metro.publicKey]);
 assert.ok(printed.ok && printed.leaf.signers[0] === metro.id, JSON.stringify(printed.checks));
-console.log('kit: sender: one signature under rules 3, and one for each command under rules 2');
+console.log('kit: sender: one signature for a group, and no success without a receipt');

@@ -13,17 +13,18 @@ export interface Command {
   text: string;
 }
 
-/** These bodies are those of version 2. A verdict has it if it names the records that were looked at. */
-const isSecondVersion = (type: CommandType, body: object): boolean =>
-  type === 'redemption.confirm' ||
-  type === 'offer.publish' ||
-  type === 'offer.revise' ||
-  'looked' in body ||
-  (type === 'redemption.refund' && 'units' in body);
+const secondVersions: CommandType[] = [
+  'redemption.confirm',
+  'redemption.refund',
+  'offer.publish',
+  'offer.revise',
+];
 
-/** A verdict that names its method has version 3. */
-const versionOf = (type: CommandType, body: object): number =>
-  type === 'activity.attest' && 'method' in body ? 3 : isSecondVersion(type, body) ? 2 : 1;
+/** A batch that was submitted under rules 1 or 2 takes version 1 of the verdict, which names no method. */
+function versionOf(type: CommandType, body: object): number {
+  if (type === 'activity.attest') return 'method' in body ? 3 : 1;
+  return secondVersions.includes(type) ? 2 : 1;
+}
 
 export const fresh = (): string => toHex(crypto.getRandomValues(new Uint8Array(16)));
 

@@ -12,7 +12,7 @@ import { Alliance } from '../../../tests/contract/alliance.mjs';
 import { failures, openBrowser, openPages, settled } from './browser.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const alliance = await Alliance.start(programs, folder, '--rules', 'latest', '--nodes', '1');
+const alliance = await Alliance.start(programs, folder, '--nodes', '1');
 const { url } = alliance;
 const get = async (path) => (await fetch(`${url}/v1/${path}`)).json();
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The limits for custodians on the pages of the members, before a demo of one node under rules 3:
+// The limits for custodians on the pages of the members, before a demo of one node:
 //
 //     node test/custody_limits.mjs PROGRAMS FOLDER
 //
@@ -14,7 +14,7 @@ import { look } from './at_desk.mjs';
 import { openBrowser, openPages, settled, show } from './browser.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const alliance = await Alliance.start(programs, folder, '--rules', '3', '--nodes', '1');
+const alliance = await Alliance.start(programs, folder, '--nodes', '1');
 const { url } = alliance;
 const keyFile = (name) => `${alliance.folder}/keys/${name}.key`;
 const governors = ['metro', 'ev', 'wallet', 'registry', 'shop'];

@@ -1,4 +1,4 @@
-// Declarations on a phone, before a demo under rules 4 (figures.mjs starts it): search, findings, a kind that no
+// Declarations on a phone, before a demo (figures.mjs starts it): search, findings, a kind that no
 // code knows, printed codes offline and online, objections, the notice board, labels and targets.
 /* global Buffer, URL, console, document, fetch, process */
 import assert from 'node:assert/strict';

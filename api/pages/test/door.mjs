@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // A library fills in what it emitted, from its bills, and signs that in the browser as a member and as a venue. A
 // reader's grams cover it. The sheet for its door is printed at 100 dpi, and a phone in flight mode verifies it from a photo. One changed digit is
-// found. Before a demo of one node under rules 3:
+// found. Before a demo of one node:
 //
 //     node test/door.mjs PROGRAMS FOLDER
 import assert from 'node:assert/strict';
@@ -17,7 +17,7 @@ import { lookAt, openWithKey, phone, shows } from './in_wallet.mjs';
 
 const [programs, folder] = process.argv.slice(2);
 const at = (name) => join(folder, name);
-const alliance = await Alliance.start(programs, folder, '--rules', '3', '--nodes', '1');
+const alliance = await Alliance.start(programs, folder, '--nodes', '1');
 const { url } = alliance;
 const env = { ...process.env, XDG_STATE_HOME: at('state'), XDG_CONFIG_HOME: at('config'), TANJI_NODE: url };
 const tanji = (...words) => execFileSync(join(programs, 'tanji'), words, { env });
@@ -111,7 +111,7 @@ async function readDoubtful(browser) {
 
 /** The ledger knows a venue's key only by its account. Another key is refused with the reason. */
 async function signAsVenue(browser) {
-  tanji('keys', 'new', '--out', at('library.pem'));
+  tanji('key', 'new', '--out', at('library.pem'));
   const opened = tanji('open', '--venue', '--keys', at('library.pem'), '--key', `${alliance.folder}/keys/metro.key`, '--json');
   const window = await open(browser, '#/inventories/new', { locale: 'en' });
   const { page } = window;

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// A verdict of rules 3 from the desk in Chromium, before a demo of one node:
+// A verdict from the desk in Chromium, before a demo of one node:
 //
 //     node test/drawn.mjs PROGRAMS FOLDER
 //
@@ -11,7 +11,7 @@ import { Alliance } from '../../../tests/contract/alliance.mjs';
 import { openBrowser, openWindow, settled, usePages } from './browser.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const alliance = await Alliance.start(programs, folder, '--rules', '3', '--nodes', '1');
+const alliance = await Alliance.start(programs, folder, '--nodes', '1');
 const { url } = alliance;
 const statement = 'Every trip was compared with its ticket.\n每次出行都与票据核对。';
 
@@ -69,9 +69,8 @@ try {
   assert.equal(state, 'issued');
   const { value } = await answer(`leaves/${leaves[1]}`);
   const { v, body } = JSON.parse(value.payload);
-  const named = body.looked.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
-  assert.deepEqual([v, body.level, body.statement], [2, 'reasonable', statement]);
-  assert.deepEqual(named, looked.sort((a, b) => a - b));
+  assert.deepEqual([v, body.level, body.statement, body.except], [3, 'reasonable', statement, []]);
+  assert.equal(body.method, looked.length < data[0].count ? 'sample' : 'all');
 
   await window.page.goto(`${url}/#/batches/${batch}`);
   await settled(window);

@@ -10,7 +10,7 @@ import { checked, openWithKey, redeemCoffee, shows, visit } from './in_wallet.mj
 import { tooWide } from './narrow.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const alliance = await Alliance.start(programs, folder, '--nodes', '1', '--rules', '3');
+const alliance = await Alliance.start(programs, folder, '--nodes', '1');
 const { url, facts } = alliance;
 
 const browser = await openBrowser();

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The public pages under rules 4, in front of a demo that gets a small batch, a correction and a revocation. The
+// The public pages, in front of a demo that gets a small batch, a correction and a revocation. The
 // browser's sums equal the node's, every page passes its checks, and a private amount never appears as a number.
 // The test of declarations then uses the same demo.
 //
@@ -12,7 +12,7 @@ import { checkDeclarations } from './declarations.mjs';
 import { exportLists, readLargeCity, readMoney, readReport } from './report.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const alliance = await Alliance.start(programs, folder, '--nodes', '1', '--rules', '4');
+const alliance = await Alliance.start(programs, folder, '--nodes', '1');
 const { url } = alliance;
 
 async function ask(path, more) {

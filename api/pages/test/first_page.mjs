@@ -142,7 +142,8 @@ async function seeThrough(browser, url) {
   await page.route(/log\/tile/, async (route) => {
     const response = await route.fetch();
     const body = await response.body();
-    body[body.indexOf('"amount":"') + 10] ^= 1;
+    const at = body.indexOf('"amount":"');
+    if (at >= 0) body[at + 10] ^= 1;
     await route.fulfill({ response, body });
   });
   await page.goto(`${url}/`);

@@ -13,7 +13,7 @@ import { look, openDesk } from './at_desk.mjs';
 import { openBrowser } from './browser.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const alliance = await Alliance.start(programs, folder, '--rules', 'latest', '--nodes', '1');
+const alliance = await Alliance.start(programs, folder, '--nodes', '1');
 const { url } = alliance;
 const keyFile = (name) => `${alliance.folder}/keys/${name}.key`;
 const answer = async (path) => (await fetch(`${url}/v1/${path}`)).json();

@@ -10,15 +10,16 @@ import { createPrivateKey, sign } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { Alliance, pae, commandType, sha256 } from '../../../tests/contract/alliance.mjs';
 import { violationsOf } from './accessibility.mjs';
-import { openBrowser, openWindow } from './browser.mjs';
+import { openBrowser, openPages, openWindow } from './browser.mjs';
 import { LyingNode, changing } from './lying_proxy.mjs';
 import { Shop, next, openTill, outcomeAt, pin, scan } from './tills.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const alliance = await Alliance.start(programs, folder, '--rules', 'latest');
+const alliance = await Alliance.start(programs, folder);
 const shop = new Shop(programs, folder, alliance);
 const liar = await new LyingNode(alliance.url).start();
 const truth = liar.lie;
+const locale = 'zh-CN'; // of the windows whose texts do not matter
 const confirmation = /\/confirm\?/;
 
 /** Holds the screen to the rules of all pages, and saves a picture if PICTURES names a folder. */
@@ -56,16 +57,19 @@ const leafFor = (envelope, { receipt }) => JSON.stringify({ ...JSON.parse(receip
 
 // --- the stories ---
 
-async function warnsUntilPinned(till) {
+/** Signing in has pinned the ledger. Another ID does not replace it. */
+async function pinsItself(till) {
   const { page } = till;
-  await page.click('[data-pin=none] summary');
+  const { ledger } = alliance.facts;
+  assert.ok((await page.innerText(`[data-pin="${ledger}"] summary`)).includes(ledger.slice(0, 8)));
+  await page.click('[data-pin] summary');
   await page.fill('[name=ledger]', 'f'.repeat(64));
   await page.click('[data-pin] button');
   await page.locator('[data-pin] .fault:not(:empty)').waitFor();
-  await look(till, 'unpinned');
-  await page.click('[data-pin=none] summary');
-  await pin(till, { id: alliance.facts.ledger });
-  await page.waitForSelector(`[data-pin="${alliance.facts.ledger}"]`);
+  await look(till, 'pinned');
+  await page.click('[data-pin] summary');
+  await pin(till, { id: ledger });
+  await page.waitForSelector(`[data-pin="${ledger}"]`);
 }
 
 /** Returns the node's reply to the sale. */
@@ -182,31 +186,89 @@ async function forgedLog(earlier) {
   };
 }
 
-/** Without the pin the forgery works, which shows that nothing else stops it. */
-async function onlyAPinExposesAForgedLog(browser, earlier) {
+const forgetVisits = ({ page }) =>
+  page.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith('tanji.ledger')).forEach((name) => localStorage.removeItem(name)));
+const storedPin = ({ page }) => page.evaluate(() => localStorage.getItem('tanji.pin'));
+
+async function signIn({ page }) {
+  await page.setInputFiles('input[name=file]', shop.keyFile('shop'));
+  await page.click('.key-file .key');
+}
+
+/** Nobody has pinned anything here. The node begins to forge after the first sign-in. */
+async function refusesALaterForgery(browser, earlier) {
+  const till = await openTill(browser, liar.url, shop.keyFile('shop'), { keep: true, locale });
+  const [before, pinned] = [await salesSoFar(), await storedPin(till)];
   liar.lie = await forgedLog(earlier);
-  const before = await salesSoFar();
-  const till = await openTill(browser, liar.url, shop.keyFile('shop'), { keep: true, locale: 'en' });
-  await sell(till);
-  await expectOutcome(till, 'good');
-  await till.page.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith('tanji.ledger')).forEach((name) => localStorage.removeItem(name)));
-  await pin(till, { file: `${alliance.folder}/genesis.json` });
+  await forgetVisits(till); // so that only the pin can expose it
+  await till.page.reload();
   await till.page.waitForSelector('[data-failed=pin]');
   await look(till, 'forged-log');
   await sell(till);
   await till.page.waitForSelector('[data-ticket=wait] [data-doubt=pin]');
-  assert.equal(await salesSoFar(), before);
+  assert.deepEqual([await salesSoFar(), await storedPin(till)], [before, pinned]);
   await till.context.close();
   liar.lie = truth;
 }
 
-async function asksTheSecondNode(browser) {
+/** The forged log has the real ledger's ID, so comparing that would not expose it. */
+async function refusesAForgeryAtFirstUse(browser, earlier) {
+  liar.lie = await forgedLog(earlier);
+  const till = await openPages(browser, liar.url, { width: 360, locale });
+  await till.page.goto(`${liar.url}/#/shop`);
+  await signIn(till);
+  await till.page.locator('.key-file [role=alert]').getByText(/do not follow from the ledger|无法由账本证实/).waitFor();
+  await look(till, 'forged-at-first-use');
+  assert.equal(await storedPin(till), null);
+  await till.context.close();
+  liar.lie = truth;
+}
+
+/** A reader has no pin, but remembers the signers of the last visit. */
+async function aReaderNoticesOtherSigners(browser) {
+  const reader = await openPages(browser, liar.url, { width: 360, locale });
+  const { page } = reader;
+  await page.goto(`${liar.url}/#/members`);
+  await page.waitForSelector('.trust details');
+  // As if the last visit had seen later voters than those that the node names now.
+  await page.evaluate(() => {
+    const name = Object.keys(localStorage).find((each) => each.startsWith('tanji.ledger'));
+    localStorage[name] = localStorage[name].replace('policy 1 from size 0', 'policy 2 from size 2');
+  });
+  await page.reload();
+  await page.waitForSelector('[data-failed=signers]');
+  await look(reader, 'other-signers');
+  await Promise.all([page.waitForEvent('load'), page.click('[data-failed=signers] button')]);
+  await page.waitForSelector('.trust details');
+  await reader.context.close();
+}
+
+async function openSavedPage(browser, stored) {
   const till = await openWindow(browser, liar.url, { width: 360, locale: 'en' });
+  await till.page.addInitScript((items) => Object.assign(localStorage, items), { 'tanji.node': `${liar.url}/`, ...stored });
+  await till.page.goto(`${new URL('../dist/tanji.html', import.meta.url)}#/shop`);
+  return till;
+}
+
+/** As a till that has a second node and no pin yet. Here the second node is the one that lies. */
+async function pinsOnlyWhatBothNodesShow(browser) {
+  const second = await new LyingNode(alliance.url).start();
+  second.lie = changing(/^\/v1\/ledger$/, (root) => ({ ...root, ledger: 'f'.repeat(64) }));
+  const till = await openSavedPage(browser, { 'tanji.second node': second.url });
+  await signIn(till);
+  await till.page.getByText('The two nodes disagree about the ledger').waitFor();
+  assert.equal(await storedPin(till), null);
+  second.lie = truth;
+  await signIn(till);
+  await till.page.waitForSelector(`[data-pin="${alliance.facts.ledger}"]`);
+  await till.context.close();
+  await second.stop();
+}
+
+async function asksTheSecondNode(browser) {
+  const till = await openSavedPage(browser);
   const { page } = till;
-  await page.addInitScript((node) => localStorage.setItem('tanji.node', node), `${liar.url}/`);
-  await page.goto(`${new URL('../dist/tanji.html', import.meta.url)}#/shop`);
-  await page.setInputFiles('input[name=file]', shop.keyFile('shop'));
-  await page.click('.key-file .key');
+  await signIn(till);
   await page.click('[data-second-node] summary');
   await page.fill('[data-second-node] input', `http://127.0.0.1:${alliance.port + 10}`);
   await page.click('[data-second-node] button');
@@ -231,7 +293,7 @@ const browser = await openBrowser();
 try {
   await shop.publish('Latte');
   const till = await openTill(browser, liar.url, shop.keyFile('shop'), { keep: true, locale: 'en' });
-  await warnsUntilPinned(till);
+  await pinsItself(till);
   const earlier = await sellsHonestly(till);
   await needsItsOwnReceipt(till, earlier);
   await waitsForTheQuorum(till);
@@ -240,7 +302,10 @@ try {
   await checksThePrice(till);
   assert.deepEqual(till.faults, []);
   await till.context.close();
-  await onlyAPinExposesAForgedLog(browser, earlier);
+  await refusesALaterForgery(browser, earlier);
+  await refusesAForgeryAtFirstUse(browser, earlier);
+  await aReaderNoticesOtherSigners(browser);
+  await pinsOnlyWhatBothNodesShow(browser);
   await asksTheSecondNode(browser);
   console.log('lying till: no lie was sold');
 } finally {

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// A pinned till in Chromium while its consortium changes, before a demo of four nodes:
+// A till in Chromium that has pinned itself, while its consortium changes, before a demo of four nodes:
 //
 //     node test/pinned_till.mjs PROGRAMS FOLDER
 //
@@ -15,7 +15,7 @@ import { openBrowser } from './browser.mjs';
 import { Shop, next, openTill, outcomeAt, pin, scan } from './tills.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const alliance = await Alliance.start(programs, folder, '--rules', 'latest');
+const alliance = await Alliance.start(programs, folder);
 const { url, port } = alliance;
 const shop = new Shop(programs, folder, alliance);
 const genesis = `${alliance.folder}/genesis.json`;
@@ -54,11 +54,7 @@ async function sell(till) {
   await next(till);
 }
 
-async function openPinned(browser) {
-  const till = await openTill(browser, url, shop.keyFile('shop'), { keep: true, locale: 'en' });
-  await pin(till, { file: genesis });
-  return till;
-}
+const openUnpinned = (browser) => openTill(browser, url, shop.keyFile('shop'), { keep: true, locale: 'en' });
 
 async function followsNewKeys(till) {
   const api = freePorts(3);
@@ -77,7 +73,7 @@ async function followsLeavingVoters(till, browser) {
   await decide('--remove', '2');
   const policy = await votersAre('1,5');
   await sell(till);
-  const late = await openPinned(browser);
+  const late = await openUnpinned(browser);
   await sell(late);
   assert.equal(await late.page.evaluate(() => JSON.parse(localStorage['tanji.pin']).policy), policy);
   await late.context.close();
@@ -103,7 +99,7 @@ async function needsANewPinForASuccessor(till) {
 const browser = await openBrowser();
 try {
   await shop.publish('Latte');
-  const till = await openPinned(browser);
+  const till = await openUnpinned(browser);
   await sell(till);
   await followsNewKeys(till);
   await followsLeavingVoters(till, browser);

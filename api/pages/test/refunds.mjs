@@ -19,7 +19,7 @@ const pictures = process.env.PICTURES; // a folder for screenshots
 const dayMs = 86_400_000;
 
 process.env.TANJI_TEST_TIME_PASSES = '1';
-const alliance = await Alliance.start(programs, folder, '--nodes', '1', '--rules', '3');
+const alliance = await Alliance.start(programs, folder, '--nodes', '1');
 const { url, facts } = alliance;
 const keyOf = (name) => `${alliance.folder}/keys/${name}.key`;
 const holder = facts.accounts[1];
@@ -64,10 +64,10 @@ async function look(window, name) {
 
 async function stockAndLimit() {
   const code = await sell('mug', 3);
-  assert.match(await refund(code, 20, '--stock', 'write_off'), /partial refund does not change the stock/);
-  assert.equal(await stockOf('mug'), 17);
-  assert.match(await refund(code, 10), /20 points of this purchase were already refunded.*whole quantity of 3 to the stock/s);
-  assert.equal(await stockOf('mug'), 20);
+  await refund(code, 20, '--units', '1');
+  assert.equal(await stockOf('mug'), 18);
+  assert.match(await refund(code, 10), /20 points of this purchase were already refunded/);
+  assert.equal(await stockOf('mug'), 19);
   assert.doesNotMatch(await refund(await sell('mug', 1), 10), /warning/);
   await shop('offer', 'revise', 'shop.mug', '--limit', 'none');
   assert.equal((await offerOf('mug')).limit, null);
@@ -125,17 +125,17 @@ async function tillAndStock(till) {
   const stock = await stockOf('mug');
   await openRefund(till, code);
   await page.fill('.refund [name=points]', '10');
-  await page.locator('[data-warning=stock]').waitFor();
-  assert.equal(await page.locator('.refund [name=stock]').count(), 0, 'a box without effect is offered');
+  assert.equal(await page.inputValue('.refund [name=units]'), '1');
   await look(till, 'partial');
   await submit(till);
   await next(till);
   await openRefund(till, code);
   assert.match(await page.innerText('[data-warning=earlier]'), /\b10\b/);
+  await page.fill('.refund [name=units]', '0');
   await look(till, 'last');
   await submit(till);
   await next(till);
-  assert.equal(await stockOf('mug'), stock, 'units returned to the stock although the box was empty');
+  assert.equal(await stockOf('mug'), stock + 1, 'other units returned to the stock than the cashier named');
 }
 
 async function tillAndVoucher(till) {
@@ -216,7 +216,6 @@ try {
   await shop('offer', 'publish', 'shop.mug', '--title', '杯子', '--title-en', 'Mug', '--limit', '9/day', ...terms);
   await shop('offer', 'publish', 'shop.cinema', '--title', '电影票', ...terms);
   await shop('voucher', 'secret');
-  await shop('trust', 'add', `${alliance.folder}/genesis.json`);
   await stockAndLimit();
   await vouchers();
   const lost = await lostAnswer();

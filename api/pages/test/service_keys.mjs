@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The smaller commands of rules 4 in `tanji` and on the pages.
+// The smaller commands in `tanji` and on the pages.
 //
 //     node test/service_keys.mjs PROGRAMS FOLDER
 import assert from 'node:assert/strict';
@@ -11,7 +11,7 @@ import { openWithKey } from './in_wallet.mjs';
 import { openTill, outcomeAt, scan } from './tills.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const alliance = await Alliance.start(programs, folder, '--nodes', '1', '--rules', '4');
+const alliance = await Alliance.start(programs, folder, '--nodes', '1');
 const { url, facts } = alliance;
 const keyOf = (name) => `${alliance.folder}/keys/${name}.key`;
 const holder = facts.accounts[1];

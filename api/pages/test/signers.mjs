@@ -9,7 +9,7 @@ import { resolve } from 'node:path';
 import { loadParts } from './parts.mjs';
 
 const { readPolicies, vouchFor, withSignatures } = await loadParts(
-  `export * from './src/proof/signers.ts'; export * from './src/proof/signature.ts'; export * from '../js/src/proof/policy.ts';`,
+  `export * from '../js/src/proof/signers.ts'; export * from './src/proof/signature.ts'; export * from '../js/src/proof/policy.ts';`,
   resolve(process.argv[2], 'signers.mjs'),
 );
 const { policies, handovers, cases } = JSON.parse(readFileSync(new URL('../../../tests/vectors/signers.json', import.meta.url)));

@@ -170,7 +170,7 @@ const noticed = (batch, retirement, [submitted]) => [
   ['/log/tile/entries', after('"amount":"'), '#/', 'total'],
   ['/v1/leaves', after('\\"time\\":', 9), '#/log', 'path'],
   ['/v1/leaves/{}/receipt', after(`"proof":"c2sp.org/tlog-proof@v1\\nindex ${submitted}\\n`), batch, 'path'],
-  ['/v1/leaves/{}/receipt', after('counted_ug\\":\\"'), batch, 'path'],
+  ['/v1/leaves/{}/receipt', after('records_root'), batch, 'path'],
   ['/v1/activities/{}', after('"methodology":"'), batch, 'answer'],
   ['/v1/activities/{}', after('"grams":"'), batch, 'answer'],
   ['/v1/methodologies/{}', after('"unit":"'), batch, 'document'],
@@ -284,9 +284,8 @@ async function takeBack(browser, { url, facts }) {
   const signed = ['--reason', 'false_data', '--key', `${facts.folder}/keys/metro.key`];
   const revoked = tanji('revoke', facts.batches[0], ...signed);
   must(revoked.status === 0, `revoke: ${revoked.stderr}`);
-  const { account, key, class: unit } = facts.accounts[0];
-  const wanted = ['--account', account, '--class', unit, '--amount', '999999999g'];
-  tanji('retire', ...wanted, '--purpose', 'voluntary', '--beneficiary', 'Nobody Ltd', '--key', key);
+  const wanted = ['--account', 'metro', '--class', facts.accounts[0].class, '--amount', '999999999g'];
+  tanji('retire', ...wanted, '--purpose', 'voluntary', '--beneficiary', 'Nobody Ltd', '--key', `${facts.folder}/keys/metro.key`);
   const refused = (await ask('events?types=credit.retire&limit=500')).events.at(-1);
   must(refused.outcome === 'refused', 'the ledger retires what nobody has');
   let told = before; // sums are some seconds old

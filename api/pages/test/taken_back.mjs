@@ -9,7 +9,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
 import { look, openDesk } from './at_desk.mjs';
-import { openBrowser, show } from './browser.mjs';
+import { openBrowser } from './browser.mjs';
 
 const [programs, folder] = process.argv.slice(2);
 const alliance = await Alliance.start(programs, folder, '--nodes', '1');
@@ -137,9 +137,6 @@ try {
   await notItsOwn(window);
   const phone = await openDesk(browser, alliance, keyFile, '#/verifier', { locale: 'zh-CN', colorScheme: 'dark', width: 390 });
   await look(phone, 'take-back-home-phone');
-  // This ledger runs under rules 2, so the form of inventories says so before anything is typed.
-  await show(window, '#/inventories/new');
-  assert.match(await window.page.innerText('[data-old-rules]'), /need rules 3, and it runs under rules 2/);
   assert.deepEqual([...window.faults, ...phone.faults], []);
   console.log(`taken back: 3 rides, and then the other ${live}`);
 } finally {

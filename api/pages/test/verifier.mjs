@@ -20,19 +20,20 @@ import { writeWorkbook } from './workbook.mjs';
 const [programs, folder] = process.argv.slice(2);
 const packs = fileURLToPath(new URL('../../../packs', import.meta.url));
 const pictures = process.env.PICTURES; // a folder for screenshots
-const rides = 24;
+const rides = 6; // so few, and so alike, that the draw hits each
 const note = '=1+1 <b>票据</b>'; // stays text, also in a spreadsheet
 
 const alliance = await Alliance.start(programs, folder);
 const { url } = alliance;
 const keyFile = (name) => `${alliance.folder}/keys/${name}`;
 
-async function tanji(...words) {
-  const state = { HOME: folder, XDG_STATE_HOME: `${folder}/state`, XDG_CONFIG_HOME: `${folder}/config` };
+async function tanjiAt(home, ...words) {
+  const state = { HOME: home, XDG_STATE_HOME: `${home}/state`, XDG_CONFIG_HOME: `${home}/config` };
   const env = { ...process.env, ...state, TANJI_NODE: url, LC_ALL: 'C.UTF-8' };
   const { stdout } = await promisify(execFile)(`${programs}/tanji`, [...words, '--no-input'], { env, cwd: folder });
   return stdout;
 }
+const tanji = (...words) => tanjiAt(folder, ...words);
 
 // --- what the provider reports ---
 
@@ -43,14 +44,14 @@ function ridesOf(name) {
   const numberOf = (i) => (i < 2 ? `june${i}` : `${name}${i}`);
   const rows = Array.from({ length: rides }, (_, i) => {
     const minute = String(i).padStart(2, '0');
-    const hour = (first) => String(first + (name === 'july' ? 0 : 2 * Math.floor(i / 3))).padStart(2, '0');
+    const hour = (first) => String(first + (name === 'july' ? 0 : 2 * Math.floor(i / 2))).padStart(2, '0');
     const [start, end] = [`${yesterday} ${hour(8)}:${minute}:00`, `${yesterday} ${hour(9)}:${minute}:30`];
-    return [numberOf(i), `88001122${i % 3}`, start, end, `${i + 5}.5`, `tickets/${name}-${i}.txt`];
+    return [numberOf(i), `88001122${i % 2}`, start, end, `${i + 20}.5`, `tickets/${name}-${i}.txt`];
   });
   return [['流水号', '卡号', '进站', '出站', '里程', '票据'], ...rows];
 }
 
-/** Imports rides with `tanji import`. Returns the batch. */
+/** Imports rides with `tanji import`, on a machine that knows no earlier file. Returns the batch. */
 async function report(name, methodology) {
   mkdirSync(`${folder}/tickets`, { recursive: true });
   const table = ridesOf(name);
@@ -74,7 +75,7 @@ unit = "km"
   const year = yesterday.slice(0, 4);
   const secrets = ['--account-salt', keyFile('account-salt.hex'), '--event-key', keyFile(`event-${year}.hex`)];
   const accounts = ['--open-accounts', '--operator-key', keyFile('wallet.key')];
-  await tanji('import', `${name}.xlsx`, '--map', `${name}.toml`, ...secrets, ...accounts, '--key', keyFile('metro.key'), '--yes');
+  await tanjiAt(`${folder}/${name}-home`, 'import', `${name}.xlsx`, '--map', `${name}.toml`, ...secrets, ...accounts, '--key', keyFile('metro.key'), '--yes');
   return readFileSync(`${folder}/${name}.xlsx.tanji/rows.csv`, 'utf8').split('\n')[1].split(',')[1];
 }
 
@@ -158,12 +159,12 @@ async function compareFiles(window, batch) {
   const { page } = window;
   await dropForeignList(window);
   const sampled = await page.$$eval('.record', (all) => all.map((each) => each.dataset.record));
-  assert.equal(sampled.length, 20, 'the sample has another size');
+  assert.equal(sampled.length, rides, 'the sample has another size');
   const [changed, listed, tabled] = sampled;
   const forged = forgeFiles(batch, sampled);
   const tickets = sampled.slice(1).map((n) => `${folder}/tickets/june-${n}.txt`);
   await drop(window, `${forged}/rows.csv`, `${forged}/june.xlsx`, `${forged}/tickets/june-${changed}.txt`, ...tickets);
-  await page.locator('.record[data-row=checked]').nth(17).waitFor();
+  await page.locator('.record[data-row=checked]').nth(rides - 3).waitFor();
   assert.equal(await record(window, listed).getAttribute('data-row'), 'wrong', 'a changed list is not noticed');
   assert.equal(await record(window, tabled).getAttribute('data-row'), 'unfound', 'a changed table is not noticed');
   await record(window, changed).getByText('does not match the digest').waitFor();
@@ -174,7 +175,7 @@ async function compareFiles(window, batch) {
   await look(window, 'verifier-record');
   await record(window, tabled).locator('> summary').click();
   await drop(window, rowsFile, `${folder}/june.xlsx`);
-  await page.locator('.record[data-row=checked]').nth(19).waitFor();
+  await page.locator('.record[data-row=checked]').nth(rides - 1).waitFor();
   return sampled;
 }
 
@@ -186,10 +187,10 @@ async function judge(window, sampled) {
   await record(window, changed).getByLabel('Note').fill(note);
   await record(window, others[0]).locator('> summary').press('Enter');
   await record(window, others[0]).getByLabel('Accept').check();
-  await page.getByRole('button', { name: 'Accept the 18 fully matching' }).click();
+  await page.getByRole('button', { name: `Accept the ${rides - 2} fully matching` }).click();
   await page.reload();
   await openDesk(window, 'verico', 'verico');
-  await page.locator('.record[data-finding=fine]').nth(18).waitFor();
+  await page.locator('.record[data-finding=fine]').nth(rides - 2).waitFor();
   assert.equal(await record(window, changed).getAttribute('data-finding'), 'except', 'a finding was lost');
   await record(window, changed).getByText('does not match the digest').waitFor();
 }
@@ -197,6 +198,7 @@ async function judge(window, sampled) {
 async function sign(window, batch, changed) {
   const { page } = window;
   writeFileSync(`${folder}/report.pdf`, 'findings');
+  await page.getByRole('textbox', { name: 'Statement' }).fill('Each ride was compared with its ticket.');
   await page.setInputFiles('input[name=report]', `${folder}/report.pdf`);
   await page.getByRole('button', { name: 'Review and sign' }).click();
   await page.locator('.preview').getByText(`without record ${changed}`).waitFor();
@@ -210,19 +212,19 @@ async function sign(window, batch, changed) {
   const leaf = await (await fetch(`${url}/v1/leaves/${state.leaves[1]}`)).json();
   const { body } = JSON.parse(leaf.value.payload);
   assert.deepEqual(body.except, [[Number(changed), Number(changed)]]);
-  assert.equal(body.sampled, 20);
+  assert.equal(body.method, 'all');
   assert.equal(body.report, createHash('sha256').update('findings').digest('hex'));
 }
 
 async function savePapers({ page }, changed) {
   await page.emulateMedia({ media: 'print' });
   if (pictures) await page.screenshot({ path: `${pictures}/verifier-paper.png`, fullPage: true });
-  assert.equal(await page.locator('.onpaper tbody tr').count(), 20);
+  assert.equal(await page.locator('.onpaper tbody tr').count(), rides);
   assert.ok(await page.locator('.onpaper').isVisible(), 'there is nothing on paper');
   await page.emulateMedia({ media: 'screen' });
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('[data-save=papers]')]);
   const lines = readFileSync(await download.path(), 'utf8').split('\r\n');
-  assert.equal(lines.length, 21);
+  assert.equal(lines.length, rides + 1);
   const row = lines.find((line) => line.split(',')[1] === changed);
   assert.ok(row.includes(`,except,'${note},`), row);
 }
@@ -236,7 +238,6 @@ async function lyingNode({ page }, batch) {
   for (const [path, lie, check] of [
     [`activities/${batch}/records`, another(/("inputs":\["\d*)(\d)/), 'records'],
     [`activities/${batch}/records`, another(/("ug":"\d*)(\d)/), 'results'],
-    [`activities/${batch}/sample`, another(/("root":"[0-9a-f]{63})(.)/), 'consistency'],
     ['factors/public-factors-core@1', another(/("value":"\d*)(\d)/), 'document'],
   ]) {
     const url = `**/v1/${path.replace('@', '%40')}`;
@@ -277,7 +278,7 @@ async function misdescribedBatch({ page }, batch) {
     await route.fulfill({ response, json: { ...(await response.json()), provider: 'ev', count: 1 } });
   });
   await page.evaluate((hash) => (location.hash = hash), `#/verifier/${batch}`);
-  await page.waitForSelector('.batch [data-pin=none]');
+  await page.waitForSelector('.batch .record');
   assert.match(await page.innerHTML('.batch > h1 + p'), new RegExp(`members/metro.*${rides} records`));
   await page.evaluate(() => (location.hash = '#/verifier'));
   await page.unroute(url);
@@ -298,13 +299,13 @@ async function rejectEarly(window, batch) {
   await page.locator('[data-conflicts="2"] .mark.checked').waitFor();
   const tickets = Array.from({ length: rides }, (_, i) => `${folder}/tickets/july-${i}.txt`);
   await drop(window, `${folder}/july.xlsx.tanji/rows.csv`, `${folder}/july.xlsx`, ...tickets);
-  await page.locator('.record[data-row=checked]', { hasText: 'possible duplicate of record' }).nth(17).waitFor(); // two conflicts have no row
+  await page.locator('.record[data-row=checked]', { hasText: 'possible duplicate of record' }).nth(rides - 3).waitFor(); // two conflicts are not drawn
   assert.equal(await page.locator('[data-mark-agreeing]').count(), 0, 'suspected duplicates can be accepted in bulk');
   await page.getByRole('button', { name: 'Expand all' }).click();
   for (const each of await page.locator('.record').all()) await each.getByLabel('Accept').check();
   await page.getByLabel('Reject').check();
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('[data-report=papers]')]);
-  await page.getByRole('textbox', { name: 'Reason' }).fill('样本之外另有问题');
+  await page.getByRole('textbox', { name: 'Statement' }).fill('样本之外另有问题');
   await page.getByRole('button', { name: 'Review and sign' }).click();
   await swallowedVerdict(page);
   await page.click('[data-sign]');
@@ -369,7 +370,7 @@ try {
   await window.page.locator('.trust > a').waitFor();
   await look(window, 'verifier-again');
   assert.deepEqual([...window.faults, ...other.faults], []);
-  console.log('verifier: compared 20 rides with their rows and tickets, left one out, and signed');
+  console.log(`verifier: compared ${rides} rides with their rows and tickets, left one out, and signed`);
 } finally {
   await browser.close();
   await alliance.stop();

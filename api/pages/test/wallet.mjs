@@ -116,15 +116,6 @@ async function readers(window) {
   await shows(window.page, 'li', /演示商户.*查看了您在该店的一笔订单/);
 }
 
-/** The rules of this demo cannot erase, so there is nothing to press. */
-async function cannotErase({ page }) {
-  await tap(page, 'me');
-  await page.click('[data-erase]');
-  await page.locator('[data-cannot-erase]').waitFor();
-  assert.equal(await page.locator('[data-erase-now]').count(), 0);
-  await page.keyboard.press('Escape');
-}
-
 /** A stolen phone: the question says what happens, and then nothing can be spent. */
 async function stop(young, old) {
   await visit(young.page, 'devices');
@@ -231,7 +222,6 @@ try {
   await olderMonth(old);
   await shop(old);
   await readers(old);
-  await cannotErase(old);
   await retire(old);
   await visit(old.page, '');
   assert.equal(await old.page.innerText(`${checked} [data-total]`), total);

@@ -3,6 +3,7 @@
 import type { Bilingual, Home, Ledger } from '../contract.js';
 import { refuseAgain } from '../outbox.js';
 import { refuse } from '../refusal.js';
+import { voteFirst } from '../rules.js';
 import { type Context, nullIf } from './context.js';
 import { whileSuspended } from './suspension.js';
 
@@ -10,8 +11,8 @@ import { whileSuspended } from './suspension.js';
 export const closesAt = (home?: Home): number | null =>
   home?.warnings.find(({ kind }) => kind === 'closing')?.until ?? null;
 
-export const canErase = async ({ wallet }: Context): Promise<boolean> =>
-  (await wallet.internal.call<Ledger>('/v1/ledger')).rules >= 3;
+export const rulesObstacle = async ({ wallet }: Context): Promise<Bilingual | null> =>
+  voteFirst((await wallet.internal.call<Ledger>('/v1/ledger')).rules);
 
 /** The stored profile may predate a lifting, so the ledger has to agree. */
 export const suspensionObstacle = ({ stored }: Context, { warnings }: Home): Bilingual | null =>
@@ -31,7 +32,8 @@ export function closureCalls(context: Context, erase: () => Promise<number>) {
   const { wallet, save } = context;
 
   async function emptyAndClose(home: Home): Promise<void> {
-    const obstacle = suspensionObstacle(context, home) || obstacleOf(home);
+    const obstacle =
+      (await rulesObstacle(context)) || suspensionObstacle(context, home) || obstacleOf(home);
     if (obstacle) throw refuse({ code: 'forbidden', detail: obstacle.en, detail_zh: obstacle.zh });
     await save(() => ({ isLeaving: true }));
     for (const { redemption } of home.holds) {
@@ -40,7 +42,7 @@ export function closureCalls(context: Context, erase: () => Promise<number>) {
     for (const credit of home.credits.filter(({ held }) => held !== '0')) {
       await wallet.retire(credit.held, { class: credit.class });
     }
-    if (await canErase(context)) await erase();
+    await erase();
     await wallet.close({ forfeit: true });
   }
 

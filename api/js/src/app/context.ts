@@ -16,7 +16,7 @@ import type { Proven, Verdict, VerifySignature } from '../proof/verify.js';
 import type { Refusal } from '../refusal.js';
 import type { Page } from '../types.js';
 import type { Wallet } from '../wallet.js';
-import { type TaggedParts, openOpening, whileAccepted } from './opening.js';
+import { type TaggedParts, openOpening } from './opening.js';
 import type { StoredConsent } from './pooling.js';
 import type { OfferDetails, Shop } from './rewards.js';
 import type { Months, ProvenMonths } from './total.js';
@@ -114,7 +114,6 @@ export function openContext(wallet: Wallet, gateway: Gateway | null) {
   const documents = new Map<string, Promise<unknown>>();
   const signatures = new Map<string, boolean>();
   const policy = sha256Hex(internal.policy);
-  const askWithBatches = whileAccepted();
   let isGatewayDown = false;
 
   function stored(): Stored {
@@ -155,13 +154,10 @@ export function openContext(wallet: Wallet, gateway: Gateway | null) {
     },
 
     /** `wallet.history`, but only the first `batches` have the day and number of their rides. That spares the node. */
-    async history({ before = '', limit = 50, type = '', batches = 2 } = {}): Promise<
-      Page<HistoryLine>
-    > {
+    history({ before = '', limit = 50, type = '', batches = 2 } = {}): Promise<Page<HistoryLine>> {
       const filters = `${type && `&type=${type}`}${before && `&cursor=${before}`}`;
       const path = `/history?expand=source&batches=${batches}&limit=${limit}${filters}`;
-      const page = await askWithBatches(() => internal.mine<Page<HistoryLine>>(path));
-      return page || wallet.history({ before, limit, type });
+      return internal.mine(path);
     },
 
     /** Null without a gateway, or if it fails or times out. */

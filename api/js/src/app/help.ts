@@ -4,7 +4,7 @@ import type { Bilingual } from '../contract.js';
 import type { Gateway, Link, LinkStatus } from '../gateway.js';
 import { refuse } from '../refusal.js';
 import type { Page } from '../types.js';
-import { type Context, nullIf } from './context.js';
+import type { Context } from './context.js';
 import { type CheckIn, checkIn, checkInOf } from './daily.js';
 import { earningDaysOf } from './earning.js';
 import { type StaffMessage, pageAt, staffWording } from './messages.js';
@@ -75,10 +75,8 @@ const recentDays: Bilingual[] = [
   { zh: '昨天', en: 'Yesterday' },
 ];
 
-/** A gateway of release 0.3.0 refuses the question for days. */
-export const linkStatus = async (gateway: Gateway, id: string): Promise<LinkStatus> =>
-  (await gateway.ask<LinkStatus>(`/links/${id}?days=true`).catch(nullIf('query_invalid'))) ||
-  gateway.ask<LinkStatus>(`/links/${id}`);
+export const linkStatus = (gateway: Gateway, id: string): Promise<LinkStatus> =>
+  gateway.ask(`/links/${id}?days=true`);
 
 function caseOf({ dayOf }: Context, own: OwnCase, messages: StaffMessage[]): Case {
   const { zh, en } = caseTitles[own.kind as Complaint['kind']] || caseTitles.other;

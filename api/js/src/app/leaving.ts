@@ -1,6 +1,6 @@
 // What an erasure and a closure do, in words, for a holder who has not decided yet.
 import type { Bilingual, Scheme } from '../contract.js';
-import { canErase, obstacleOf, suspensionObstacle } from './closure.js';
+import { obstacleOf, rulesObstacle, suspensionObstacle } from './closure.js';
 import { type Context, sum } from './context.js';
 
 export interface Effect {
@@ -42,10 +42,6 @@ const history: Sentence = [
   '出行、用电等记录，明细和已完成的订单。',
   'Trips and other records, your activity list and finished orders.',
 ];
-const noErasure: Sentence = [
-  '当前账本暂不支持删除记录，需由成员单位升级到规则 3。',
-  'This ledger cannot delete records. Its members must first upgrade it to rules 3.',
-];
 
 function keptRecords(schemes: Scheme[]): Sentence {
   const days = Math.max(0, ...schemes.map((each) => each.correction_days));
@@ -59,12 +55,12 @@ const readFacts = (context: Context) =>
   Promise.all([
     context.wallet.home(),
     context.list<Scheme>('/v1/schemes'),
-    canErase(context),
+    rulesObstacle(context),
     context.wallet.phones().then((phones) => phones.some(({ isThis, until }) => !isThis && !until)),
   ]);
 
 async function explainErasure(context: Context): Promise<Consequences> {
-  const [home, schemes, isPossible, isShared] = await readFacts(context);
+  const [home, schemes, oldRules, isShared] = await readFacts(context);
   const { me } = context.stored();
   const effects = [
     effect(
@@ -100,14 +96,12 @@ async function explainErasure(context: Context): Promise<Consequences> {
   return {
     effects,
     isShared,
-    obstacle: isPossible
-      ? suspensionObstacle(context, home)
-      : { zh: noErasure[0], en: noErasure[1] },
+    obstacle: oldRules || suspensionObstacle(context, home),
   };
 }
 
 async function explainClosure(context: Context): Promise<Consequences> {
-  const [home, schemes, erases, isShared] = await readFacts(context);
+  const [home, schemes, oldRules, isShared] = await readFacts(context);
   const points = sum(
     home.points.map(({ available, pending, held }) => sum([available, pending, held].map(Number))),
   );
@@ -142,7 +136,7 @@ async function explainClosure(context: Context): Promise<Consequences> {
     ),
     effect(
       'deleted',
-      erases && history,
+      history,
       hasGateway && [
         '所有绑定立即解除；登录账号和手机号在等待期满后删除。',
         'All links end at once. Your login and phone number are deleted after the waiting period.',
@@ -150,7 +144,7 @@ async function explainClosure(context: Context): Promise<Consequences> {
     ),
     effect(
       'kept',
-      erases ? keptRecords(schemes) : noErasure,
+      keptRecords(schemes),
       hasGateway && [
         '授权记录（含卡号尾号）保存三年。同一手机号在一段时间内不能重新开户。',
         "Consents, with your cards' last digits, stay for three years. For some time, your number cannot open a new account.",
@@ -161,7 +155,7 @@ async function explainClosure(context: Context): Promise<Consequences> {
       `The account closes after ${days === 1 ? 'one day' : `${days} days`}. Until then you can cancel, but points, savings, records and links do not return.`,
     ]),
   ];
-  const obstacle = suspensionObstacle(context, home) || obstacleOf(home);
+  const obstacle = oldRules || suspensionObstacle(context, home) || obstacleOf(home);
   return { effects: effects.filter(({ text }) => text.en), isShared, obstacle };
 }
 

@@ -1,10 +1,9 @@
 // Gets the whole home screen with one request to the node and one to the gateway. The calls that show a part of it
-// look here first, and make their own request if the part is missing: not asked for, refused, or unknown to a server
-// of release 0.4.0. The phone stores parts under their tags, and uses one only after the node has named that tag again.
+// look here first, and make their own request if the part is missing: not asked for, or refused.
+// The phone stores parts under their tags, and uses one only after the node has named that tag again.
 import { within } from '../client.js';
 import type { Home, HomeParts } from '../contract.js';
 import type { Gateway, LinkStatus, Me } from '../gateway.js';
-import type { Refusal } from '../refusal.js';
 import type { Wallet } from '../wallet.js';
 import type { Stored } from './context.js';
 
@@ -29,26 +28,11 @@ interface Opening {
 const validMs = 120_000;
 const providersWithinMs = 2000;
 
-/** Makes a request with newer parameters. Null once the server has refused them. */
-export function whileAccepted() {
-  let isAccepted = true;
-  return async <Reply>(ask: () => Promise<Reply>): Promise<Reply | null> => {
-    try {
-      return isAccepted ? await ask() : null;
-    } catch (thrown) {
-      if ((thrown as Refusal).code !== 'query_invalid') throw thrown;
-      isAccepted = false;
-      return null;
-    }
-  };
-}
-
 export function openOpening(
   wallet: Wallet,
   stored: () => Stored,
   save: (change: () => Partial<Stored>) => Promise<unknown>,
 ) {
-  const [askNode, askGateway] = [whileAccepted(), whileAccepted()];
   let opening: Opening | null = null;
   const current = (): Opening | null =>
     opening?.account === wallet.account() && Date.now() - opening.began < validMs ? opening : null;
@@ -61,9 +45,7 @@ export function openOpening(
       .filter(Boolean)
       .join();
     const path = `/home?expand=${names.join()}${query}${known && `&known=${known}`}`;
-    const answer = await askNode(() => wallet.internal.mine<Home>(path));
-    if (!answer) return null;
-    const { expanded, ...home } = answer;
+    const { expanded, ...home } = await wallet.internal.mine<Home>(path);
     const parts: Partial<HomeParts> = { ...expanded };
     for (const name of names) {
       const part = parts[name];
@@ -78,12 +60,12 @@ export function openOpening(
 
     /** A slow provider delays the news, but must not hide the rest. */
     async readMe(gateway: Gateway): Promise<MeWithNews> {
-      const asked = askGateway(() => gateway.ask<MeWithNews>('?expand=news'));
+      const asked = gateway.ask<MeWithNews>('?expand=news');
       const hasEnded = asked.then(
         () => true,
         () => true,
       );
-      return ((await within(hasEnded, providersWithinMs, false)) && (await asked)) || gateway.me();
+      return (await within(hasEnded, providersWithinMs, false)) ? asked : gateway.me();
     },
 
     async begin(names: PartName[], query: string, me: Promise<MeWithNews | null>): Promise<Home> {
@@ -92,14 +74,14 @@ export function openOpening(
         account: wallet.account(),
         began: Date.now(),
         parts: asked.then(
-          (answer) => answer?.parts || {},
+          (answer) => answer.parts,
           () => ({}),
         ),
         news: me.then((answer) => answer?.news),
       });
       const answer = await asked;
-      await save(() => (current() === own ? { parts: answer?.tagged || {} } : {}));
-      return answer?.home || wallet.home();
+      await save(() => (current() === own ? { parts: answer.tagged } : {}));
+      return answer.home;
     },
 
     /** Replaces the stored value of a part until the node names another tag. */

@@ -13,8 +13,7 @@ export interface LinkDays {
   rides: {
     /** When the provider last received anybody's rides. */
     delivered: string | null;
-    /** Null if the provider's release is 0.3.0. */
-    days: { day: string; outcome: string; count: number }[] | null;
+    days: { day: string; outcome: string; count: number }[];
   } | null;
 }
 
@@ -187,11 +186,6 @@ const withoutRides = {
     '报送方暂时没有应答，请稍后再查。这不影响积分发放。',
     'The provider does not answer just now. Look again later; no points are lost by this.',
   ],
-  older_version: [
-    'unknown',
-    '报送方的系统版本较旧，不提供每天的情况，需向报送方查询。',
-    "The provider's system is an older version, which reports no days. Only the provider can say whether points will come.",
-  ],
   not_delivered: [
     'coming',
     '这一天的数据还没有送齐，通常次日送达。符合条件的记录届时会自动获得积分。',
@@ -222,7 +216,7 @@ export function linkDays(
     last_day: dayAt(rides?.covers_until || ended),
     rides: rides && {
       delivered: dayAt(rides.last_delivery),
-      days: rides.days || null,
+      days: rides.days || [],
     },
   };
 }
@@ -234,7 +228,6 @@ function whyNoRide(link: LinkDays, day: string): keyof typeof withoutRides {
   if (last_day && day > last_day) return 'after_link';
   if (Date.parse(today) - Date.parse(day) > explainedDays * 86_400_000) return 'too_old';
   if (!rides) return last_day ? 'link_ended' : 'no_answer';
-  if (!rides.days) return 'older_version';
   if (!rides.delivered || rides.delivered <= day) return 'not_delivered';
   return day === first_day ? 'not_seen_since_link' : 'not_seen';
 }

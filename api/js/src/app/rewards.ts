@@ -3,7 +3,7 @@ import type { Bilingual, Declaration, Offer } from '../contract.js';
 import type { ShopDetails } from '../gateway.js';
 import { sha256Hex } from '../hash.js';
 import type { PickupCode } from '../types.js';
-import { type Context, chunksOf, nullIf, untranslated } from './context.js';
+import { type Context, chunksOf, untranslated } from './context.js';
 
 export interface OfferDetails {
   icon: string | null;
@@ -122,20 +122,9 @@ export function rewardCalls(context: Context) {
     return Promise.all(offers.map(read));
   }
 
-  /** The node chooses. For one of release 0.4.0, this chooses in the same way from all offers. */
   async function chooseFeatured() {
-    let { featured } = await opening.parts();
-    if (featured === undefined) featured = (await opening.expand(['featured']))?.parts.featured;
-    if (featured !== undefined) return featured;
-    const [all, orders] = await Promise.all([
-      cheapestFirst(),
-      wallet.orders({ limit: 5 }).catch(nullIf('pruned')),
-    ]);
-    const offers = all.filter(({ stock }) => stock?.remaining !== '0');
-    const last = orders?.data.find(({ confirmed_at }) => confirmed_at);
-    const offer =
-      offers.find((each) => each.offer === last?.offer) || offers.find(purseFor) || offers[0];
-    return offer && { offer, merchant_name: await memberName(offer.merchant) };
+    const { featured } = await opening.parts();
+    return featured === undefined ? (await opening.expand(['featured'])).parts.featured : featured;
   }
 
   const pickupOf = ({

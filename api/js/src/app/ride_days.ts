@@ -116,7 +116,6 @@ async function listBatches({ history, dayOf }: Context, walk: Walk): Promise<voi
   const listed: Queued[] = [];
   for (const { source, leaf_index: leaf, time } of data) {
     const latest = time + clockToleranceMs;
-    // A node before 0.6.0 tells no period.
     const { batch, provider, provider_name, methodology, period_end = latest } = { ...source };
     const day = dayOf(Math.min(period_end, latest) - 1);
     if (batch && leaf < walk.leaf)
@@ -227,7 +226,7 @@ async function ridesOfLastBatch(context: Context): Promise<Ride[] | null> {
     .pop();
   if (parts.last_batch === undefined && from) {
     const answer = await context.opening.expand(['earned', 'last_batch'], `&batches_from=${from}`);
-    parts = answer?.parts || {};
+    parts = answer.parts;
   }
   const { tag = '', value }: { tag?: string; value?: LastBatch | null } = { ...parts.last_batch };
   const batch = value?.page?.data[0]?.batch;

@@ -17,13 +17,15 @@ import { digestOf } from '../parts/files.js';
 import { keyIn } from '../parts/key.js';
 import { Instead } from '../parts/marks.js';
 import { forgetPositions } from '../parts/position.js';
-import { Signing, sendSigned } from '../parts/signing.js';
+import { Signing, sendProven } from '../parts/signing.js';
+import { useVoteFirst } from '../parts/vote_first.js';
 import { useWork } from '../parts/work.js';
+import { pinned } from '../proof/first_use.js';
 import { forgetLeaves } from '../proof/leaf.js';
 import { withheldKind } from '../proof/mask.js';
 import { to } from '../route.js';
 import { say, short, titleOf } from '../text.js';
-import { type View, html, useAll, useAnswer, useJson, useState } from '../view.js';
+import { type View, html, useAll, useAnswer, useState } from '../view.js';
 import {
   type Kind,
   canonicalDecimal,
@@ -164,10 +166,7 @@ async function prepare(form: FormData, preset: Preset, kind: Kind | undefined): 
       ? new Error(say('这不是成员单位的密钥。', "This is not a member's key."))
       : fault;
   });
-  const [member, { ledger }] = await Promise.all([
-    read<Member>(`/v1/members/${owner}`),
-    read<{ ledger: string }>('/v1/ledger'),
-  ]);
+  const [member, { ledger }] = await Promise.all([read<Member>(`/v1/members/${owner}`), pinned()]);
   const body = await bodyFrom(form, preset, kind, member);
   const warnings = body.digest ? await checkFile(form.get('file') as File, body, kind) : [];
   const command = compose(ledger, 'declaration.file', body, hourMs);
@@ -246,7 +245,7 @@ export function DeclarationForm({
   const kinds = useKinds();
   const { isBusy, run, fault } = useWork();
   const [prepared, setPrepared] = useState<Prepared | null>(null);
-  const rules = useJson<{ rules: number }>('v1/ledger').value?.rules;
+  const voteFirst = useVoteFirst();
   const {
     value: preset,
     check,
@@ -261,17 +260,7 @@ export function DeclarationForm({
   const heading = html`<h1>
     ${preset.withdrawn ? withdrawal : titleOf(kind?.label, preset.kind)}
   </h1>`;
-  if (rules && rules < 4) {
-    return html`<article>
-      ${heading}
-      <p class="note">
-        ${say(
-          `声明需要第 4 版规则，本账本当前为第 ${rules} 版。`,
-          `Declarations need rules 4, and this ledger runs under rules ${rules}.`,
-        )}
-      </p>
-    </article>`;
-  }
+  if (voteFirst) return html`<article>${heading}${voteFirst}</article>`;
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     const form = new FormData(event.currentTarget as HTMLFormElement);
@@ -307,7 +296,7 @@ export function DeclarationForm({
     </form>
     ${prepared && html`<${Signing}
       ...${prepared}
-      sign=${() => sendSigned(prepared.envelope)}
+      sign=${() => sendProven(prepared.envelope)}
       done=${done}
       back=${() => setPrepared(null)}
     />`}

@@ -2,11 +2,10 @@
 import { toHex } from '../../../js/src/bytes.js';
 import type { State } from '../../../js/src/types.js';
 import { recallJson } from '../memory.js';
-import { type Page, askJson, askText, nodeAddress } from '../node.js';
+import { type Page, askJson, nodeAddress } from '../node.js';
 import { readKeyFile } from '../parts/key.js';
 import { Problems, Waiting } from '../parts/marks.js';
-import { pinOfFile } from '../parts/pinning.js';
-import { pinDemo } from '../proof/pin.js';
+import { pinned } from '../proof/first_use.js';
 import { routeOf, to, withFilter } from '../route.js';
 import { forget, kept } from '../shop/outbox.js';
 import { tillNow } from '../shop/till.js';
@@ -59,11 +58,13 @@ function chooseKeyFile(key: string): void {
 }
 
 /** The shop's files take the place of the browser's file dialog. */
-function offerClosingFiles(ledger: string, shopKey: string): void {
+function offerClosingFiles(shopKey: string): void {
   onEach<HTMLInputElement>('.shop [name=proposal]', (input) => {
     input.onclick = (event) => {
       event.preventDefault();
-      void closingFilesOfShop(ledger, shopKey).then((files) => chooseFiles(input, files));
+      void pinned()
+        .then(({ ledger }) => closingFilesOfShop(ledger, shopKey))
+        .then((files) => chooseFiles(input, files));
     };
   });
 }
@@ -134,13 +135,7 @@ async function secondApp(): Promise<string | undefined> {
 async function enter(role: Role): Promise<Entry & { obstacle?: string }> {
   const entries = await askJson<{ [name in Role]?: Entry }>('demo/roles');
   const entry = entries[role === 'two_apps' ? 'rider' : role];
-  if (!entry)
-    return {
-      obstacle: say(
-        '此角色需要规则第 5 版。请不带 --rules 启动演示。',
-        'This role needs rules 5. Start the demo without --rules.',
-      ),
-    };
+  if (!entry) return { obstacle: say('本演示没有此角色。', 'This demo does not have this role.') };
   const { account, key = '', apiKey = '', token, office, proposal = '' } = entry;
   if (office && !isOnDemoMachine())
     return {
@@ -161,11 +156,9 @@ async function enter(role: Role): Promise<Entry & { obstacle?: string }> {
     location.replace(`${office}/#/?demo=${role}&lang=${languageNow()}`);
     return new Promise(() => undefined);
   }
-  const pin = await askText('v1/genesis').then(pinOfFile, () => null); // a wallet opens offline too
-  if (pin) pinDemo(pin);
   fitWalletBelowBar();
   if (role === 'finance') {
-    if (pin) offerClosingFiles(pin.ledger, entry.shopKey ?? '');
+    offerClosingFiles(entry.shopKey ?? '');
     if (!location.hash) goTo(to('shop', 'month'));
     passOn('shop', { key });
   }

@@ -168,7 +168,7 @@ function fromNode(answer: Cells | Savings): Source {
   return fromCells('publication', cells, titles, monthsOf(answer.months));
 }
 
-/** Older nodes, and any node in its first seconds, have only the sums by month of publication. */
+/** In its first seconds, a node has only the sums by month of publication. */
 async function askNode(wanted: string | null): Promise<Cells | Savings> {
   const cells = await unverifiedCells(wanted).catch(() => null);
   if (cells?.months.length) return cells;
@@ -248,13 +248,7 @@ export function useStory(asked: string | null, version: number): Told {
   const source = sums.books
     ? fromBooks(sums.books)
     : (members.source ?? (answer && fromNode(answer)));
-  // Earlier releases do not know these paths, but their entries can be added up.
-  if (!source)
-    return {
-      ...told,
-      story: null,
-      problem: problem?.status === 404 && !sums.problem ? null : problem,
-    };
+  if (!source) return { ...told, story: null, problem };
   const months = withoutGaps(source.months);
   const month = months.find(({ name }) => name === wanted) ?? months.at(-1) ?? null;
   const parts = source.parts(month?.name ?? '');

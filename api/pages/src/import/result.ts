@@ -48,7 +48,6 @@ const remarkNames: { [kind: string]: () => string } = {
   look_doubtful: () => say('看起来可疑，请核对', 'doubtful: please check'),
   not_counted: () => say('不符合计入条件', 'not meeting the conditions'),
   left_out: () => say('已按映射排除', 'left out by the map'),
-  waiting: () => say('暂不发送，等待凑足人数', 'waiting until there are enough people'),
 };
 
 /** `2026-06-04 08:20` without the day, if that stood there before. */

@@ -142,8 +142,8 @@ export function Sent({ report, node }: { report: Report; node: string }): VNode 
     ...(report.waiting
       ? [
           say(
-            `${count(report.waiting)} 条等待凑足人数，会随以后的文件一起发送。`,
-            `${count(report.waiting)} wait for more people and go with a later file.`,
+            `${count(report.waiting)} 条以前排队的记录仍在等待，因为其卡号尚未开户。`,
+            `${count(report.waiting)} queued records still wait, because their cards have no account.`,
           ),
         ]
       : []),

@@ -1,5 +1,5 @@
 // How much of an inventory is covered, by what, and how to cover the rest.
-import type { CreditClass, InventoryView, Ledger, Retirement } from '../../../js/src/contract.js';
+import type { CreditClass, InventoryView, Retirement } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
 import { isMember } from '../parts/names.js';
 import { Command } from '../parts/shell_command.js';
@@ -7,7 +7,7 @@ import { List, useList } from '../parts/tables.js';
 import { regionName } from '../regions.js';
 import { to } from '../route.js';
 import { type Bilingual, count, dayName, say, sum, titleOf } from '../text.js';
-import { type View, html, useAll, useJson, useState } from '../view.js';
+import { type View, html, useAll, useState } from '../view.js';
 import { Bar } from './bars.js';
 import { AverageBesideCertificates } from './residual.js';
 import { partTexts, tonnesText } from './sums.js';
@@ -59,7 +59,6 @@ function HowToCover({
     filed.lines.filter(({ source }) => source === 'power').map(({ amount }) => amount),
   );
   const claim = `tanji inventory green ${id} --month ${filed.to.slice(0, 7)} --codes certificates.xlsx --proof cancelled.pdf --key holder.pem`;
-  const rules = useJson<Ledger>('v1/ledger').value?.rules ?? 0;
   const outside = `tanji inventory credits ${id} --registry CCER --serials FIRST..LAST --proof cancelled.pdf --key holder.pem`;
   return html`<details class="opens" data-how>
     <summary>
@@ -74,15 +73,13 @@ function HowToCover({
       </p>
       <${Command} text=${claim} />
     `}
-    ${rules >= 4 && html`
-      <p>
-        ${say(
-          '也可以使用在其他登记系统注销的碳信用（如 CCER），每个代表一吨：',
-          'Credits that were cancelled in another registry, such as CCERs, cover one tonne each:',
-        )}
-      </p>
-      <${Command} text=${outside} />
-    `}
+    <p>
+      ${say(
+        '也可以使用在其他登记系统注销的碳信用（如 CCER），每个代表一吨：',
+        'Credits that were cancelled in another registry, such as CCERs, cover one tonne each:',
+      )}
+    </p>
+    <${Command} text=${outside} />
     <p>
       ${say(
         '剩余排放可通过注销减排量抵消，单位账户需有足够余额。',

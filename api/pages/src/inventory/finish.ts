@@ -5,7 +5,7 @@ import { nodeAddress } from '../node.js';
 import { chosen } from '../parts/files.js';
 import type { Key } from '../parts/key.js';
 import { save } from '../parts/save.js';
-import { Signing, sendSigned } from '../parts/signing.js';
+import { Signing, sendProven } from '../parts/signing.js';
 import { useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { say } from '../text.js';
@@ -106,7 +106,7 @@ export function Finish({ body, verifier, tried, filed }: Finishing): View {
     return html`<${Signing}
       says=${saysOf(body)}
       text=${command.text}
-      sign=${() => sendSigned(envelope)}
+      sign=${() => sendProven(envelope)}
       done=${done}
       back=${back}
     />`;

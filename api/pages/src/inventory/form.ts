@@ -1,7 +1,8 @@
 // A new inventory, for people of a library or an events office. What they type stays in this browser.
-import type { InventoryView, Ledger, Member } from '../../../js/src/contract.js';
+import type { InventoryView, Member } from '../../../js/src/contract.js';
 import { recallJson, remember } from '../memory.js';
 import { Instead } from '../parts/marks.js';
+import { useVoteFirst } from '../parts/vote_first.js';
 import { say, titleOf } from '../text.js';
 import { type View, html, useAll, useAnswer, useEffect, useJson, useState } from '../view.js';
 import { accountNamed, verifierOptions } from './account.js';
@@ -23,7 +24,6 @@ import { tonnesText } from './sums.js';
 import { readGrids } from './usual.js';
 import { eachText, kindName } from './words.js';
 
-const knownSinceRules = 3;
 const kinds: Draft['kind'][] = ['place', 'event', 'company'];
 
 interface Part extends Form {
@@ -60,7 +60,7 @@ const About = (part: Part): View => html`<section class="fields">
     ...${part}
     name="region"
     label=${say('地区', 'Region')}
-    as=${{ placeholder: say('深圳', 'Shenzhen') }}
+    as=${{ placeholder: say('城市名或地区代码', 'City or region code') }}
   />
   <${Text}
     ...${part}
@@ -187,7 +187,7 @@ function Making({ first, kept }: Beginning): View {
   const [cleared, setCleared] = useState(0);
   const { value: grids } = useAnswer('grids', readGrids);
   const { value } = useAll<Member>('v1/members');
-  const rules = useJson<Ledger>('v1/ledger').value?.rules ?? knownSinceRules;
+  const voteFirst = useVoteFirst();
   const members = value ?? [];
   const change = (more: Partial<Draft>): void =>
     setDraft((now) => {
@@ -217,12 +217,7 @@ function Making({ first, kept }: Beginning): View {
         ? say('更正排放清单', 'Correct an inventory')
         : say('填写排放清单', 'Create an inventory')}
     </h1>
-    ${rules < knownSinceRules && html`<p class="alarm" role="alert" data-old-rules>
-      ${say(
-        `本账本还不能提交排放清单：需要规则 ${knownSinceRules}，现在是规则 ${rules}。何时升级由各成员单位决定。您可以先填写，存为文件。`,
-        `This ledger cannot take inventories yet: they need rules ${knownSinceRules}, and it runs under rules ${rules}. Its members decide when that changes. You can fill in the form and save it as a file.`,
-      )}
-    </p>`}
+    ${voteFirst}
     <p class="soft">
       ${say('草稿会自动保存在此浏览器中。', 'Your draft is saved automatically in this browser.')}
     </p>

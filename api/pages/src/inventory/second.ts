@@ -2,7 +2,7 @@
 import type { InventoryFile } from '../../../js/src/contract.js';
 import { textIn, withSignature } from '../command.js';
 import { chosen } from '../parts/files.js';
-import { Signing, sendSigned } from '../parts/signing.js';
+import { Signing, sendProven } from '../parts/signing.js';
 import { useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { say } from '../text.js';
@@ -93,7 +93,7 @@ export function SignSecond(): View {
     ${handed && signer && html`<${Signing}
       says=${saysOf(handed.body)}
       text=${handed.text}
-      sign=${() => sendSigned(withSignature(handed.envelope, signer.key))}
+      sign=${() => sendProven(withSignature(handed.envelope, signer.key))}
       done=${() => (location.hash = to('inventory', handed.id))}
       back=${() => setSigner(null)}
     />`}

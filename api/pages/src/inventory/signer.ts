@@ -4,6 +4,7 @@ import type { Refused } from '../node.js';
 import { read } from '../parts/client.js';
 import { type Key, keyIn } from '../parts/key.js';
 import { isMember } from '../parts/names.js';
+import { pinned } from '../proof/first_use.js';
 import { say } from '../text.js';
 
 export interface Signer {
@@ -28,6 +29,7 @@ export async function signerIn(file: File, owner: string): Promise<Signer> {
       ),
     );
   }
-  const { ledger } = await read<Ledger>('/v1/ledger');
+  await read<Ledger>('/v1/ledger'); // sets the client's clock
+  const { ledger } = await pinned();
   return { key, ledger };
 }

@@ -3,10 +3,11 @@ import { useLive } from '../live.js';
 import type { Refused } from '../node.js';
 import { type MenuItem, menuLink } from '../parts/workplace.js';
 import { demoKey } from '../parts/demo_key.js';
-import { Problems, Waiting } from '../parts/marks.js';
+import { FailedCheck, Problems, Waiting } from '../parts/marks.js';
 import { Pinning } from '../parts/pinning.js';
 import { useScanner } from '../parts/scanner.js';
 import { StaffFrame } from '../parts/staff_frame.js';
+import { voteFirstNote } from '../parts/vote_first.js';
 import { type Place, to } from '../route.js';
 import { AwayFromCounter, Counter } from '../shop/counter.js';
 import { Join } from '../shop/join.js';
@@ -85,6 +86,9 @@ function Desk({ till, kept, room, close }: Open): View {
   useSettling(till, done);
   if (end) return html`<${ClosedTill} detail=${end} close=${close} />`;
   const shown = { till, version, done };
+  const signOut = html`<button class="actions" onClick=${close}>
+    ${say('退出并移除本机密钥', 'Sign out and remove the key')}
+  </button>`;
   return html`<div>
     <h1>${rooms().find(({ name }) => name === room)?.title}</h1>
     ${room !== '' && html`<${AwayFromCounter} />`}
@@ -92,7 +96,8 @@ function Desk({ till, kept, room, close }: Open): View {
     ${room === 'sales' && html`<${Weeks} till=${till} />`}
     ${room === 'tills' && html`<${Tills} ...${shown} />`}
     ${room === 'month' && html`<${Months} ...${shown} />`}
-    ${room === '' && html`<${Counter} till=${till} kept=${kept}>
+    ${room === '' && till.voteFirst && html`${voteFirstNote(till.voteFirst)}${signOut}`}
+    ${room === '' && !till.voteFirst && html`<${Counter} till=${till} kept=${kept}>
       ${(sent: (id: string) => void) => html`<div>
         <${Pinning} />
         ${till.mayManage && html`<${EndingOffers} till=${till} version=${acts} />`}
@@ -101,9 +106,7 @@ function Desk({ till, kept, room, close }: Open): View {
         <${OnTrust} till=${till} />
         <${SecondNode} />
         ${!till.mayManage && html`<${Offers} till=${till} version=${version} done=${null} />`}
-        <button class="actions" onClick=${close}>
-          ${say('退出并移除本机密钥', 'Sign out and remove the key')}
-        </button>
+        ${signOut}
       </div>`}
     <//>`}
   </div>`;
@@ -132,7 +135,7 @@ export default function Page(place: Place): View {
   const [room = '', shop = ''] = place.rest;
   const [version, setVersion] = useState(0);
   const kept = useKept();
-  const { value, problem } = useAnswer('till', () => opened(place), version);
+  const { value, problem, check } = useAnswer('till', () => opened(place), version);
   const again = (): void => setVersion(version + 1);
   const isHalted = showsHalt(problem);
   const isSilent = isHalted || problem?.status === 0;
@@ -179,6 +182,7 @@ export default function Page(place: Place): View {
       <${Problems} problem=${problem} />
       <button class="primary" onClick=${again}>${say('重试', 'Try again')}</button>
     `}
-    ${(value ?? problem) ? html`<${Pinning} />` : Waiting()}
+    ${check && html`<${FailedCheck} check=${check} />`}
+    ${(value ?? problem ?? check) ? html`<${Pinning} />` : Waiting()}
   </div>`);
 }

@@ -1,7 +1,7 @@
 // The verifier console: the batches that wait, and the work on one of them.
 import { useLive } from '../live.js';
 import { menuLink } from '../parts/workplace.js';
-import { Problems, Waiting } from '../parts/marks.js';
+import { FailedCheck, Problems, Waiting } from '../parts/marks.js';
 import { Pinning } from '../parts/pinning.js';
 import { StaffFrame } from '../parts/staff_frame.js';
 import { type Place, to } from '../route.js';
@@ -54,7 +54,7 @@ export default function Page({ rest, office }: Place & { office?: Office }): Vie
   const [id, month] = rest;
   const [version, setVersion] = useState(0);
   const again = (): void => setVersion((now) => now + 1);
-  const { value, problem } = useAnswer('verifier', () => verifierNow(office), version);
+  const { value, problem, check } = useAnswer('verifier', () => verifierNow(office), version);
   const close = (): void => {
     closeDesk();
     again();
@@ -81,6 +81,7 @@ export default function Page({ rest, office }: Place & { office?: Office }): Vie
         <button onClick=${close}>${closeText(office)}</button>
       </p>
     `}
-    ${!verifier && ((value ?? problem) ? html`<${Pinning} />` : Waiting())}
+    ${check && html`<${FailedCheck} check=${check} />`}
+    ${!verifier && ((value ?? problem ?? check) ? html`<${Pinning} />` : Waiting())}
   <//>`;
 }

@@ -122,11 +122,9 @@ export function signedOf(leaves: ProvenLeaf[], { id, exact }: Activity): Signed 
   };
 }
 
-/** The grams that still count. Null if that is not public. Nodes of earlier releases say only what was taken from accounts. */
-export function gramsLeft({ grams, live_grams: left, corrections }: Activity): bigint | null {
-  if (left === undefined) return BigInt(grams ?? 0) - BigInt(corrections?.reversed ?? 0);
-  return left === null ? null : BigInt(left);
-}
+/** The grams that still count. Null if that is not public. */
+export const gramsLeft = ({ live_grams: left }: Activity): bigint | null =>
+  left ? BigInt(left) : null;
 
 /** The grams as the node tells them and as the verdict proves them. A node may hide them only if the verdict has none. */
 export function issuedGrams(

@@ -33,11 +33,13 @@ export function Mark({ is, full }: { is: Standing; full?: boolean }): View {
   </span>`;
 }
 
-/** After a loss that the members may have signed for. A liar would say the same. */
-function BegunAgain({ why }: Check): View {
-  return html`<div class="alarm" role="alert" data-failed="lost">
+/** After a change that only the members can confirm. A liar would say the same. */
+function Unconfirmed({ kind, why }: Check): View {
+  return html`<div class="alarm" role="alert" data-failed=${kind}>
     <strong>
-      ${say('账本已从较早的状态恢复', 'The ledger was restarted from an earlier state')}
+      ${kind === 'lost'
+        ? say('账本已从较早的状态恢复', 'The ledger was restarted from an earlier state')
+        : say('账本的签名方已变更', 'The ledger has other signers now')}
     </strong>
     <p>${why}</p>
     <p>
@@ -71,7 +73,8 @@ function Replaced({ why }: Check): View {
 
 /** Says which check failed. */
 export function FailedCheck({ check }: { check: Check }): View {
-  if (check.kind === 'lost') return html`<${BegunAgain} ...${check} />`;
+  if (check.kind === 'lost' || check.kind === 'signers')
+    return html`<${Unconfirmed} ...${check} />`;
   if (check.kind === 'replaced') return html`<${Replaced} ...${check} />`;
   return html`<div class="alarm" role="alert" data-failed=${check.kind}>
     <strong>

@@ -1,27 +1,21 @@
-// Lets a till or a verifier pin its ledger, and warns while it has none.
-import { ledgerOf } from '../../../js/src/proof/policy.js';
+// Shows the pinned ledger's ID at a till or a verifier's console, and lets somebody pin another one.
 import { sha256Hex } from '../../../js/src/hash.js';
+import { type Pin, pinOfFile, pinOfGenesis } from '../../../js/src/proof/pin.js';
 import { askText } from '../node.js';
-import { policyOfGenesis } from '../proof/file.js';
-import { type Pin, keepPin, recallPin } from '../proof/pin.js';
+import { keepPin, recallPin } from '../proof/pin.js';
 import { say } from '../text.js';
 import { type View, html } from '../view.js';
 import { useWork } from './work.js';
 
-/** From a genesis file, a successor's file, or the policies of `tanji trust update`, of which the last counts. */
-export function pinOfFile(text: string): Pin {
-  if (/"tanji": ?"(genesis|successor)\/1"/.test(text)) {
-    const policy = policyOfGenesis(text).replace(/^# ledger .*\n/m, '');
-    return { ledger: sha256Hex(text), policy };
-  }
-  const [ledger, last] = [ledgerOf(text), text.lastIndexOf('# tanji policy ')];
-  if (ledger && last >= 0) return { ledger, policy: text.slice(last) };
+async function pinIn(file: File): Promise<Pin> {
+  const pin = pinOfFile(await file.text());
+  if (pin) return pin;
   throw new Error(say('这不是账本的创世文件。', 'This is not the genesis file of a ledger.'));
 }
 
 async function pinOfId(typed: string): Promise<Pin> {
   const genesis = await askText('v1/genesis');
-  if (sha256Hex(genesis) === typed.replace(/\s/g, '').toLowerCase()) return pinOfFile(genesis);
+  if (sha256Hex(genesis) === typed.replace(/\s/g, '').toLowerCase()) return pinOfGenesis(genesis);
   throw new Error(
     say(
       '该编号与本节点的账本不符，请核对全部 64 位。',
@@ -31,22 +25,14 @@ async function pinOfId(typed: string): Promise<Pin> {
 }
 
 /** The page loads again, because it keeps proofs that it made under the earlier pin. */
-function replacePin(pin: Pin | null): void {
+function replacePin(pin: Pin): void {
   keepPin(pin);
-  if (pin && !recallPin())
+  if (!recallPin())
     throw new Error(say('此浏览器不允许保存数据。', 'This browser stores nothing.'));
   location.reload();
 }
 
-const warning = (): string =>
-  say(
-    '尚未锁定账本：节点若作假，本页无法发现。',
-    'No ledger is pinned, so this page cannot detect a dishonest node.',
-  );
-
-/** Where the form is not at hand. */
-export const PinWarning = (): View =>
-  recallPin() ? null : html`<p class="note" data-pin="none">${warning()}</p>`;
+const grouped = (id: string): string => id.replace(/.{8}(?!$)/g, '$& ');
 
 export function Pinning(): View {
   const { isBusy, run, fault } = useWork();
@@ -55,18 +41,20 @@ export function Pinning(): View {
     event.preventDefault();
     const form = new FormData(event.currentTarget as HTMLFormElement);
     const file = form.get('genesis') as File;
-    run(async () =>
-      replacePin(file.size ? pinOfFile(await file.text()) : await pinOfId(`${form.get('ledger')}`)),
-    );
+    run(async () => replacePin(await (file.size ? pinIn(file) : pinOfId(`${form.get('ledger')}`))));
   };
-  return html`<details class=${pinned ? 'opens' : 'opens note'} data-pin=${pinned ?? 'none'}>
-    <summary>${pinned ? say('已锁定账本', 'Ledger pinned') : warning()}</summary>
-    ${pinned && html`<p><code>${pinned.replace(/.{8}(?!$)/g, '$& ')}</code></p>`}
+  return html`<details class="opens" data-pin=${pinned ?? 'none'}>
+    <summary>
+      ${pinned
+        ? `${say('已锁定账本：', 'Ledger pinned: ')}${grouped(pinned.slice(0, 16))}…`
+        : say('首次登录时自动锁定账本', 'The first sign-in pins the ledger')}
+    </summary>
+    ${pinned && html`<p><code>${grouped(pinned)}</code></p>`}
     <form class="fields" onSubmit=${submit}>
       <p>
         ${say(
-          '请向本节点运营方以外的成员单位索取账本编号或创世文件。锁定后页面将重新加载。',
-          'Get the ledger ID or the genesis file from a member that does not run this node. Pinning reloads the page.',
+          '请向本节点运营方以外的成员单位索取账本编号或创世文件，用于核对或手动锁定。锁定后页面将重新加载。',
+          'Get the ledger ID or the genesis file from a member that does not run this node. Compare it, or pin it here, which reloads the page.',
         )}
       </p>
       <label>
@@ -77,9 +65,6 @@ export function Pinning(): View {
       </label>
       <p class="buttons">
         <button disabled=${isBusy}>${say('锁定账本', 'Pin the ledger')}</button>
-        ${pinned && html`<button type="button" onClick=${() => replacePin(null)}>
-          ${say('解除锁定', 'Remove the pin')}
-        </button>`}
       </p>
       ${fault}
     </form>

@@ -1,6 +1,7 @@
 // Shows a command in words before it is signed, and sends it.
 import type { Refusal } from '../../../js/src/client.js';
 import type { Outcome } from '../../../js/src/contract.js';
+import { pinned } from '../proof/first_use.js';
 import { requireApplied } from '../proof/outcome.js';
 import { say } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
@@ -29,8 +30,10 @@ export async function sendSigned(envelope: string): Promise<Outcome> {
 }
 
 /** Also requires the receipt that proves that the ledger applied the command. */
-export const sendProven = async (envelope: string): Promise<void> =>
-  requireApplied(envelope, await sendSigned(envelope));
+export async function sendProven(envelope: string): Promise<void> {
+  await pinned(); // nothing is sent whose receipt could not be verified
+  await requireApplied(envelope, await sendSigned(envelope));
+}
 
 interface Signing {
   says: string[];

@@ -2,24 +2,15 @@
 import { type CompactVerdict, isCompact, verifyCompact } from '../../../js/src/compact.js';
 import { toHex } from '../../../js/src/bytes.js';
 import { sha256Hex } from '../../../js/src/hash.js';
+import { policyOfGenesis } from '../../../js/src/proof/pin.js';
 import { leafHash } from '../../../js/src/proof/tree.js';
 import { type Check, type Verdict, verifyFile } from '../../../js/src/proof/verify.js';
 import { recall, remember } from '../memory.js';
 import { askText, nodeAddress } from '../node.js';
 import { setZone } from '../zone.js';
 import { withSignatures } from './signature.js';
-import { type Founding, minCosigners, policyOfVoters } from './signers.js';
 import { hashAt } from './tile.js';
 import { type Genesis, recallLedger, trust } from './trust.js';
-
-/** The policy that follows from a genesis file or a successor's file (docs/formats.md, "Checkpoint"). */
-export function policyOfGenesis(text: string): string {
-  const genesis = JSON.parse(text) as Founding;
-  const voters =
-    genesis.plan?.nodes ??
-    (genesis.nodes as Required<Founding>['nodes']).filter(({ voter }) => voter);
-  return `# tanji policy 1 from size 0\n# ledger ${sha256Hex(text)}\n${policyOfVoters(voters, minCosigners(genesis))}`;
-}
 
 /** Keeps what somebody has chosen to believe: a policy, or a genesis file. Returns false for others. */
 export function pin(text: string): boolean {

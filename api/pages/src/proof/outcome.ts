@@ -9,9 +9,9 @@ import {
   verifyOutcome,
 } from '../../../js/src/proof/verify.js';
 import { say } from '../text.js';
-import { recallPin } from './pin.js';
+import { pinned } from './first_use.js';
 import { withSignatures } from './signature.js';
-import { mustHold, renewTrust, trust } from './trust.js';
+import { mustHold, renewTrust } from './trust.js';
 
 type Verify = (policy: string, isSigned: VerifySignature) => Verdict;
 
@@ -19,7 +19,7 @@ type Verify = (policy: string, isSigned: VerifySignature) => Verdict;
 async function certifiedLeaf(verify: Verify): Promise<Leaf> {
   const under = ({ policy }: { policy: string }): Promise<Verdict> =>
     withSignatures((isSigned) => verify(policy, isSigned));
-  let verdict = await under(recallPin() ?? (await trust()));
+  let verdict = await under(await pinned());
   if (!verdict.ok) verdict = await under(await renewTrust());
   mustHold(verdict);
   return verdict.leaf as Leaf;

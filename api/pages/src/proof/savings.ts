@@ -65,7 +65,7 @@ async function ask<T>(path: string): Promise<T | null> {
   try {
     return await askJson<T>(path);
   } catch (error) {
-    // Earlier releases do not know this path, and a new ledger has no signatures yet.
+    // A new ledger has no signatures yet.
     if (error instanceof Refused && error.problem.status === 404) return null;
     throw error;
   }

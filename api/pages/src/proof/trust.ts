@@ -1,6 +1,8 @@
 // What the browser believes: the ledger's newest checkpoint, signed by enough members, which has to
 // contain everything that this browser has seen before. Nothing is marked as checked without it.
+// Its signers must follow from the pin, or without one from those of the last visit.
 import { sha256Hex } from '../../../js/src/hash.js';
+import { type Pin, followsFrom, originOf } from '../../../js/src/proof/pin.js';
 import {
   type Check,
   type CheckpointVerdict,
@@ -13,7 +15,7 @@ import { recallJson, remember } from '../memory.js';
 import { Refused, askJson, askText, nodeAddress } from '../node.js';
 import { count, say } from '../text.js';
 import { setZone } from '../zone.js';
-import { followPin, membersOf, originOf, recallPin, versionOf } from './pin.js';
+import { keepPin, membersOf, recallPin, versionOf } from './pin.js';
 import { withSignatures } from './signature.js';
 
 /** The file with which a ledger begins. Its SHA-256 is the ledger's id. */
@@ -134,8 +136,11 @@ function failAsOther(before: string, now: string): never {
   );
 }
 
-/** Begins as on the first visit. Keys in this browser stay. */
+const demoOrigin = 'tanji.example/demo';
+
+/** Begins as on the first visit. Keys stay, and so does their pin, unless it is that of a throw-away demo. */
 export function forgetLedger(): void {
+  if (originOf(recallPin()?.policy ?? '') === demoOrigin) keepPin(null);
   remember(memoryName(), null);
   location.reload();
 }
@@ -221,25 +226,50 @@ async function establish(before = recallLedger()): Promise<Trust> {
   return accept({ ...found, checkpoint, before });
 }
 
-async function checkPin({ ledger, policy }: Trust): Promise<void> {
-  const pin = recallPin();
-  if (!pin || (pin.ledger === ledger && (await followPin(pin, policy)))) return;
+const follows = async (pin: Pin, { ledger, policy }: Trust): Promise<boolean> =>
+  pin.ledger === ledger && followsFrom(pin, policy, askText, withSignatures);
+
+export const failAsUnendorsed = (): never =>
   fail(
     'pin',
-    pin.ledger === ledger
-      ? say(
-          '节点提供的签名密钥无法由锁定的账本证实。如成员单位确已更换节点，请改为锁定 tanji trust update 保存的策略文件。',
-          'The keys that this node names do not follow from the pinned ledger. If the members have replaced their nodes, pin the policy file that tanji trust update saves.',
-        )
-      : say(
-          '本节点的账本不是锁定的账本。如成员单位已启用后继账本，请在收银台或核查台重新锁定。',
-          'This node has another ledger than the pinned one. If the members have founded a successor, pin it at the till or the verifier console.',
-        ),
+    say(
+      '节点提供的签名密钥无法由账本证实。如成员单位确已更换节点，请在收银台或核查台锁定 tanji trust update 保存的策略文件。',
+      'The keys that this node names do not follow from the ledger. If the members have replaced their nodes, pin the policy file that tanji trust update saves, at the till or the verifier console.',
+    ),
+  );
+
+async function advancePin(pin: Pin, made: Trust): Promise<void> {
+  if (pin.ledger !== made.ledger)
+    fail(
+      'pin',
+      say(
+        '本节点的账本不是锁定的账本。如成员单位已启用后继账本，请在收银台或核查台重新锁定。',
+        'This node has another ledger than the pinned one. If the members have founded a successor, pin it at the till or the verifier console.',
+      ),
+    );
+  if (!(await follows(pin, made))) failAsUnendorsed();
+  keepPin({ ...pin, policy: made.policy });
+}
+
+/** A reader has no files to pin, and so decides with a button. */
+async function checkAgainstLastVisit(before: Memory, made: Trust): Promise<void> {
+  const { policy, proven, ledger: first } = before;
+  if (policy === made.policy || (await follows({ ledger: proven?.ledger ?? first, policy }, made)))
+    return;
+  const id = `${made.ledger.slice(0, 16)}…`;
+  fail(
+    'signers',
+    say(
+      `本节点的账本编号是 ${id}，但它现在的签名方未经您上次看到的签名方认可。`,
+      `This node has the ledger ${id} Those who signed at your last visit have not endorsed its present signers.`,
+    ),
   );
 }
 
 async function accept(made: Trust): Promise<Trust> {
-  await checkPin(made);
+  const pin = recallPin();
+  if (pin) await advancePin(pin, made);
+  else if (made.before) await checkAgainstLastVisit(made.before, made);
   setZone(made.genesis.utc_offset_minutes);
   keep(made);
   return made;

@@ -1,9 +1,9 @@
 // The custodian closes a keyless account, or erases a keyless or closed one, on its holder's instruction. A command
 // key cannot read the account, so the office puts its credits into the link.
-import type { Ledger } from '../../../js/src/contract.js';
 import { fresh } from '../command.js';
+import { useVoteFirst } from '../parts/vote_first.js';
 import { count, say } from '../text.js';
-import { type View, html, useJson, useState } from '../view.js';
+import { type View, html, useState } from '../view.js';
 import { AccountCommand } from './account_command.js';
 import type { Unsigned } from './signing.js';
 
@@ -31,13 +31,14 @@ export const Erasure = ({ account }: { account: string }): View => html`<${Accou
 
 /** Each of `credits` is like `560:CLASS`. */
 export function Closure({ account, credits }: { account: string; credits: string[] }): View {
-  const erases = (useJson<Ledger>('v1/ledger').value?.rules ?? 3) >= 3;
+  const voteFirst = useVoteFirst();
   const [held] = useState(() =>
     credits.flatMap((each) => {
       const [, amount, name] = /^(\d+):([\w.:@-]+)$/.exec(each) ?? [];
       return amount ? [{ class: name, amount, commitment: fresh() + fresh() }] : [];
     }),
   );
+  if (voteFirst) return voteFirst;
   const anonymous = { purpose: 'voluntary', beneficiary: null, statement: '', inventory: null };
   const commands = (instruction: string): Unsigned[] => [
     ...held.map((credit) => ({
@@ -45,7 +46,7 @@ export function Closure({ account, credits }: { account: string; credits: string
       v: 1,
       body: { account, ...credit, ...anonymous, instruction },
     })),
-    ...(erases ? [erasureOf(account, instruction)] : []),
+    erasureOf(account, instruction),
     { type: 'account.close', v: 1, body: { account, forfeit: true, instruction } },
   ];
   const words = [
@@ -53,7 +54,7 @@ export function Closure({ account, credits }: { account: string; credits: string
       (credit) =>
         `retire --amount ${credit.amount}g --purpose voluntary --class ${credit.class} --account ${account} --commitment ${credit.commitment}`,
     ),
-    ...(erases ? [`account erase ${account}`] : []),
+    `account erase ${account}`,
     `account close ${account} --forfeit`,
   ];
   const grams = count(held.reduce((sum, { amount }) => sum + Number(amount), 0));
@@ -70,7 +71,7 @@ export function Closure({ account, credits }: { account: string; credits: string
         `${grams} 克减排量将匿名注销，全部积分作废。`,
         `${grams} g of credits are retired without a name, and all points are forfeited. `,
       )}
-      ${erases && say('行为数据将删除。', 'Its activity data is erased. ')}
+      ${say('行为数据将删除。', 'Its activity data is erased. ')}
       ${say(
         '账号立即注销，无法恢复，须凭本人的申请办理。如中途失败，请从运营后台重新打开本页。',
         "The account closes at once and for good, so this needs the holder's request. If a step fails, open this page from the office again.",

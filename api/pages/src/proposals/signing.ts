@@ -5,7 +5,7 @@ import { type Command, compose, envelopeOf, fresh } from '../command.js';
 import { Refused, askJson, nodeAddress } from '../node.js';
 import { client, detailOf } from '../parts/client.js';
 import { type Key, keyOf, readKeyFile } from '../parts/key.js';
-import { sendSigned } from '../parts/signing.js';
+import { sendProven } from '../parts/signing.js';
 import { useWork } from '../parts/work.js';
 import { say } from '../text.js';
 import { type View, html, useRef, useState } from '../view.js';
@@ -136,7 +136,7 @@ export function Signer({ setting, label, offer, done }: SignerProps): View {
         commands.map((each) => ({ id: each.id, envelope: envelopeOf(each, key) })),
       );
       for (const { id, envelope } of signed) {
-        if (!sent.has(id)) await sendSigned(envelope);
+        if (!sent.has(id)) await sendProven(envelope);
         sent.add(id);
       }
     } finally {

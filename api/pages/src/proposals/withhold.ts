@@ -38,8 +38,8 @@ function Obedience({ indexes }: { indexes: number[] }): View {
   const answer = useAnswer(`${indexes}`, () => Promise.all(indexes.map(read)));
   if (!answer.value) return troubleOf(answer) ?? Waiting();
   const advice = say(
-    '每个节点都须设置 api.withhold = true 并重启，才会执行决定。',
-    'Each node obeys orders only with api.withhold = true, which needs a restart.',
+    '请节点的运营方确认该节点已同步到最新区块，并已升级到当前版本。',
+    'Ask its operator to check that it has caught up, and runs the current release.',
   );
   if (answer.value.some(({ data }) => !data[0]?.withheld_by))
     return alarm(

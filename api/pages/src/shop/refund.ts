@@ -34,12 +34,10 @@ function send({ till, redemption, sent }: Refunding, bought: Redemption, form: F
     return;
   }
   const points = String(form.get('points'));
-  const stock = form.get('stock') ? ('return' as const) : ('write_off' as const);
   const { title } = bought;
   const quantity = Math.max(1, unitsPaidBy(bought, points));
   const about = { act: 'refund' as const, title, quantity, points, redemption };
-  const returned = till.refundsUnits ? { units: Number(form.get('units')) } : { stock };
-  const body = { redemption, points, ...returned, reason: '' };
+  const body = { redemption, points, units: Number(form.get('units')), reason: '' };
   sent(till.send(`/v1/redemptions/${redemption}/refund`, 'redemption.refund', body, about));
 }
 
@@ -93,37 +91,6 @@ function Units({
   </label>`;
 }
 
-/** Before rules 4, the ledger returns stock only with the refund that completes a purchase, and then all of its units. */
-function Stock({ bought, isPartial }: { bought: Redemption; isPartial: boolean }): View {
-  const { quantity, refunded, voucher } = bought;
-  if (isPartial) {
-    return html`<p data-warning="stock">
-      ${say(
-        `部分退款不改变库存。退完全部积分时，才决定这笔订单的 ${quantity} 份是否全部退回库存。`,
-        `A partial refund does not change the stock. The last refund decides for the whole purchase, with its quantity of ${quantity}.`,
-      )}
-    </p>`;
-  }
-  const isRest = refunded !== '0' && quantity > 1;
-  return html`
-    <label class="check">
-      <input name="stock" type="checkbox" defaultChecked=${!isRest && !voucher?.used_at} />
-      ${quantity > 1
-        ? say(
-            `${quantity} 份商品都已退回，可以再次售出`,
-            `All ${quantity} units are back and can be sold again`,
-          )
-        : say('商品已退回，可以再次售出', 'The goods are back and can be sold again')}
-    </label>
-    ${isRest && html`<p data-warning="stock">
-      ${say(
-        '这是最后一次退款，此选项也包括之前退过款的商品。只退回一部分时请不要勾选，由店主另行补充库存。',
-        'This is the last refund, so the box also covers the units of earlier refunds. If only some are back, leave it empty and let the owner add them to the stock.',
-      )}
-    </p>`}
-  `;
-}
-
 function Form({
   bought,
   hasStock,
@@ -132,7 +99,6 @@ function Form({
   const { till, close } = refunding;
   const left = BigInt(bought.confirmed) - BigInt(bought.refunded);
   const [points, setPoints] = useState(`${left}`);
-  const isPartial = /^\d+$/.test(points) && BigInt(points) < left;
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     send(refunding, bought, new FormData(event.currentTarget as HTMLFormElement));
@@ -160,11 +126,7 @@ function Form({
         onInput=${(event: Event) => setPoints((event.currentTarget as HTMLInputElement).value)}
       />
     </label>
-    ${till.refundsUnits
-      ? html`<${Units} bought=${bought} points=${points} hasStock=${hasStock} />`
-      : hasStock
-        ? html`<${Stock} bought=${bought} isPartial=${isPartial} />`
-        : html`<input name="stock" type="hidden" value="on" />`}
+    <${Units} bought=${bought} points=${points} hasStock=${hasStock} />
     <button class="key primary">${say('退款', 'Refund')}</button>
     <button type="button" class="key" onClick=${close}>${say('取消', 'Cancel')}</button>
   </form>`;

@@ -10,10 +10,12 @@ import type {
   Receipt,
 } from '../../../js/src/contract.js';
 import type { Leaf } from '../../../js/src/proof/verify.js';
+import { voteFirst } from '../../../js/src/rules.js';
 import { compose, envelopeOf } from '../command.js';
 import { Refused, readUpTo } from '../node.js';
 import { client, read } from '../parts/client.js';
 import { type Key, keyOf } from '../parts/key.js';
+import { pinned } from '../proof/first_use.js';
 import { proveReceipt } from '../proof/outcome.js';
 import { type Bilingual, clock, say } from '../text.js';
 import { forgetSecret, keepSecret, keptSecret } from './key.js';
@@ -34,8 +36,8 @@ export interface Till {
   managesTills: boolean;
   /** Sees what all tills have sold. */
   seesAll: boolean;
-  /** Whether a refund names the units that return to the stock. */
-  refundsUnits: boolean;
+  /** Why the ledger's rules allow no sales. */
+  voteFirst: Bilingual | null;
   ledger: string;
   /** Signs what the owner has read. */
   signer: Key;
@@ -126,10 +128,7 @@ export function numberOf(key: string, { keys }: Pick<Member, 'keys'>): number | 
 
 async function openTill(secret: Uint8Array): Promise<Till> {
   const key = keyOf(secret);
-  const { ledger, rules } = await read<Ledger>('/v1/ledger');
-  if (rules < 2) {
-    refuse(say('此账本还不支持取货码。', 'This ledger does not support pickup codes yet.'));
-  }
+  const [{ ledger }, { rules }] = await Promise.all([pinned(), read<Ledger>('/v1/ledger')]);
   const { owner: shop, purposes, refund_limit } = await ownerOf(key);
   const mayManage = purposes.includes('command');
   const maySell = mayManage || purposes.includes('till');
@@ -146,7 +145,7 @@ async function openTill(secret: Uint8Array): Promise<Till> {
     ...{ maySell, mayManage, seesAll, ledger, signer: key },
     managesTills:
       mayManage && (rules > 2 || member.acquirer !== null || purposes.includes('governor')),
-    refundsUnits: rules >= 4,
+    voteFirst: voteFirst(rules),
     refundLimit: mayManage ? null : (refund_limit ?? '0'),
     read: reader(key, ledger, shop),
     entryOf: (command) => read<Receipt>(`/v1/commands/${command}/receipt`).then(proveReceipt),

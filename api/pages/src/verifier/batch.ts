@@ -5,7 +5,6 @@ import type { Problem } from '../node.js';
 import { daysOf } from '../parts/batch_words.js';
 import { linkTo, useMembers } from '../parts/names.js';
 import { FailedCheck, Mark, Problems, Waiting } from '../parts/marks.js';
-import { PinWarning } from '../parts/pinning.js';
 import { Objections } from '../parts/related_declarations.js';
 import { to } from '../route.js';
 import { count, decimal, say, sum, titleOf } from '../text.js';
@@ -110,7 +109,6 @@ const ChecksOf = ({ review }: { review: Review }): View => html`<section>
       return html`<li data-fact data-mark=${is}><${Mark} is=${is} /> <span>${text}</span></li>`;
     })}
   </ul>
-  <${PinWarning} />
 </section>`;
 
 /** The drawn records, and others: those that differ, and those that the verifier asked for. */
@@ -320,9 +318,7 @@ function Desk({ verifier, review, signed }: Desk): View {
       <a href=${to('batches', batch.id)}>${say('公开页面', 'public page')}</a>
     </p>
     ${isOpen && review.whyNot && html`<p class="alarm" role="status">${hindrance(review)}</p>`}
-    ${isOpen && !review.whyNot && !handed && review.draw?.proof === null && html`<${NoDrawKey}
-      ...${review}
-    />`}
+    ${isOpen && !review.whyNot && !handed && review.draw?.proof === null && html`<${NoDrawKey} />`}
     <${Objections} batch=${batch} />
     ${!isOpen && verdict}
     <${Revoke} verifier=${verifier} review=${review} signed=${signed} />

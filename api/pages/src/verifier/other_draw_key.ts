@@ -6,20 +6,15 @@ import { type View, html, useEffect, useState } from '../view.js';
 import type { Verifier } from './session.js';
 
 /** On the page of a batch that this verifier cannot accept, because it has no draw key from before. */
-export const NoDrawKey = ({ hasMethod }: { hasMethod: boolean }): View => html`<p
-  class="alarm"
-  role="status"
-  data-no-draw
->
+export const NoDrawKey = (): View => html`<p class="alarm" role="status" data-no-draw>
   ${say(
     '贵机构没有本批次报送之前登记的抽样密钥，因此只能否决。否决后，报送方可以马上重新报送。不想否决，就请另一家核查机构来核查。如果还没有登记新的抽样密钥，请先运行 tanji key draw。',
     'Your organisation has no sampling key from before this batch, so you can only reject it. Then the provider can send its records again at once. If you do not want that, another verifier can check it. Run tanji key draw first if you have no new sampling key yet.',
   )}
-  ${hasMethod &&
-    say(
-      '例外：逐条核查全部记录后，无需抽样也可以接受。',
-      ' The exception: if you check every record, you can accept it without a sample.',
-    )}
+  ${say(
+    '例外：逐条核查全部记录后，无需抽样也可以接受。',
+    ' The exception: if you check every record, you can accept it without a sample.',
+  )}
 </p>`;
 
 interface OtherDrawKey {

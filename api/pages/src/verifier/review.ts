@@ -4,7 +4,6 @@ import { toHex } from '../../../js/src/bytes.js';
 import type {
   Activity,
   ActivitySubmit,
-  Ledger,
   Record,
   RecordEntry,
   Sample,
@@ -13,7 +12,6 @@ import { leafHash } from '../../../js/src/proof/tree.js';
 import type { FactorRow, FactorSet, Methodology } from '../formula.js';
 import { Refused } from '../node.js';
 import type { AnyVerdict } from '../parts/batch_looked.js';
-import { read } from '../parts/client.js';
 import { readDocument } from '../parts/documents.js';
 import {
   type Computed,
@@ -56,8 +54,6 @@ export interface Review extends Waiting {
   sample: Sample;
   /** Null for batches of rules 1 and 2, where the log draws. */
   draw: Draw | null;
-  /** From rules 4 on, the verdict names its method instead of the checked records. */
-  hasMethod: boolean;
   /** So many people of the verifier have to sign the verdict. */
   people: number;
   records: Reviewed[];
@@ -258,7 +254,5 @@ export async function readReview(verifier: Verifier, id: string): Promise<Review
     earlier: sample.earlier ?? [],
   };
   const people = await peopleFor(batch.scheme);
-  const { rules } = await read<Ledger>('/v1/ledger');
-  const hasMethod = draw !== null && rules >= 4;
-  return { ...waiting, ...documents, header, submission, sample, draw, hasMethod, people, records };
+  return { ...waiting, ...documents, header, submission, sample, draw, people, records };
 }

@@ -3,7 +3,6 @@ import { fromHex, hasLength, toHex } from '../../../js/src/bytes.js';
 import type {
   BodyOf,
   Commands,
-  Ledger,
   Member,
   MemberKey,
   Outcome,
@@ -14,6 +13,7 @@ import { recallJson, remember } from '../memory.js';
 import { Refused } from '../node.js';
 import { client, read } from '../parts/client.js';
 import { type Key, keyOf, readKeyFile } from '../parts/key.js';
+import { pinned } from '../proof/first_use.js';
 import { requireApplied } from '../proof/outcome.js';
 import { type Bilingual, say } from '../text.js';
 import { type Access, type Office, accessAtNode } from './access.js';
@@ -159,7 +159,7 @@ async function open({ secret, token }: Credentials, office?: Office): Promise<Ve
   if (office && office.member !== member)
     refuse(say(`这个密钥不属于 ${office.member}。`, `This is not a key of ${office.member}.`));
   const access = office?.access ?? (await accessByToken(member, token));
-  const { ledger } = await read<Ledger>('/v1/ledger');
+  const { ledger } = await pinned();
   let drawing = secret;
   const post = <T extends Act>(envelope: string, query: string): Promise<OutcomeOf<T>> =>
     client.call(

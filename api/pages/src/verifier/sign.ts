@@ -6,6 +6,7 @@ import type { Command } from '../command.js';
 import { type AnyVerdict, methodText } from '../parts/batch_looked.js';
 import { client } from '../parts/client.js';
 import { digestOf } from '../parts/files.js';
+import { useVoteFirst } from '../parts/vote_first.js';
 import { useWork } from '../parts/work.js';
 import { count, day, say } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
@@ -48,7 +49,7 @@ const sampledIn = ({ work, looked }: Signing): number =>
 
 /** Whether the verdict can have the method `all`: each record that counts has a finding. */
 const isAllChecked = ({ review, notes }: Work): boolean =>
-  review.hasMethod &&
+  review.draw !== null &&
   weightsOf(review.records).every((weight, record) => !weight || findingOf(notes, record).is);
 
 /** What the errors of the sample say about the batch. Batches of rules 1 and 2 have no plan. */
@@ -272,26 +273,13 @@ function bodyOf(signing: Signing, form: FormData, report: string): AnyVerdict {
       report,
     };
   }
-  if (review.draw && review.hasMethod) {
+  if (review.draw) {
     // Beside the proof, the wrong records of a rejected sample would reveal the batch's total.
     const except = isRejected ? [] : rangesOf(excepted);
     return {
       ...begin,
       except,
       method: 'sample',
-      draw: review.draw.proof,
-      level,
-      statement: text,
-      report,
-    };
-  }
-  if (review.draw) {
-    const looked = [...excepted, ...recordsWith(notes, 'fine')].sort((a, b) => a - b);
-    const [except, all] = [rangesIn(excepted, signing), rangesIn(looked, signing)];
-    return {
-      ...begin,
-      except,
-      looked: all,
       draw: review.draw.proof,
       level,
       statement: text,
@@ -324,9 +312,11 @@ export function Sign(signing: Signing): View {
   const [report, setReport] = useState<Report | null>(null);
   const [tried, setTried] = useState<Tried | null>(null);
   const { isBusy, run, fault } = useWork();
+  const voteFirst = useVoteFirst();
   const excepted = recordsWith(work.notes, 'except');
   // Another finding makes another verdict.
   useEffect(() => setTried(null), [work.notes.findings]);
+  if (voteFirst) return voteFirst;
   const left = missing(signing, isRejected, report);
   const look = (event: SubmitEvent): void => {
     event.preventDefault();

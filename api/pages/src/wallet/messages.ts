@@ -17,7 +17,6 @@ const icons: { [kind in Message['kind']]: IconName } = {
   ...{ answer: 'chat', staff: 'lock', read: 'eye' },
 };
 
-/** A gateway before 0.7.0 leaves the check-in out of the profile, so only this screen can offer it. */
 function TodaysCheckIn(shown: Shown): View {
   const { value } = useAnswer('check-in', serviceOf(shown).todaysCheckIn, shown.version);
   return value && html`<div class="w-daily"><${CheckInRow} ...${shown} checkIn=${value} /></div>`;

@@ -1,6 +1,6 @@
 // The cost of points: a month's total, its chart by day, and who pays. The list of campaigns is below them.
 import { dayText, rateText } from '../../../../js/src/app/points.js';
-import type { Money, MoneyProgramme, MoneySponsor } from '../../../../js/src/contract.js';
+import type { Money, MoneyProgramme } from '../../../../js/src/contract.js';
 import type { Refused } from '../../node.js';
 import {
   type Book,
@@ -61,25 +61,6 @@ interface BudgetMonth {
   costs: Costs & { rides: Rides[] };
   month: string;
   countedAt: number;
-}
-
-/** A node of release 0.5.0 or earlier has only months at the present price, and no reimbursements. */
-function withBookedMonths(programme: MoneyProgramme): MoneyProgramme {
-  if (Object.keys(programme).includes('final_month')) return programme;
-  const unknown = { opening: null, refunded: null, revaluation: null, shortfall: null };
-  const booked = <T extends Pick<MoneySponsor, 'total' | 'months'>>(book: T): T & Book => ({
-    ...book,
-    booked: {
-      total: { ...book.total, ...unknown },
-      months: book.months.map(({ month, ...figures }) => ({
-        month,
-        micro_per_point: programme.micro_per_point,
-        figures: { ...figures, ...unknown },
-      })),
-    },
-  });
-  const [all, sponsors] = [programme.all && booked(programme.all), programme.sponsors.map(booked)];
-  return { ...programme, all, sponsors, final_month: '', reimbursements: [] };
 }
 
 const monthsOf = ({ all, sponsors }: MoneyProgramme): Book['booked']['months'] =>
@@ -401,7 +382,7 @@ function budgetMonthOf(
   slug: string,
   chosen: string,
 ): BudgetMonth | null {
-  const programmes = answer?.money.programmes.map(withBookedMonths) ?? [];
+  const programmes = answer?.money.programmes ?? [];
   const programme = programmes.find((each) => each.programme === slug) ?? programmes[0];
   const costs = answer?.costs.find((each) => each.programme === programme?.programme);
   if (!answer || !programme || !costs) return null;
@@ -431,10 +412,7 @@ export function Budget(context: OfficeContext): View {
     const save = (): Promise<void> =>
       saveXlsx(
         say('积分成本（不得公开发布）', 'Cost of points (not for publication)'),
-        moneySheets(
-          { ...all, programmes: all.programmes.map(withBookedMonths) },
-          context.memberName(context.about.member),
-        ),
+        moneySheets(all, context.memberName(context.about.member)),
       );
     return html`<div class="row">
       ${programmes.length > 1 &&

@@ -284,9 +284,9 @@ const fileAlarms = (): Record<string, Advice> => {
       'The others were taken. Read the reasons, then add an alias or deliver corrected rows.',
     ),
     rows_stale: advice(
-      say('文件恢复了已更正的数值', 'A file undid corrections'),
-      '如果是旧的导出文件，请撤回。',
-      'If it is an old export, withdraw it.',
+      say('文件中有已被更正的旧数值', 'A file has values that were since corrected'),
+      '这些行未采用。如果是旧的导出文件，请撤回。',
+      'Those rows did not count. If it is an old export, withdraw it.',
     ),
     rides_impossible: advice(
       say('有行程过快或相互重叠', 'Rides are too fast, or overlap'),

@@ -155,10 +155,7 @@ function eventOf(
     ],
     no_office: [
       failed,
-      say(
-        '对方的网关是旧版本，或未启用运营后台。',
-        'Their gateway is an older version, or has no back office. ',
-      ) + telephone,
+      say('对方的网关未启用运营后台。', 'Their gateway has no back office. ') + telephone,
     ],
     no_answer: [
       failed,

@@ -180,8 +180,8 @@ const stepsAfter: Record<string, Words[string][]> = {
       "An existing provider hands it this year's event key (event-YEAR.hex).",
     ],
     [
-      '它安装网关：tanji-gateway init --defaults 0.7 --member NAME、tanji key add，再运行 tanji-gateway check。',
-      'It installs its gateway: tanji-gateway init --defaults 0.7 --member NAME, tanji key add, then tanji-gateway check.',
+      '它安装网关：tanji-gateway init --member NAME、tanji key add，再运行 tanji-gateway check。',
+      'It installs its gateway: tanji-gateway init --member NAME, tanji key add, then tanji-gateway check.',
     ],
     [
       '钱包运营方在网关设置的 peers 和 providers 中加上它，它在 peers 中加上钱包。否则用户无法绑卡。',
@@ -194,8 +194,8 @@ const stepsAfter: Record<string, Words[string][]> = {
   ],
   verifier: [
     [
-      '核查方安装网关和运营后台：tanji-gateway init --defaults 0.7 --member NAME --part verdicts --part office、tanji key add，再运行 tanji-gateway check。',
-      'The verifier installs its gateway and back office: tanji-gateway init --defaults 0.7 --member NAME --part verdicts --part office, tanji key add, then tanji-gateway check.',
+      '核查方安装网关和运营后台：tanji-gateway init --member NAME --part verdicts --part office、tanji key add，再运行 tanji-gateway check。',
+      'The verifier installs its gateway and back office: tanji-gateway init --member NAME --part verdicts --part office, tanji key add, then tanji-gateway check.',
     ],
     [
       '它登记网关的抽样密钥：tanji key draw --draw-key sampling.key。该密钥只适用于此后报送的批次。',
@@ -208,8 +208,8 @@ const stepsAfter: Record<string, Words[string][]> = {
   ],
   operator: [
     [
-      '钱包运营方安装网关：tanji-gateway init --defaults 0.7 --member NAME。',
-      'The wallet operator installs its gateway: tanji-gateway init --defaults 0.7 --member NAME.',
+      '钱包运营方安装网关：tanji-gateway init --member NAME。',
+      'The wallet operator installs its gateway: tanji-gateway init --member NAME.',
     ],
   ],
 };

@@ -87,7 +87,7 @@ export function Days(props: {
     const name = `${context.memberName(link.provider)} ${endingIn(link)}${say('：', ': ')}`;
     if (!days) return html`<p class="waiting soft">${name}${say('正在查询…', 'asking…')}</p>`;
     const hasFailed = days instanceof Error;
-    if (!hasFailed && (days.rides ? days.rides.days : days.last_day)) return null;
+    if (!hasFailed && (days.rides ?? days.last_day)) return null;
     const why = hasFailed ? reasonOf(days) : explainDay(days, days.today, languageNow())[0]?.text;
     return html`<p class="note">
       ${name}

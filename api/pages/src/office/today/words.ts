@@ -80,7 +80,6 @@ const states: Words = {
   invalid: ['应答无法识别', 'Its answer is not valid'],
   refuses: ['对方未登记我方网关', 'Does not know our gateway'],
   not_shared: ['未向我方共享', 'Does not share with us'],
-  older: ['旧版本', 'Older version'],
   missing: ['我方未登记其网关', 'Not connected'],
 };
 export const stateText = (state: string): string => wordFor(states, state) ?? state;

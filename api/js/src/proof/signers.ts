@@ -1,10 +1,10 @@
 // The rule that decides whose signatures count: only a quorum of the newest known voters can name new ones.
 // ledger/verify/audit/signers.h has the same rule, and both are tested with tests/vectors/signers.json.
-import { fromBase64, toBase64, toHex, utf8 } from '../../../js/src/bytes.js';
-import { type VerifySignature, readNote, readText } from '../../../js/src/proof/checkpoint.js';
-import { type Policy, isMet, readPolicies } from '../../../js/src/proof/policy.js';
-import { splitProof } from '../../../js/src/proof/receipt.js';
-import { leafHash, rootOf } from '../../../js/src/proof/tree.js';
+import { fromBase64, toBase64, toHex, utf8 } from '../bytes.js';
+import { type VerifySignature, readNote, readText } from './checkpoint.js';
+import { type Policy, isMet, readPolicies } from './policy.js';
+import { splitProof } from './receipt.js';
+import { leafHash, rootOf } from './tree.js';
 
 export interface Voter {
   member: string;

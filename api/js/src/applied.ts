@@ -1,0 +1,102 @@
+// What the ledger did with a command, from its certified receipt and never from the reply around it. The ledger's ID
+// determines the founding voters, and their hand-over certificates all later ones (proof/pin.ts).
+import { toHex } from './bytes.js';
+import { connect } from './client.js';
+import type { Outcome, Problem } from './contract.js';
+import { sha256Hex } from './hash.js';
+import { verifySignature } from './keys.js';
+import { type AskText, followsFrom, pinOfFile, pinOfGenesis } from './proof/pin.js';
+import { type VerifySignature, verifyOutcome } from './proof/verify.js';
+import { refuse } from './refusal.js';
+import type { Request } from './transport.js';
+import type { Surroundings } from './types.js';
+
+export interface PinOptions extends Pick<Surroundings, 'nodes' | 'request' | 'verifySignature'> {
+  /** The id of the ledger, from somebody whom you trust and not from the node. */
+  ledger: string;
+  /** The file that `tanji trust update` saves. Only needed if voters have changed without a hand-over certificate. */
+  policy?: string;
+}
+
+const otherLedger = {
+  code: 'wrong_ledger',
+  detail: 'The node or the policy belongs to another ledger',
+  detail_zh: '节点或策略文件属于另一个账本',
+} as const;
+const otherVoters = {
+  code: 'wrong_ledger',
+  detail:
+    'The voters that the node names do not follow from the ledger. If the members have replaced their nodes, pass the file that tanji trust update saves as policy',
+  detail_zh:
+    '节点提供的投票节点无法由账本证实。如成员单位确已更换节点，请将 tanji trust update 保存的文件作为 policy 传入',
+} as const;
+const unproven = {
+  code: 'outcome_unknown',
+  detail: 'The node gave no valid receipt. Send the same command again',
+  detail_zh: '节点未提供有效回执，请重新发送同一条指令',
+  retryable: true,
+} as const;
+
+const signaturesKept = 1000;
+
+/** Receipts share their checkpoint, whose signatures cost far more than their Merkle paths. */
+function memoised(verify: VerifySignature): VerifySignature {
+  const known = new Map<string, boolean>();
+  return (...parts) => {
+    const key = parts.map(toHex).join();
+    if (known.size >= signaturesKept) known.clear();
+    if (!known.has(key)) known.set(key, verify(...parts));
+    return known.get(key) === true;
+  };
+}
+
+/** A client parses every answer, so this one gets each body as a JSON string. */
+function textClient({ nodes, request }: PinOptions, patienceMs: number): AskText {
+  const quoting: Request = async (...asked) => {
+    const answer = await request(...asked);
+    return answer.status < 400 ? { ...answer, body: JSON.stringify(answer.body) } : answer;
+  };
+  const client = connect(nodes, quoting, patienceMs);
+  return (path) => client.call(`/${path}`);
+}
+
+/** Resolves only if the outcome's receipt proves that the ledger applied this envelope's command. */
+type RequireApplied = (envelope: string, outcome: Outcome) => Promise<void>;
+
+/** Refuses a node with another ledger, or with voters that do not follow from it. */
+export async function pinLedger(options: PinOptions, patienceMs: number): Promise<RequireApplied> {
+  const ask = textClient(options, patienceMs);
+  const isSigned = memoised(options.verifySignature || verifySignature);
+  const genesis = await ask('v1/genesis');
+  if (sha256Hex(genesis) !== options.ledger) throw refuse(otherLedger);
+  const pin = options.policy ? pinOfFile(options.policy) : pinOfGenesis(genesis);
+  if (pin?.ledger !== options.ledger) throw refuse(otherLedger);
+
+  const advance = async (): Promise<void> => {
+    const policy = await ask('log/policy');
+    if (!(await followsFrom(pin, policy, ask, (check) => check(isSigned))))
+      throw refuse(otherVoters);
+    pin.policy = policy;
+  };
+  await advance();
+
+  /** The commands of a group share one attempt. */
+  let advancing: Promise<unknown> | null = null;
+
+  return async (envelope, { receipt }) => {
+    const verify = () =>
+      verifyOutcome(envelope, JSON.stringify(receipt || {}), pin.policy, isSigned);
+    let verdict = verify();
+    if (!verdict.ok) {
+      // The members may have changed their nodes.
+      await (advancing ||= advance()
+        .catch(() => null)
+        .then(() => (advancing = null)));
+      verdict = verify();
+    }
+    if (!verdict.ok) throw refuse(unproven, true);
+    if (verdict.leaf?.outcome === 'applied') return;
+    const code = verdict.leaf?.code as Problem['code'];
+    throw refuse({ code, detail: 'The ledger refused this', detail_zh: '账本已拒绝该操作' });
+  };
+}
