@@ -84,6 +84,12 @@ TEST_F(TypedCommandTest, SendsTheVersionThatTheLedgerKnows) {
     rules = 3;
     EXPECT_EQ(run(verdict), 2);
     EXPECT_THAT(err.str(), HasSubstr("activity.attest has no field sampled"));
+    rules = newest_rules;
+    EXPECT_EQ(
+        run({"send", "redemption.refund", "redemption=" + std::string(redemption), "stock=return"}),
+        2
+    );
+    EXPECT_THAT(err.str(), HasSubstr("redemption.refund has no field stock"));
 }
 
 TEST_F(TypedCommandTest, NamesWhatIsMissingUnknownOrGivenTwice) {

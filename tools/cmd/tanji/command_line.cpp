@@ -59,7 +59,6 @@ const std::vector<HelpSection>& help_sections() {
           "withhold"}},
         {"Keys and raw commands", {"key", "send", "cosign", "submit", "resume"}},
         {"Tools", {"bench", "completion", "man", "version"}},
-        {"Older names", {"keys"}},
     };
     return sections;
 }
@@ -157,7 +156,7 @@ CommandLine::CommandLine(CliContext& tool)
     app_->formatter(std::make_shared<GroupedHelpFormatter>());
     Group all(*app_, state_);
     all.examples(
-        "tanji found plan --defaults 0.7                   begin to found a consortium",
+        "tanji found plan                                  begin to found a consortium",
         "tanji doctor                                      check its nodes and gateways",
         "tanji import trips.csv                            preview what a file would earn",
         "tanji import trips.csv --via URL --api-key-file api-key    report it to a gateway",

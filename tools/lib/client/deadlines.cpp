@@ -2,7 +2,6 @@
 
 #include "api/client/certificate.h"
 #include "ledger/base/json_fields.h"
-#include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "tools/lib/base/format.h"
@@ -125,9 +124,7 @@ public:
         add_offers();
         add_debts();
         add_batches();
-        if (have_service_keys(number_of(about, "rules"))) {  // older nodes lack these lists
-            add_filings();
-        }
+        add_filings();
         return found_;
     }
 

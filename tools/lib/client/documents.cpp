@@ -193,16 +193,9 @@ std::string event_key_in(const SecretFile& file, const std::vector<ledger::YearK
     return found != file.readings.end() ? *found : file.likeliest();
 }
 
-std::vector<ledger::YearKey> event_keys_of(Remote& remote, const ledger::Genesis& genesis) {
+std::vector<ledger::YearKey> event_keys_of(Remote& remote, const ledger::Genesis& /*genesis*/) {
     std::vector<ledger::YearKey> stated;
-    auto listed = remote.try_list("/v1/event-keys");
-    if (!listed && listed.error().cause == Cause::not_found) {
-        for (const ledger::EventKey& key : genesis.event_keys) {
-            stated.push_back({.year = key.year, .from = 0, .digest = key.digest});
-        }
-        return stated;
-    }
-    for (const JsonValue& key : unwrap(std::move(listed))) {
+    for (const JsonValue& key : remote.get_list("/v1/event-keys")) {
         stated.push_back(
             {.year = number_of(key, "year"),
              .from = static_cast<TimeS>(number_of(key, "from")),

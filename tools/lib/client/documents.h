@@ -51,7 +51,7 @@ std::string rank_of_provider(
     const std::string& methodology
 );
 
-// All event keys of the ledger. Nodes of release 0.1.0 only know those of the genesis file.
+// All event keys of the ledger.
 std::vector<ledger::YearKey> event_keys_of(Remote& remote, const ledger::Genesis& genesis);
 // The reading of an event key whose digest the ledger has, or else the likeliest.
 std::string event_key_in(const SecretFile& file, const std::vector<ledger::YearKey>& stated);

@@ -122,19 +122,17 @@ void print_rules_3_limits(const CliContext& tool, Remote& remote) {
 
 // What can stop a member's scripts after the activation.
 void print_rules_4_changes(const CliContext& tool) {
-    tool.log_info("under rules 4, verifiers and auditors need tanji 0.3.0 or the SDK 0.4.0");
     tool.log_info("`tanji attest` needs --method sample or all, unless the scheme allows program");
     tool.log_info("exact amounts of batches, reserves and awarded points need a token");
 }
 
 void print_rules_5_changes(const CliContext& tool) {
-    tool.log_info("under rules 5, gateways, replicas and auditors need Tanji 0.4.0");
     tool.log_info("tell citizens that later points make up for spent points of a cancelled ride");
 }
 
 void print_rules_6_changes(const CliContext& tool) {
     tool.log_info("under rules 6, a revocation takes the sponsor's own points first");
-    tool.log_info("operators can suspend accounts, with a gateway of Tanji 0.7.0");
+    tool.log_info("operators can suspend accounts");
 }
 
 void register_activate_rules(Group& group) {

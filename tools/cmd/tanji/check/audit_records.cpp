@@ -372,19 +372,7 @@ Result<std::vector<std::string>> NodeBatches::conflicts(const CommandId& batch) 
 
 Result<std::vector<std::string>> NodeBatches::allocations(const CommandId& batch) {
     TRY_ASSIGN(auto text, get(batch, "allocations", ndjson_form));
-    if (!text.starts_with(R"({"data":)")) {
-        return lines_of_reply(text);
-    }
-    // Nodes of release 0.1.0 answer with the first page of a list.
-    auto list = remote_.try_list(fmt::format("/v1/activities/{}/allocations", batch.hex()));
-    if (!list) {
-        return error_from(list.error());
-    }
-    std::vector<std::string> texts;
-    for (const JsonValue& allocation : *list) {
-        texts.push_back(to_canonical_text(allocation));
-    }
-    return texts;
+    return lines_of_reply(text);
 }
 
 bool NodeBatches::may_read(const CommandId& batch) {

@@ -69,8 +69,7 @@ std::optional<StatedBatches> read_stated_batches(
     if (std::ranges::none_of(batches, [](const auto& each) { return each.second.is_exact; })) {
         fail(
             Exit::refused,
-            "this token gets no exact totals of {}: that needs an active registrar or verifier, "
-            "and a node of release 0.5.0 or later",
+            "this token gets no exact totals of {}: that needs an active registrar or verifier",
             year
         );
     }

@@ -189,7 +189,7 @@ void read_documents(const std::vector<Field>& fields, std::map<std::string, std:
 
 // The rules of the ledger, if they decide which version of the command it takes.
 std::uint64_t rules_for(const CliContext& tool, std::span<const ledger::CommandForm> versions) {
-    if (versions.size() == 1 || versions.back().rules <= default_rules) {
+    if (versions.size() == 1) {
         return newest_rules;
     }
     Remote remote(tool);
@@ -224,20 +224,12 @@ void send_typed(CliContext& tool, const TypedOptions& options) {
     const auto newest = versions.begin() + (std::max(known, std::ptrdiff_t{1}) - 1);
     auto given = split_fields(options.fields);
     read_documents(newest->fields, given);
-    const auto command_in = [&](const ledger::CommandForm& form) {
-        BodyWriter writer(given);
-        writer.write(form.fields, "");
-        const Json body = Json::raw(writer.take(options.type));
-        return json_object({{"type", options.type}, {"v", form.version}, {"body", body}}).text();
-    };
-    const auto fits = [&](const ledger::CommandForm& form) {
-        const auto payload = try_call([&] { return complete(command_in(form), {}); });
-        return payload && ledger::read_command_body(*payload);
-    };
-    // The versions of rules 4 stand beside older ones, whose fields scripts still give.
-    const bool is_older = newest != versions.begin() && newest->rules >= 4 && !fits(*newest) &&
-                          fits(*std::prev(newest));
-    send_all(tool, {command_in(is_older ? *std::prev(newest) : *newest)}, options.send);
+    BodyWriter writer(given);
+    writer.write(newest->fields, "");
+    const Json body = Json::raw(writer.take(options.type));
+    const Json command =
+        json_object({{"type", options.type}, {"v", newest->version}, {"body", body}});
+    send_all(tool, {command.text()}, options.send);
 }
 
 // Splits a file into commands: either one per line, or a single one over several lines.

@@ -308,11 +308,7 @@ std::string fetch_compact(
     const auto text = remote.get_text(path, {{"Accept", "text/plain"}});
     auto certificate = ledger::read_compact_certificate(text);
     if (!certificate) {
-        fail(
-            Exit::unavailable,
-            "{} has an older release, which makes no QR codes: ask another node",
-            remote.url()
-        );
+        fail(Exit::unavailable, "{} sent a malformed certificate: ask another node", remote.url());
     }
     if (name) {
         certificate->opening = {.name = name->name, .salt = name->salt};

@@ -176,18 +176,15 @@ void register_list_keys(Group& keys) {
     });
 }
 
-// Adds `new` and `show` to `tanji key`, and to `tanji keys` of release 0.1.0.
-void register_key_files(Group& keys, const std::string& name) {
+void register_key_files(Group& keys) {
     Subcommand command = keys.add("new", "generate an Ed25519 key");
-    command.examples("tanji " + name + " new --out provider.pem");
+    command.examples("tanji key new --out provider.pem");
     auto& options = command.run_with(new_key);
     command.option("--out", &options.file, "file to write").required();
-    if (name == "key") {
-        command.option("--signer", &options.signer, "command that signs with a key in hardware");
-    }
+    command.option("--signer", &options.signer, "command that signs with a key in hardware");
 
     command = keys.add("show", "show key id and public key");
-    command.examples("tanji " + name + " show provider.pem");
+    command.examples("tanji key show provider.pem");
     auto& shown = command.run_with(show_key);
     command.option("FILE", &shown.file).required();
 }
@@ -354,12 +351,10 @@ void add_sold(
     }
     auto sold = try_call([&] { return sold_since(tool, remote, key, since); });
     if (!sold) {
-        if (sold.error().cause != Exit::not_found) {  // a node of the first release has no sales
-            tool.log_info(
-                "what it has sold is not shown, add --key with a key of its shop: " +
-                sold.error().message
-            );
-        }
+        tool.log_info(
+            "what it has sold is not shown, add --key with a key of its shop: " +
+            sold.error().message
+        );
         return;
     }
     commands.insert(commands.end(), sold->begin(), sold->end());
@@ -476,11 +471,8 @@ void register_keys(Group& top) {
         "tanji key list shop",
         "tanji key revoke 0f4c… --reason stolen --key owner.key"
     );
-    register_key_files(key, "key");
+    register_key_files(key);
     register_keys_of_members(key);
-    Group keys = top.group("keys", "older name for key new and key show");
-    keys.examples("tanji keys new --out provider.pem", "tanji keys show provider.pem");
-    register_key_files(keys, "keys");
 }
 
 void new_key(CliContext& tool, const KeyOptions& options) {

@@ -2,18 +2,16 @@
 // them, who must act, and the commands, in an order that works. It needs no credential, and
 // verifies nothing. One complete methodology suffices: the gaps of others are then warnings.
 // It also warns of terms that cost riders points or sponsors money or that prevent an audit, and of
-// old factors, missing or late anchors and backups, and all that ends within 30 days. Of a member's
-// private files it reads only the settings, and leaves the rest to `tanji-gateway check`.
+// old factors, missing or late anchors and backups, and all that ends within 30 days. It leaves a
+// member's settings to `tanji-gateway check`.
 
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "ledger/carbon/methodology/catalogue.h"
-#include "node/defaults/defaults.h"
 #include "tools/cmd/tanji/check/planned_anchors.h"
 #include "tools/cmd/tanji/command/publication.h"
 #include "tools/cmd/tanji/reading/reading.h"
 #include "tools/cmd/terminal/subcommand.h"
-#include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/base/json_builder.h"
@@ -82,7 +80,6 @@ public:
             check_gateways(gateways);
             check_anchors();
             check_node_backup(dir);
-            check_settings(dir);
         }
         report();
     }
@@ -232,17 +229,7 @@ private:
                 governors_.push_back(text_of(each, "member"));
             }
         }
-        if (!have_service_keys(rules_)) {
-            const Message problem =
-                !let_members_change(rules_)
-                    ? tr("proposals and changes of members or keys need rules 2")
-                : wait_for_crowds(rules_)
-                    ? tr("until rules 4, a batch needs {} people, and no gateway runs",
-                         genesis_.k_anonymity)
-                    : tr("the gateway needs rules 4, but the ledger has rules {}", rules_);
-            note("rules", problem, false);
-            ask("tanji rules activate latest --key GOVERNOR.key", governors_);
-        }
+        check_rules();
         for (const JsonValue& each : remote_.get_list("/v1/proposals?state=open")) {
             const std::string id = text_of(each, "id");
             const std::string type = text_of(part(each, "action"), "type");
@@ -527,21 +514,6 @@ private:
                 check_price(each, coming, tr("{} from {}", slug, text_of(coming, "earns_from")));
             }
         }
-        if (!programmes_.empty() && !settle_shortfalls(rules_)) {
-            const Message problem =
-                tr("under rules {}, points that were spent before a ride is cancelled or corrected "
-                   "may be paid again; rules 5 prevent that",
-                   rules_);
-            note("paid_again", problem, false);
-            ask("tanji rules activate latest --key GOVERNOR.key", governors_);
-        } else if (!programmes_.empty() && !have_suspensions(rules_)) {
-            const Message problem =
-                tr("under rules {}, staff cannot suspend a cheat, and a revoked batch can earn its "
-                   "sponsor money; rules 6 correct both",
-                   rules_);
-            note("rules_6", problem, false);
-            ask("tanji rules activate latest --key GOVERNOR.key", governors_);
-        }
     }
 
     // `earning` has the rate: today's or a coming one.
@@ -724,6 +696,33 @@ private:
         ask(restart);
     }
 
+    // Only the worst gap, because the votes that close it lead to the next one.
+    void check_rules() {
+        if (have_suspensions(rules_)) {
+            return;
+        }
+        if (!have_service_keys(rules_)) {
+            note(
+                "rules",
+                tr("importing, selling and gateways need rules 4, but the ledger has rules {}",
+                   rules_)
+            );
+        } else if (!settle_shortfalls(rules_)) {
+            const Message problem =
+                tr("under rules {}, points that were spent before a ride is cancelled or corrected "
+                   "may be paid again; rules 5 prevent that",
+                   rules_);
+            note("paid_again", problem, false);
+        } else {
+            const Message problem =
+                tr("under rules {}, staff cannot suspend a cheat, and a revoked batch can earn its "
+                   "sponsor money; rules 6 correct both",
+                   rules_);
+            note("rules_6", problem, false);
+        }
+        ask("tanji rules activate latest --key GOVERNOR.key", governors_);
+    }
+
     // A node publishes nothing about its backups, so this sees only the one on this machine.
     void check_node_backup(const std::string& dir) {
         const std::string data = is_system_ ? "/var/lib/tanji" : dir + "/data";
@@ -743,48 +742,6 @@ private:
             note("node_backup", tr("the node's backup is on the node's own disk"), false);
             ask("mount DEVICE " + text_of(last, "to"), who);
         }
-    }
-
-    // Only this machine's files: a server does not publish which protections it lacks.
-    void check_settings(const std::string& dir) {
-        if (try_read_file(dir + "/genesis.json").value_or(genesis_.file) != genesis_.file) {
-            return;
-        }
-        check_defaults(SettingsFile::node, dir + "/node.toml");
-        check_defaults(SettingsFile::gateway, dir + "/gateway.toml");
-        const std::string gateway = is_system_ ? "/var/lib/tanji-gateway" : dir + "/gateway";
-        check_defaults(SettingsFile::gateway, gateway + "/gateway.toml");
-    }
-
-    void check_defaults(SettingsFile kind, const std::string& file) {
-        if (std::error_code error; !std::filesystem::exists(file, error) && !error) {
-            return;
-        }
-        const auto text = try_call([&] { return read_text_file(file, file_bytes_max); });
-        const auto lacking = text ? lacking_settings(kind, *text) : std::nullopt;
-        if (!lacking) {
-            note(
-                "defaults",
-                tr("{} was not checked: you may not read it, or it is not TOML", file),
-                false
-            );
-        } else if (lacking->empty()) {
-            return;
-        } else {
-            Names lines;
-            for (const SaferSetting& each : *lacking) {
-                lines.push_back(
-                    each.section.empty() ? each.line()
-                                         : fmt::format("[{}] {}", each.section, each.line())
-                );
-            }
-            const Message problem =
-                tr("{} lacks safer settings: {}. Read docs/upgrading.md, add them, and restart",
-                   file,
-                   fmt::to_string(fmt::join(lines, ", ")));
-            note("defaults", problem, false);
-        }
-        findings_.back().who.insert(self_.empty() ? "MEMBER" : self_);
     }
 
     // Only warnings, because rides and sales never wait for an anchor.

@@ -301,8 +301,8 @@ private:
             if (leaves.empty() || leaves.front().find("withheld_by") == nullptr) {
                 fail(
                     Exit::unproven,
-                    tr("{} still serves leaf {}: its operator must set api.withhold = true, and "
-                       "restart it. If it has that setting, repeat this command at that node",
+                    tr("{} still serves leaf {}: its operator must install the current release. If "
+                       "it runs that, repeat this command at that node",
                        url,
                        index)
                 );
