@@ -33,14 +33,10 @@ std::shared_ptr<const ledger::MembershipHistory> AllianceRecorder::read(
         warn("alliance.unreadable", history.error().detail);
         return nullptr;
     }
-    const ledger::Confirmation confirmation = context_.confirmation();
-    if (!history->is_endorsed(applied, confirmation.policy)) {
+    if (!history->is_endorsed(applied, context_.confirmation().policy)) {
         const std::string doubt = "no quorum of the known voters has signed alliance.json";
-        if (confirmation.is_required) {
-            warn("alliance.refused", doubt + confirmation_advice);
-            return nullptr;
-        }
-        warn("alliance.unconfirmed", doubt + confirmation_advice);
+        warn("alliance.refused", doubt + confirmation_advice);
+        return nullptr;
     }
     saved_membership_ = history->membership();
     saved_handovers_ = history->proof().handovers.size();

@@ -25,8 +25,8 @@ public:
     AllianceRecorder(NodeContext& context, CurrentView& view) : context_(context), view_(view) {}
 
     // Reads the file at the start. Returns the membership history if the file knows more than
-    // `applied`, and otherwise null. An unreadable file is treated like a missing one, and with
-    // `confirm_signers` so is one that the applied voters have not endorsed.
+    // `applied`, and otherwise null. An unreadable file is treated like a missing one, and so is
+    // one that the applied voters have not endorsed.
     std::shared_ptr<const ledger::MembershipHistory> read(const ledger::MembershipHistory& applied);
     // Writes the file, unless it has a newer membership, or more hand-overs for the same one.
     void persist(const AllianceHistory& history);

@@ -22,7 +22,7 @@ struct NodeContext {
     NodeClock clock;
 
     ledger::Confirmation confirmation() const {
-        return {config.node.confirm_signers, Hash::from_hex(config.node.confirmed_policy)};
+        return {.policy = Hash::from_hex(config.node.confirmed_policy)};
     }
     DiskLimits disk_limits() const {
         return node::disk_limits(static_cast<std::uint64_t>(config.storage.min_free_mb) << 20U);

@@ -78,7 +78,7 @@ Status Restoring::load(const std::function<void(BlockIndex, BlockIndex)>& progre
     TRY_ASSIGN(auto store, ledger::open_rocks_store(directory_.ledger(), {}));
     TRY_ASSIGN(auto state, load_state(backup_, *store, progress, confirmation_.policy));
     state_ = std::move(state);
-    if (confirmation_.is_required && !state_.are_voters_endorsed) {
+    if (!state_.are_voters_endorsed) {
         return refuse(
             ErrorCode::internal,
             "{}. Use a newer backup, or ask two members for the digest of their policy, and add "

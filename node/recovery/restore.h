@@ -55,7 +55,7 @@ Result<BackupState> load_state(
 // block, which the other nodes have.
 //
 // A damaged end of the backup is left out, and the result names it. Refused if the backup belongs
-// to another ledger, leads to no state, or lacks a required endorsement. REQUIRES: create_storage()
+// to another ledger, leads to no state, or lacks endorsed voters. REQUIRES: create_storage()
 // made the directory, and nothing has used it.
 Result<BackupState> restore_backup(
     const Backup& backup,

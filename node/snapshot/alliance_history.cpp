@@ -365,15 +365,12 @@ void AllianceFetch::conclude(TimeMs now) {
             ask_for_handovers(0, now);
             return;
         }
-        if (dependencies_.confirmation.is_required) {
-            refuse(
-                "no quorum of the known voters has signed it. Ask two members for the digest of "
-                "their policy, and set node.confirmed_policy",
-                now
-            );
-            return;
-        }
-        dependencies_.unconfirmed(asked_->node);
+        refuse(
+            "no quorum of the known voters has signed it. Ask two members for the digest of their "
+            "policy, and set node.confirmed_policy",
+            now
+        );
+        return;
     }
     asked_->history.set_proof({newest_note(asked_->offer.reply), asked_->handovers});
     const Asked proven = std::move(*asked_);
@@ -450,9 +447,7 @@ void AllianceFetch::tick(TimeMs now) {
             *asked_,
             "alliance.no_answer",
             fmt::format(
-                "it offers a snapshot, but does not say who takes part in membership {}: it may "
-                "run "
-                "an older program",
+                "it offers a snapshot, but does not say who takes part in membership {}",
                 asked_->offer.manifest.membership
             )
         );

@@ -106,8 +106,7 @@ Status write_alliance(const std::string& path, const Hash& ledger, const Allianc
 // that offers one has to prove it: it sends the leaves that changed the consortium, with their
 // inclusion proofs in the tree of its newest certificate. They have to lead from genesis to the
 // voters that made it, and the known voters have to vouch for that certificate (signers.h). A node
-// that sends nothing, for example because it runs an older program, or something wrong is skipped,
-// and the next one is asked.
+// that sends nothing or something wrong is skipped, and the next one is asked.
 class AllianceFetch {
 public:
     struct Dependencies {
@@ -126,8 +125,6 @@ public:
         // The policies that are applied or proven here. Null: only that of genesis.
         const ledger::Pinned* pinned = nullptr;
         ledger::Confirmation confirmation = {};
-        // Called before `learned` if only the replay supports that membership.
-        std::function<void(consensus::NodeId from)> unconfirmed = [](consensus::NodeId) {};
     };
     explicit AllianceFetch(Dependencies parts) : dependencies_(std::move(parts)) {}
 

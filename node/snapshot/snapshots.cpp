@@ -58,16 +58,6 @@ Snapshots::Snapshots(Dependencies parts)
               ) { learn(from, history, offer); },
           .pinned = &cosigner_set_.pinned,
           .confirmation = dependencies_.confirmation,
-          .unconfirmed =
-              [this](consensus::NodeId peer) {
-                  dependencies_.log(
-                      true,
-                      "alliance.unconfirmed",
-                      peer,
-                      "no quorum of the known voters has signed its membership: compare "
-                      "/log/policy with two members"
-                  );
-              },
       }),
       shared_({
           .self = dependencies_.self,

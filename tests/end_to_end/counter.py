@@ -23,6 +23,7 @@ from ed25519 import SigningKey
 from story import read_grant
 
 WAIT_S = 600  # ends a test that hangs
+UNCERTIFIED = 7
 
 
 def check(holds, sentence):
@@ -74,7 +75,9 @@ class Counter:
         said = process.communicate(timeout=WAIT_S)[0]
         words = " ".join(map(str, words))
         if refused is None:
-            check(process.returncode == 0, f"{words} gave {process.returncode}: {said}")
+            is_pending = process.returncode == UNCERTIFIED and "NOT YET" in said
+            check(process.returncode == 0 or is_pending,
+                  f"{words} gave {process.returncode}: {said}")
         else:
             self.refused += 1
             check(process.returncode != 0 and refused in said, f"{words} said: {said}")
@@ -121,10 +124,10 @@ class Counter:
         self.sell(redemption, 1, refused="pickup_missing")
         forged = code[:35] + ("A" if code[35] != "A" else "B") + code[36:]
         self.sell(forged, 1, refused="pickup_wrong")
-        # A till of the first release, and one that has been changed, get no further.
+        # A till that has been changed gets no further, whichever body it sends.
         key = SigningKey.read_pem(self.tills[0])
         for version, body, expected in (
-                (1, self.alliance.confirm(redemption, 20), "pickup_missing"),
+                (1, {"redemption": redemption, "points": "20", "voucher": "00" * 32}, "pickup_missing"),
                 (2, self.confirmation(redemption, 20, "00" * 10), "pickup_wrong")):
             _, envelope = self.alliance.sign("redemption.confirm", body, key, version=version)
             _, text = Api(self.cluster.nodes[2].port).ask("POST", "/v1/commands", envelope)
@@ -142,7 +145,7 @@ class Counter:
         tills = [self.start("confirm", code, key=key, home=f"till-{number}", node=node)
                  for number, key, node in zip((1, 2), self.tills, self.cluster.nodes)]
         said = [till.communicate(timeout=WAIT_S)[0] for till in tills]
-        sold = [till.returncode == 0 for till in tills]
+        sold = [till.returncode in (0, UNCERTIFIED) for till in tills]
         check(sorted(sold) == [False, True], f"two tills sold {sum(sold)} times: {said}")
         winner = sold.index(True) + 1
         loser = said[sold.index(False)]

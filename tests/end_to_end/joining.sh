@@ -19,7 +19,7 @@ is_ready() { tanjid status --ready --admin "$(admin "$1")"; }
 metric() { curl -sf "$(admin "$1")/metrics" | sed -n "s/^tanji_$2 //p"; }
 start() {
     tanjid start -c "$work/four/$1/node.toml" --set storage.log_keep_blocks=1 \
-        --set storage.flush_s=1 --set drain.delay_s=0 --set node.confirm_signers=true >>"$work/$1.log" 2>&1 &
+        --set storage.flush_s=1 --set drain.delay_s=0 >>"$work/$1.log" 2>&1 &
     pid_of[$1]=$!
 }
 
@@ -109,7 +109,7 @@ has_handovers() {
     curl -sf "$(api wallet-9)/v1/memberships?limit=100" | jq -e '[.data[].handover | values] | length == 5'
 }
 await has_handovers
-tanji trust add genesis.json --confirm-signers
+tanji trust add genesis.json
 from_genesis() {
     rm -f "$HOME"/.config/tanji/trust/policies/*.txt
     said 0 "$@"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A verifier and a shop use a dishonest node (lying_proxy.py). Once they have pinned the ledger, `tanji` signs no
-# verdict and reports no sale, refund or used voucher that the node has not proved.
+# A verifier and a shop use a dishonest node (lying_proxy.py). Nobody runs `tanji trust add`, and still `tanji` signs
+# no verdict and reports no sale, refund or used voucher that the node has not proved.
 #
 #     tests/end_to_end/lying_node.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
@@ -9,7 +9,7 @@ set -euo pipefail
 prepare_one_node "$@"
 
 tanjid cluster new --members wallet --guests metro,certco,cafe --origin log.example/lies --out city --loopback \
-    --port "$port" --rules latest --scheme sz-ph --role metro:provider:metro-shenzhen:operator \
+    --port "$port" --scheme sz-ph --role metro:provider:metro-shenzhen:operator \
     --role certco:verifier:metro-shenzhen --role wallet:programme:green-points --role cafe:merchant >/dev/null 2>&1
 start_one_node -c city/wallet/node.toml --set drain.delay_s=0
 liar=http://127.0.0.1:$((port + 5))
@@ -43,17 +43,15 @@ report() {
     batch=$(tanji list batch --filter state=submitted --json | jq -rs 'max_by(.leaves[0]).id')
 }
 
-# --- Verdicts. Without a pin, the verifier signs for a batch that it has not seen.
+# --- Verdicts. The first one pins the ledger, and is verified like every later one.
 certco=(--key city/certco/certco.key --token-file certco.token --yes --node "$liar")
 report first
 harmless=$batch
 report unseen
 lie other_batch "$harmless"
-said 0 attest "$batch" --accept --method all "${certco[@]}"
-has 'warning: this ledger is not pinned'
-
-said 0 trust add city/genesis.json
-report second
+said 4 attest "$batch" --accept --method all "${certco[@]}"
+has "pinned ledger $(sha256sum city/genesis.json | cut -c1-64) "
+has 'contradicts its receipt'
 before=$(size)
 while IFS=: read -r words why; do
     lie "$words"
@@ -92,32 +90,44 @@ is_unknown() {
     lacks '^(sold|used|ON TRUST):|applied'
 }
 
+# on_machine NAME COMMAND…: runs it with a home of its own.
+on_machine() { XDG_CONFIG_HOME=$work/$1/config XDG_STATE_HOME=$work/$1/state "${@:2}"; }
+
+# A new till gets the reply to an earlier sale, and the node executes nothing.
 reserve
-lie swallow
-XDG_CONFIG_HOME=$work/unpinned said 0 confirm "$code" "${till[@]}"
-has '^sold: 1 × Coffee'
-has 'warning: this ledger is not pinned'
+said 0 confirm "$code" "${till[@]}"
+lacks 'warning|pinned'
+reserve
+before=$(size)
+lie replay
+on_machine new is_unknown confirm "$code" "${till[@]}"
+has 'at first use'
+[ "$(size)" = "$before" ] || fail "the node has executed the sale"
 lie other_ledger
-XDG_CONFIG_HOME=$work/confirming said 0 trust add city/genesis.json --confirm-signers
-XDG_CONFIG_HOME=$work/confirming said 4 confirm "$code" "${till[@]}"
+on_machine new said 4 confirm "$code" "${till[@]}"
 has 'not the pinned one'
 lie none
-# This till belongs to another ledger, and has pinned the node's only to try it out.
+on_machine new said 0 confirm "$code" "${till[@]}"
+has '^sold: 1 × Coffee'
+
+# This till belongs to another ledger.
+reserve
 tanjid cluster new --members wallet --origin log.example/own --out own --loopback >/dev/null 2>&1
-XDG_CONFIG_HOME=$work/two said 0 trust add own/genesis.json --confirm-signers
+on_machine two said 0 trust add own/genesis.json
+on_machine two said 4 confirm "$code" "${till[@]}"
+has 'not the pinned one'
 mkdir -p foreign/proofs && cp city/genesis.json foreign/proofs/
-XDG_CONFIG_HOME=$work/two said 4 audit "$TANJI_NODE" --policy foreign
+on_machine two said 4 audit "$TANJI_NODE" --policy foreign
 has 'its ledger is not pinned'
-XDG_CONFIG_HOME=$work/two said 4 audit "$TANJI_NODE"
+on_machine two said 4 audit "$TANJI_NODE"
 has 'its ledger is not pinned'
-XDG_CONFIG_HOME=$work/two said 4 mirror "$TANJI_NODE" foreign-mirror
+on_machine two said 4 mirror "$TANJI_NODE" foreign-mirror
 has 'its ledger is not pinned'
 [ ! -e foreign-mirror/.new ]
-XDG_CONFIG_HOME=$work/two said 0 trust add city/genesis.json
-XDG_CONFIG_HOME=$work/two said 4 confirm "$code" "${till[@]}"
-has 'not pinned with --confirm-signers'
-said 0 confirm "$code" "${till[@]}"
-lacks warning
+# A founder's key does not follow its node to another pinned ledger.
+on_machine two said 0 trust add city/genesis.json
+on_machine two said 4 refund "$code" --points 1 --key own/wallet/wallet.key
+has 'this key belongs to ledger'
 
 # The command stays in the outbox, so an honest answer completes the same sale.
 for words in swallow replay no_quorum changed_leaf more_points more_goods refused; do
@@ -141,10 +151,9 @@ for words in relabel retitle other_shop; do
     has 'disagree about the goods'
 done
 lie stalled
-said 0 confirm "$code" --key till.key --node "$TANJI_NODE,$liar" --dry-run
-XDG_CONFIG_HOME=$work/confirming said 5 confirm "$code" --key till.key --node "$TANJI_NODE,$liar" --timeout 1
+said 5 confirm "$code" --key till.key --node "$TANJI_NODE,$liar" --timeout 1
 has "$liar cannot confirm the goods"
-XDG_CONFIG_HOME=$work/confirming said 5 confirm "$code" --key till.key --node "$TANJI_NODE,$liar" --timeout 1 \
+said 5 confirm "$code" --key till.key --node "$TANJI_NODE,$liar" --timeout 1 \
     --points 10 --offline-points 100
 lie withhold
 for nodes in "$liar,$TANJI_NODE" "$TANJI_NODE,$liar"; do

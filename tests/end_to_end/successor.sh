@@ -79,6 +79,7 @@ start first "${members[@]}"
 tanji trust add city/genesis.json >/dev/null
 for _ in $(seq 25); do tanji open --key wallet/wallet.key >/dev/null; done
 open --save kept.json
+proves_refusal wallet/wallet.key # binds the key to the first ledger
 tanji open --key wallet/wallet.key --envelope sent.json >/dev/null
 tanji submit sent.json --until certified >/dev/null
 tanjid backup --data-dir metro/first/data --to backup >/dev/null
@@ -118,9 +119,12 @@ ends_with 78 "no successor file" tanjid witness follow city/genesis.json -c watc
 follow two.json log.example/drill-2
 # Whoever got no answer before the loss sends it again. It must not be signed anew, and executed twice.
 tanji submit sent.json --json | grep -q '"replayed":true' || fail "the outcome of a kept command is not known"
-proves_refusal wallet/wallet.key
-has 'the pinned ledger has a successor'
-tanji trust update >/dev/null 2>&1 || fail "the successor does not follow from the pinned ledger"
+unconfirmed="the successor of the pinned ledger is unconfirmed"
+ends_with 4 "$unconfirmed" tanji refund 01a1fb67180070008000000000000005 --points 1 --key wallet/wallet.key
+ends_with 4 "$unconfirmed" tanji trust update
+ends_with 4 "$unconfirmed" tanji dossier "$(jq -r '.leaf | fromjson | .id' second.json)" --to dossier
+said 0 trust add two.json
+said 0 trust update
 proves_refusal wallet/wallet.key
 tanji trust list | grep -q "$(ledger_of two.json)" || fail "the successor is not pinned"
 tanji verify kept.json second.json >/dev/null 2>&1 || fail "an old receipt does not stay good"
@@ -229,7 +233,9 @@ done
 start third "${members[@]}"
 open
 follow three.json log.example/drill-3
-tanji trust update >/dev/null 2>&1 || fail "the second successor does not follow from the first"
+ends_with 4 "$unconfirmed" tanji trust update
+said 0 trust add three.json
+said 0 trust update
 tanji verify kept.json second.json third.json >/dev/null 2>&1 || fail "a receipt of a survivor is lost"
 ends_with 9 "proven then, but lost" tanji verify lost.json
 tanji audit "$TANJI_NODE" >/dev/null 2>&1 || fail "the audit does not go through three ledgers"

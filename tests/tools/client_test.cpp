@@ -24,7 +24,7 @@ const std::filesystem::path tests_folder = tests::data_folder;
 
 struct RecordedReply {
     std::string route;  // `offers`
-    std::uint64_t rules = first_rules;
+    std::uint64_t rules = 1;
     JsonValue object;
 };
 
@@ -61,7 +61,7 @@ std::vector<RecordedReply> recorded_replies() {
             }
             const JsonValue body = *parse_tolerant_json(line).value().find("body");
             if (path[1] == "ledger") {
-                rules = std::max(first_rules, number_of(body, "rules"));
+                rules = std::max<std::uint64_t>(1, number_of(body, "rules"));
                 continue;
             }
             EXPECT_NE(rules, 0U) << "/v1/ledger is recorded first";
@@ -226,15 +226,13 @@ std::vector<Draft> drafts_for(std::uint64_t rules) {
         RedemptionRelease{some_id, "late", digest}.draft(),
         RedemptionRefund{some_id, 200, std::nullopt, "write_off", "cold"}.draft(),
     };
-    for (const std::uint64_t form : {first_rules, rules}) {
-        drafts.push_back(OfferPublish{"shop.latte", terms, "green", 10, true}.draft(form));
-        drafts.push_back(
-            RedemptionReserve{some_id, "shop.latte", 1, 200, 900, digest, digest, key}.draft(form)
-        );
-        drafts.push_back(
-            RedemptionConfirm{some_id, 200, digest, "00112233445566778899", "", "N1"}.draft(form)
-        );
-    }
+    drafts.push_back(OfferPublish{"shop.latte", terms, "green", 10, true}.draft(rules));
+    drafts.push_back(
+        RedemptionReserve{some_id, "shop.latte", 1, 200, 900, digest, digest, key}.draft(rules)
+    );
+    drafts.push_back(
+        RedemptionConfirm{some_id, 200, digest, "00112233445566778899", "", "N1"}.draft(rules)
+    );
     if (keep_sales(rules)) {
         drafts.push_back(AccountFreeze{some_id, digest}.draft());
         drafts.push_back(OfferRevise{"shop.latte", terms, true}.draft());
@@ -266,7 +264,7 @@ std::vector<Draft> drafts_for(std::uint64_t rules) {
 TEST(ClientCommands, TheLedgerParsesEveryBodyUnderEveryRules) {
     const Hash ledger_id = sha256("genesis");
     const SigningKey key = SigningKey::generate();
-    for (std::uint64_t rules = first_rules; rules <= newest_rules; ++rules) {
+    for (std::uint64_t rules = 1; rules <= newest_rules; ++rules) {
         for (const Draft& draft : drafts_for(rules)) {
             const std::string payload =
                 payload_of(draft, ledger_id, *CommandId::from_hex(some_id), 1, Salt());

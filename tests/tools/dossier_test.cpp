@@ -23,9 +23,6 @@ class DossierTest : public DeskTest {
 protected:
     // A node with this log. Nobody has anchored it.
     FakeReply answer(const std::string& target) const {
-        if (target == "/v1/genesis") {
-            return {.body = log.genesis_file()};
-        }
         if (target.starts_with("/v1/anchors")) {
             return {.body = std::string(no_elements)};
         }
@@ -154,6 +151,17 @@ TEST_F(DossierTest, ItProvesTheNodesThatCameLater) {
     // Other programs need the policies, which the page of the project reads from the same folder.
     tool.policy_file = folder + "/proofs/policies.txt";
     EXPECT_TRUE(verify());
+}
+
+TEST_F(DossierTest, VotersWithoutAHandOverCountOnlyWithoutAPin) {
+    log.replace_node();
+    log.handovers.clear();
+    ASSERT_TRUE(make(batch));
+    ASSERT_TRUE(verify());
+    const ledger::MembershipHistory history = log.membership_history();
+    EXPECT_THAT(err.str(), HasSubstr(sha256(history.policy(history.newest())).hex()));
+    add_trust(tool, {.file = write("genesis.json", log.genesis_file())});
+    EXPECT_FALSE(verify());
 }
 
 TEST_F(DossierTest, WithoutTheSignaturesOfTheGovernorsNoNewNodeCounts) {

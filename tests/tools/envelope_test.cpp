@@ -89,6 +89,8 @@ TEST_F(EnvelopeTest, EveryCommandThatSavesAnEnvelopeSendsNothing) {
     const std::string file = path("x.env");
     const std::string offer = write("offer.json", R"({"offer":"shop.card"})");
     const std::string of = "sz-ph:metro-shenzhen@1:440300:2026";
+    objects.emplace_back("/v1/keys/" + key.id().hex(), R"({"owner":"shop"})");
+    objects.emplace_back("/v1/redemptions/" + std::string(redemption), redemption_reply(""));
     for (const std::vector<std::string>& words : std::vector<std::vector<std::string>>{
              {"open"},
              {"transfer", "--account", "mall", "--to", "bike", "--class", of, "--amount", "5g"},

@@ -21,11 +21,14 @@ std::uint64_t number_behind(std::string_view text, std::string_view words) {
 std::string memberships_json(const SmallLog& log) {
     JsonWriter out;
     out.open_object().name("data").open_array();
-    for (std::size_t i = 0; i < log.leaves.size(); ++i) {
-        if (const auto* decision = log.leaves[i].public_part.find("decision")) {
-            out.open_object().member("leaf_index", i).member("decision", *decision->string());
-            out.close_object();
+    const ledger::MembershipHistory history = log.membership_history();
+    auto handover = log.handovers.begin();
+    for (const ledger::MembershipRow& row : history.memberships) {
+        out.open_object().member("policy", history.policy(row));
+        if (ledger::needs_handover(row.membership) && handover != log.handovers.end()) {
+            out.name("handover").raw(to_text(*handover++));
         }
+        out.close_object();
     }
     return out.close_array().name("next").null().close_object().take();
 }
@@ -44,8 +47,8 @@ std::string decisions_json(const SmallLog& log) {
 
 }  // namespace
 
-FakeReply answer_of(const SmallLog& log, const std::string& target, NodeRelease node) {
-    if (target.starts_with("/v1/decisions") && node == NodeRelease::present) {
+FakeReply answer_of(const SmallLog& log, const std::string& target) {
+    if (target.starts_with("/v1/decisions")) {
         return {.body = decisions_json(log)};
     }
     JsonWriter out;
@@ -66,10 +69,8 @@ FakeReply answer_of(const SmallLog& log, const std::string& target, NodeRelease 
     if (target.starts_with("/v1/memberships")) {
         return {.body = memberships_json(log)};
     }
-    for (std::size_t i = 0; i < log.leaves.size(); ++i) {
-        if (target == "/v1/commands/" + log.leaves[i].id.hex()) {
-            return {.body = out.open_object().member("leaf_index", i).close_object().take()};
-        }
+    if (target == "/v1/genesis") {
+        return {.body = log.genesis_file()};
     }
     return {.status = 404, .body = "{}"};
 }

@@ -1,12 +1,16 @@
 #pragma once
 
 #include "ledger/base/crypto.h"
+#include "ledger/base/rules.h"
 #include "ledger/log/command.h"
 #include "ledger/log/envelope.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
+#include "tests/tools/small_log.h"
+#include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/command_line.h"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -35,6 +39,18 @@ inline std::string offer_reply(const std::string& members) {
     );
 }
 
+// A node's reply about a reservation that demands no pickup code.
+inline std::string redemption_reply(const std::string& members) {
+    return with_members(
+        R"({"state":"reserved","offer":"shop.latte","title":{"zh":"拿铁","en":"Latte"},)"
+        R"("quantity":1,"points":"200","pickup":{"demanded":false,"commitment":null},"box":null,)"
+        R"("hold_until":1795221910000,"steps":[],"merchant":"shop","confirmed":"0","refunded":"0",)"
+        R"("reserved_at":1795221010000,"confirmed_at":null,"refund_until":null,"voucher":null,)"
+        R"("sold_at":null,"till":null,"invoice":null,"returned":0,"remaining":1})",
+        members
+    );
+}
+
 // Runs the whole program against a node that accepts every command, unless a test sets `verdict`.
 class PointsTest : public DeskTest {
 protected:
@@ -42,6 +58,15 @@ protected:
     static constexpr const char* redemption = "01a1fb67180070008000000000000005";
 
     PointsTest() : key_file(write("key.pem", key.to_pem())) {}
+
+    // From now on the node serves a pinned ledger, and proves what it calls certified.
+    void pin_ledger() {
+        log.emplace();
+        ledger_id = log->genesis().ledger;
+        std::ostringstream unread;
+        CliContext pinning{unread, unread};
+        add_trust(pinning, {.file = write("genesis.json", log->genesis_file())});
+    }
 
     // Runs `tanji WORDS --no-input` and returns its exit status.
     int run(std::vector<std::string> words) {
@@ -98,7 +123,8 @@ protected:
     const SigningKey key = SigningKey::generate();
     std::string key_file;  // of --key
     Hash ledger_id = sha256("genesis");
-    unsigned rules = 1;
+    std::optional<SmallLog> log;  // after pin_ledger()
+    std::uint64_t rules = newest_rules;
     std::string terms;    // more of what /v1/ledger says
     bool down = false;    // the node answers nothing but that it cannot
     bool silent = false;  // there is no line to the node
@@ -110,7 +136,7 @@ protected:
     FakeNode node{[this](const FakeRequest& request) { return answer(request); }};
 
 private:
-    FakeReply answer(const FakeRequest& request) const {
+    FakeReply answer(const FakeRequest& request) {
         if (silent) {
             return {.status = 0, .body = {}};
         }
@@ -133,7 +159,22 @@ private:
         if (request.method == "GET") {
             return {404, R"({"code":"not_found","detail":"there is no such thing"})"};
         }
-        return verdict.body.empty() ? applied(request) : verdict;
+        if (!verdict.body.empty()) {
+            return verdict;
+        }
+        return log && certified ? proven(request) : applied(request);
+    }
+    FakeReply proven(const FakeRequest& request) {
+        log->append(SmallLog::leaf_of(ledger::read_envelope(request.body).value()));
+        const LeafIndex index = log->leaves.size() - 1;
+        return {
+            201,
+            fmt::format(
+                R"({{"outcome":"applied","leaf_index":{},"certified":true,"receipt":{}}})",
+                index,
+                to_text(log->receipt(index))
+            )
+        };
     }
     FakeReply applied(const FakeRequest& request) const {
         const auto envelope = ledger::read_envelope(request.body);

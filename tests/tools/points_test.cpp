@@ -14,17 +14,18 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::Not;
+using testing::StartsWith;
 
 TEST_F(PointsTest, RedeemUsesThePriceOfTheOffer) {
     objects = {{"/v1/offers/shop.card", offer_reply(R"("price":"50")")}};
     EXPECT_EQ(
         run({"redeem", "shop.card", "--quantity", "2", "--hold", "30m", "--account", account}), 0
     );
-    EXPECT_EQ(
+    EXPECT_THAT(
         only_command(),
-        "redemption.reserve {\"account\":\"a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1\","
-        "\"offer\":\"shop.card\",\"quantity\":2,\"points\":\"100\",\"hold_s\":1800,"
-        "\"instruction\":null}"
+        StartsWith("redemption.reserve {\"account\":\"a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1\","
+                   "\"offer\":\"shop.card\",\"quantity\":2,\"points\":\"100\",\"hold_s\":1800,"
+                   "\"instruction\":null,\"pickup\":\"")
     );
     EXPECT_THAT(out.str(), HasSubstr("reserved  2 × shop.card  100 points of sz-green"));
     EXPECT_THAT(out.str(), HasSubstr("held until "));
@@ -48,12 +49,14 @@ TEST_F(PointsTest, AnAgreedPriceIsSentWithTheOffersHold) {
         ),
         0
     );
-    EXPECT_EQ(
+    EXPECT_THAT(
         only_command(),
-        "redemption.reserve {\"account\":\"a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1\","
-        "\"offer\":\"shop.card\",\"quantity\":1,\"points\":\"45\",\"hold_s\":300,"
-        "\"instruction\":\"" +
-            sha256("one card, please").hex() + "\"}"
+        StartsWith(
+            "redemption.reserve {\"account\":\"a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1\","
+            "\"offer\":\"shop.card\",\"quantity\":1,\"points\":\"45\",\"hold_s\":300,"
+            "\"instruction\":\"" +
+            sha256("one card, please").hex() + "\",\"pickup\":\""
+        )
     );
     EXPECT_EQ(read(path("receipt.json")), "{\"receipt\":1}\n");
     EXPECT_THAT(out.str(), HasSubstr("receipt  " + path("receipt.json")));
@@ -86,11 +89,9 @@ TEST_F(PointsTest, UntilCertifiedWaitsForTheQuorum) {
 
 TEST_F(PointsTest, AMissingCertificateHasItsOwnExitStatus) {
     const std::string command = write("retire.json", R"({"type":"credit.retire","body":{}})");
-    const std::string voucher = path("voucher.json");
     for (const std::vector<std::string>& words : std::vector<std::vector<std::string>>{
              {"submit", command, "--save", path("receipt.json")},
              {"open"},
-             {"confirm", redemption, "--points", "50", "--voucher-file", voucher},
              {"release", redemption},
              {"offer", "restock", "shop.card", "5"},
          }) {
@@ -100,7 +101,6 @@ TEST_F(PointsTest, AMissingCertificateHasItsOwnExitStatus) {
         EXPECT_EQ(run(waiting), 7) << testing::PrintToString(words);
     }
     EXPECT_EQ(read(path("receipt.json")), "{\"receipt\":1}\n");
-    EXPECT_THAT(err.str(), HasSubstr("hand over the code in " + voucher + " when"));
 }
 
 TEST_F(PointsTest, AnUncertifiedReceiptIsStillSaved) {
@@ -169,7 +169,6 @@ TEST_F(PointsTest, InvalidArgumentsAreNotSent) {
              {"redeem", "shop.card", "--points", "5"},  // no account is remembered for this key
              {"confirm", "B7", "--points", "5", "--voucher-file", path("v")},
              {"confirm", redemption, "--points", "-5", "--voucher-file", path("v")},
-             {"confirm", redemption, "--points", "5"},
              {"refund", redemption, "--points", "5", "--stock", "keep"},
              {"refund", redemption},
              {"release", "x"},
@@ -197,74 +196,13 @@ TEST_F(PointsTest, AnAccountThatWasOpenedHereIsFoundByItsKey) {
     EXPECT_THAT(text_of_command(sent().back()), HasSubstr(account));
 }
 
-TEST_F(PointsTest, AConfirmationSendsOnlyACommitmentToTheCode) {
-    const std::string file = path("voucher.json");
-    EXPECT_EQ(run({"confirm", redemption, "--points", "50", "--voucher-file", file}), 0);
-    const auto voucher = try_call([&] { return read_voucher(file, redemption); });
-    ASSERT_TRUE(voucher) << "and others cannot read it: " << voucher.error().message;
-    EXPECT_EQ(voucher->code.size(), 29U);
-    EXPECT_EQ(
-        only_command(),
-        "redemption.confirm {\"redemption\":\"01a1fb67180070008000000000000005\","
-        "\"points\":\"50\",\"voucher\":\"" +
-            commit("voucher", voucher->salt, voucher->code).hex() + "\"}"
-    );
-    for (const FakeRequest& request : node.requests()) {
-        EXPECT_THAT(request.body + request.head, Not(HasSubstr(voucher->code)));
-    }
-    EXPECT_THAT(out.str() + err.str(), Not(HasSubstr(voucher->code)));
-    EXPECT_THAT(err.str(), HasSubstr("tanji show voucher " + voucher->commitment().hex()));
-}
-
-TEST_F(PointsTest, CertifiedConfirmationAllowsHandover) {
-    certified = true;
-    EXPECT_EQ(run({"confirm", redemption, "--points", "50", "--voucher-file", path("v.json")}), 0);
-    EXPECT_THAT(err.str(), HasSubstr("may be handed over"));
-}
-
-TEST_F(PointsTest, ConfirmingAgainKeepsTheVoucher) {
-    const std::vector<std::string> words{
-        "confirm", redemption, "--points", "50", "--voucher-file", path("voucher.json")
-    };
-    EXPECT_EQ(run(words), 0);
-    const std::string first = read(path("voucher.json"));
-    EXPECT_EQ(run(words), 0);
-    EXPECT_EQ(read(path("voucher.json")), first);
-    const auto commands = sent();
-    ASSERT_EQ(commands.size(), 2U);
-    EXPECT_EQ(text_of_command(commands[0]), text_of_command(commands[1]));
-}
-
-TEST_F(PointsTest, AVoucherOfAnotherRedemptionIsNotUsedTwice) {
-    const std::string file = path("voucher.json");
-    EXPECT_EQ(run({"confirm", redemption, "--points", "50", "--voucher-file", file}), 0);
-    const std::string other(32, 'c');
-    EXPECT_EQ(run({"confirm", other, "--points", "50", "--voucher-file", file}), 2);
-    EXPECT_EQ(sent().size(), 1U);
-    EXPECT_THAT(err.str(), HasSubstr(redemption));
-}
-
-TEST_F(PointsTest, AMerchantMayBringItsOwnCode) {
-    const std::string file = write("own.json", R"({"code":"GIFT-0001"})");
-    EXPECT_EQ(run({"confirm", redemption, "--points", "50", "--voucher-file", file}), 0);
-    const auto voucher = try_call([&] { return read_voucher(file, redemption); });
-    ASSERT_TRUE(voucher);
-    EXPECT_EQ(voucher->code, "GIFT-0001");
-    EXPECT_THAT(only_command(), HasSubstr(voucher->commitment().hex()));
-}
-
-TEST_F(PointsTest, ADryConfirmationMakesNoVoucher) {
-    EXPECT_EQ(
-        run({"confirm", redemption, "--points", "50", "--voucher-file", path("v"), "--dry-run"}), 0
-    );
-    EXPECT_FALSE(std::filesystem::exists(path("v")));
-}
-
 TEST(Voucher, CodesDiffer) {
     EXPECT_NE(new_voucher_code(), new_voucher_code());
 }
 
 TEST_F(PointsTest, ReleaseAndRefundSendTheirOptions) {
+    pin_ledger();
+    certified = true;
     EXPECT_EQ(run({"release", redemption, "--reason", "changed my mind"}), 0);
     EXPECT_EQ(
         run({"refund", redemption, "--points", "20", "--stock", "write_off", "--reason", "broken"}),

@@ -3,6 +3,7 @@
 #include "ledger/carbon/methodology/evaluate.h"
 #include "ledger/log/batch.h"
 #include "ledger/log/entry.h"
+#include "ledger/log/merkle.h"
 #include "ledger/log/sample.h"
 #include "tests/tools/points_fixture.h"
 #include "tests/tools/terminal.h"
@@ -23,6 +24,7 @@ protected:
     static constexpr const char* batch = redemption;
 
     RecheckTest() {
+        pin_ledger();
         const std::string lines = golden("citibike.records.ndjson");
         for (std::string_view left = lines; records.size() < 5 && !left.empty();) {
             const std::string_view line = left.substr(0, left.find('\n'));
@@ -50,10 +52,14 @@ protected:
     }
 
     void keep_batch() {
+        log->leaves.resize(6);
+        log->append(submission());
         objects = {
+            {fmt::format("/v1/commands/{}/receipt?until=certified", batch), to_text(log->receipt(6))
+            },
             {"/v1/methodologies/bike-test@1", golden("bike.json")},
             {"/v1/factors/factors-test@1", golden("factors.json")},
-            {target(""), header_json()},
+            {target(""), batch_json()},
             {target("/records"), records_json()},
             {target("/sample"), sample_json(records.size())},
             {target("/sample?count=3"), sample_json(3)},
@@ -89,18 +95,54 @@ private:
     static std::string target(std::string_view more) {
         return fmt::format("/v1/activities/{}{}", batch, more);
     }
+    ledger::BatchHeader header() const {
+        ledger::BatchHeader made;
+        made.provider = "bike";
+        made.scheme = "small";
+        made.methodology = "bike-test@1";
+        made.methodology_digest = digests.first;
+        made.factors = "factors-test@1";
+        made.factors_digest = digests.second;
+        made.rank = "operator";
+        made.region = "US";
+        made.count = static_cast<std::uint32_t>(records.size());
+        if (signs_sum) {
+            made.inputs = {{"duration_s", 1}};
+            made.reduction_ug = reduction;
+        }
+        made.records_root = root;
+        made.evidence_root = ledger::empty_root();
+        return made;
+    }
     std::string header_json() const {
+        JsonWriter text;
+        ledger::write(text, header());
+        return text.take();
+    }
+    ledger::Leaf submission() const {
+        const Draft draft = client::submit_batch(header());
+        const std::string payload =
+            payload_of(draft, ledger_id, *CommandId::from_hex(batch), 1, Salt());
+        const std::vector<const SigningKey*> signers{&key};
+        ledger::Leaf leaf = SmallLog::leaf_of(ledger::sign_command(payload, signers));
+        std::vector<Hash> results;
+        results.reserve(records.size());
+        for (std::size_t i = 0; i < records.size(); ++i) {
+            results.push_back(ledger::leaf_hash(to_text(ledger::RecordResult{
+                .index = i,
+                .record = ledger::leaf_hash(to_text(records[i])),
+                .outcome = tanji::outcome_of(outcomes[i]).value(),
+                .ug = micrograms[i],
+            })));
+        }
+        leaf.effects.results_root = ledger::tree_root(results);
+        return leaf;
+    }
+    std::string batch_json() const {
         return fmt::format(
-            R"({{"id":"{}","state":"submitted","scheme":"small","leaves":[6],)"
-            R"("header":{{"provider":"bike","count":{},)"
-            R"("methodology":"bike-test@1","methodology_digest":"{}",)"
-            R"("factors":"factors-test@1","factors_digest":"{}"{},"records_root":"{}"}}{}}})",
+            R"({{"id":"{}","state":"submitted","scheme":"small","leaves":[6],"header":{}{}}})",
             batch,
-            records.size(),
-            digests.first.hex(),
-            digests.second.hex(),
-            signs_sum ? R"(,"reduction_ug":")" + to_decimal(reduction) + '"' : "",
-            root.hex(),
+            header_json(),
             earlier.empty() ? "" : R"(,"drawn_by":"verifier")"
         );
     }
@@ -240,14 +282,16 @@ TEST_F(RecheckTest, CapsAndEventsMayMakeLessOfARecordButNotMore) {
 TEST_F(RecheckTest, RecordsThatWereNotSignedAreNotAttested) {
     records[4].salt = *Salt::from(std::string(Salt::length, 'x'));
     EXPECT_EQ(attest(), 4);
-    EXPECT_THAT(err.str(), HasSubstr("✗ the records are those that the provider signed"));
+    EXPECT_THAT(err.str(), HasSubstr("the node's records are not those of batch"));
     EXPECT_THAT(sent(), IsEmpty());
 }
 
 TEST_F(RecheckTest, AnotherMethodologyThanTheSignedOneIsNoticed) {
     digests.first = sha256("another");
     EXPECT_EQ(attest(), 4);
-    EXPECT_THAT(err.str(), HasSubstr("✗ methodology and factors"));
+    EXPECT_THAT(
+        err.str(), HasSubstr("the node's methodology or factors are not those of the batch")
+    );
 }
 
 TEST_F(RecheckTest, ASampleThatDoesNotFollowFromTheSeedIsRefused) {
@@ -349,21 +393,21 @@ TEST_F(RecheckTest, VerdictReportsIssuance) {
     EXPECT_THAT(err.str(), HasSubstr("issued: 52\u202F503 g and 52\u202F500 points"));
 }
 
-// --- From rules 3 on ---
+// --- Batches whose sample the verifier draws ---
 
 TEST_F(RecheckTest, TheVerifiersKeyDrawsTheSample) {
     earlier = "[]";
-    EXPECT_EQ(attest(), 0) << err.str();
+    EXPECT_EQ(attest({"--accept", "--method", "sample"}), 0) << err.str();
     const auto command = ledger::read_command(sent().front().payload);
     ASSERT_TRUE(command);
-    EXPECT_EQ(command->version, 2U);
+    EXPECT_EQ(command->version, 3U);
     const auto proof = VrfProof::from_hex(command->body.text_in("draw"));
     ASSERT_TRUE(proof);
     const auto text = ledger::draw_text(ledger_id, *CommandId::from_hex(batch), root);
     EXPECT_TRUE(check_vrf(ledger::draw_key_of(key).public_key(), text, *proof));
-    EXPECT_THAT(only_command(), HasSubstr(R"("except":[],"looked":[[0,4]])"));
+    EXPECT_THAT(only_command(), HasSubstr(R"("except":[],"method":"sample")"));
     EXPECT_THAT(
-        command->body.text_in("statement"), HasSubstr("no check by a person. All 5 records ")
+        command->body.text_in("statement"), HasSubstr("of the random sample. All 5 records ")
     );
 }
 
@@ -371,7 +415,7 @@ TEST_F(RecheckTest, AnotherDrawKeyThanTheLedgersShowsAndSignsNothing) {
     earlier = "[]";
     const auto other = SigningKey::from_seed(std::string(32, 'c'));
     draw_key = to_base64(ledger::draw_key_of(other).public_key().view());
-    EXPECT_EQ(attest(), 2);
+    EXPECT_EQ(attest({"--accept", "--method", "sample"}), 2);
     EXPECT_THAT(err.str(), HasSubstr("draws another sample than the one that counts"));
     EXPECT_THAT(sent(), IsEmpty());
     const std::string token = write("token", "tm1.x.y");
@@ -398,7 +442,7 @@ TEST_F(RecheckTest, ALostDrawKeyLeavesOnlyTheRejection) {
 TEST_F(RecheckTest, ABatchFromBeforeTheFirstDrawKeyCanOnlyBeRejected) {
     earlier = "[]";
     draw_key.clear();
-    EXPECT_EQ(attest(), 2);
+    EXPECT_EQ(attest({"--accept", "--method", "sample"}), 2);
     EXPECT_THAT(err.str(), HasSubstr("your member had no draw key when this batch came"));
     EXPECT_THAT(sent(), IsEmpty());
     EXPECT_EQ(attest({"--reject"}), 0) << err.str();
@@ -417,15 +461,14 @@ TEST_F(RecheckTest, RegistrarSamplesWithItsOwnKey) {
 TEST_F(RecheckTest, ReasonableAssuranceNeedsManualReview) {
     earlier = "[]";
     EXPECT_EQ(attest({"--accept", "--level", "reasonable"}), 2);
-    EXPECT_THAT(err.str(), HasSubstr("your finding for each of the 5 drawn records"));
+    EXPECT_THAT(err.str(), HasSubstr("reasonable assurance needs a review by people"));
     EXPECT_EQ(attest({"--accept", "--level", "reasonable", "--looked", "1"}), 2);
     EXPECT_THAT(err.str(), HasSubstr("records of the first 73 draws have no finding"));
     EXPECT_THAT(sent(), IsEmpty());
     EXPECT_EQ(attest({"--accept", "--level", "reasonable", "--looked", "drawn"}), 0) << err.str();
 }
 
-TEST_F(RecheckTest, UnderRules4OnlyTheVerifierSaysThatPeopleChecked) {
-    rules = 4;
+TEST_F(RecheckTest, OnlyTheVerifierSaysThatPeopleChecked) {
     earlier = "[]";
     EXPECT_EQ(attest(), 2);
     EXPECT_THAT(err.str(), HasSubstr("small requires a review by people"));
@@ -451,7 +494,6 @@ TEST_F(RecheckTest, UnderRules4OnlyTheVerifierSaysThatPeopleChecked) {
 }
 
 TEST_F(RecheckTest, AProgramSignsOnlyWhatItHasRecomputed) {
-    rules = 4;
     earlier = "[2]";
     review = R"(,"reviewers":0)";
     EXPECT_EQ(attest(), 4);
@@ -463,12 +505,12 @@ TEST_F(RecheckTest, AProgramSignsOnlyWhatItHasRecomputed) {
     micrograms[2] += 1;
     EXPECT_EQ(attest(), 4);
     rules = 3;
-    EXPECT_EQ(attest({"--accept", "--method", "program"}), 2);
+    EXPECT_EQ(attest({"--accept", "--method", "all"}), 2);
+    EXPECT_THAT(err.str(), HasSubstr("tanji rules activate latest"));
     EXPECT_THAT(sent(), IsEmpty());
 }
 
 TEST_F(RecheckTest, OnlyAPersonAcceptsOverAnOpenObjection) {
-    rules = 4;
     earlier = "[]";
     review = R"(,"reviewers":0)";
     objections = R"({"id":"d1","owner":"metro","note":"The docks were closed."})";
@@ -489,13 +531,13 @@ TEST_F(RecheckTest, TooManyWrongDrawsAreNotSigned) {
     EXPECT_THAT(err.str(), HasSubstr("draws hit wrong records, so more of the batch may be wrong"));
     EXPECT_THAT(sent(), IsEmpty());
     EXPECT_EQ(attest({"--reject", "--looked", record, "--wrong", record}), 0) << err.str();
-    EXPECT_THAT(only_command(), HasSubstr(fmt::format(R"("except":[[{0},{0}]])", record)));
+    EXPECT_THAT(only_command(), HasSubstr(R"("verdict":"reject","except":[],"method":"sample")"));
 }
 
 TEST_F(RecheckTest, ANumberOfRecordsIsNoFinding) {
     earlier = "[]";
     EXPECT_EQ(attest({"--accept", "--sampled", "20"}), 2);
-    EXPECT_THAT(err.str(), HasSubstr("--looked RECORDS"));
+    EXPECT_THAT(err.str(), HasSubstr("--method sample, all or program"));
 }
 
 TEST_F(RecheckTest, ARevocationPrintsWhatItTakesBack) {

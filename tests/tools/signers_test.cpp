@@ -4,7 +4,6 @@
 #include "ledger/verify/audit/replay_governance.h"
 #include "tests/ledger/alliance_world.h"
 #include "tests/support/vectors.h"
-#include "tests/tools/fake_node.h"
 #include "tests/tools/small_log.h"
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/verify/proven_batch.h"
@@ -167,41 +166,29 @@ TEST_P(SignersOfABatch, NewVotersNeedTheOldQuorumAndRetireIt) {
     verifier_.refresh(log);
     EXPECT_THAT(verdict(before), testing::HasSubstr("only former voters"));
     log.handovers.clear();
-    verifier_.restore(verifier_.proven_policies(), {.confirmation = {.is_required = true}});
+    verifier_.restore(verifier_.proven_policies(), {});
     EXPECT_EQ(verdict(log), "proven");
     EXPECT_THAT(verdict(before), testing::HasSubstr("only former voters"));
 }
 
 TEST_P(SignersOfABatch, APersonBridgesAGap) {
     const ShownLog log = with_sole_voter();
-    verifier_.restore("", {.confirmation = {true, sha256("another policy")}});
+    verifier_.restore("", {.confirmation = {sha256("another policy")}});
     EXPECT_THAT(verdict(log), testing::HasSubstr("unconfirmed"));
-    verifier_.restore("", {.confirmation = {true, sha256(log("/log/policy"))}});
+    verifier_.restore("", {.confirmation = {sha256(log("/log/policy"))}});
     EXPECT_EQ(verdict(log), "proven");
     EXPECT_EQ(verifier_.proven_policies(), policies_text(log.history));
 }
 
-TEST_P(SignersOfABatch, TheFallbackNeedsOrderedTimesAndNoVeto) {
-    const ShownLog log = with_sole_voter();
-    for (const FakeReply& reply :
-         {FakeReply{404, R"({"code":"not_found"})"}, FakeReply{200, R"({"policy":"other"})"}}) {
-        const FakeNode honest([&](const FakeRequest&) { return reply; });
-        verifier_.restore("", {.nodes = {honest.url(), honest.url()}});
-        EXPECT_THAT(verdict(log), testing::HasSubstr("does not know"));
-    }
-    int warnings = 0;
-    verifier_.restore("", {.warn = [&](const Message&) { ++warnings; }});
-    ShownLog redated = log;
-    redated.leaves.at(log.history.membership(2)->leaf).time += ms_per_day / 2;
-    EXPECT_THAT(verdict(redated), testing::HasSubstr("its time is before"));
-    EXPECT_THROW(verifier_.refresh(log), Failure);
-
-    EXPECT_EQ(verdict(log), "proven");
-    EXPECT_EQ(warnings, 1);
+TEST_P(SignersOfABatch, ConfirmedVotersStillNeedOrderedTimes) {
+    ShownLog log = with_sole_voter();
+    verifier_.restore("", {.confirmation = {sha256(log("/log/policy"))}});
+    log.leaves.at(log.history.membership(2)->leaf).time += ms_per_day / 2;
+    EXPECT_THAT(verdict(log), testing::HasSubstr("its time is before"));
     EXPECT_EQ(verifier_.proven_policies(), "");
 }
 
-TEST_P(SignersOfABatch, TheFallbackReplacesNoPinnedPolicy) {
+TEST_P(SignersOfABatch, ANodeReplacesNoPinnedPolicy) {
     AllianceWorld real({}, GetParam());
     real.decide({.remove = {1}});
     real.carry_out_all();
@@ -212,14 +199,12 @@ TEST_P(SignersOfABatch, TheFallbackReplacesNoPinnedPolicy) {
 TEST_P(SignersOfABatch, ASuccessorDoesNotNameItsOwnGovernors) {
     ShownLog log = with_false_successor();
     EXPECT_THAT(verdict(log), testing::HasSubstr("another ledger"));
-    const auto refusal = [&](bool needs_person) {
-        const auto result = try_call([&] {
-            follow_successor(log, log.genesis, {.confirmation = {.is_required = needs_person}});
-        });
+    const auto refusal = [&] {
+        const auto result =
+            try_call([&] { follow_memberships(log, log.genesis, pinned_by(log.genesis), {}); });
         return result ? "" : result.error().message;
     };
-    EXPECT_THAT(refusal(true), testing::HasSubstr("unconfirmed"));
-    EXPECT_THAT(refusal(false), testing::HasSubstr("with which this ledger began is missing"));
+    EXPECT_THAT(refusal(), testing::HasSubstr("with which this ledger began is missing"));
 
     ledger::Leaf continues;
     continues.leaf_class = ledger::LeafClass::system;
@@ -229,7 +214,7 @@ TEST_P(SignersOfABatch, ASuccessorDoesNotNameItsOwnGovernors) {
     continues.public_part = {.value = ledger::public_succession(log.genesis)};
     continues.effects.policy = ledger::PolicyEffect{1, sha256(log.genesis.policy())};
     log.leaves.insert(log.leaves.begin() + 1, continues);
-    EXPECT_THAT(refusal(false), testing::HasSubstr("names other governors"));
+    EXPECT_THAT(refusal(), testing::HasSubstr("names other governors"));
 }
 
 INSTANTIATE_TEST_SUITE_P(

@@ -2,6 +2,7 @@
 
 #include "ledger/base/json.h"
 #include "ledger/log/checkpoint.h"
+#include "ledger/log/command.h"
 #include "ledger/log/merkle.h"
 #include "ledger/log/policy.h"
 #include "ledger/verify/audit/savings.h"
@@ -127,13 +128,17 @@ Leaf SmallLog::open_leaf(
     for (const std::string& signer : signers) {
         keys.push_back(&key_of(signer));
     }
-    const ledger::Envelope envelope = ledger::sign_command(payload, keys);
+    return leaf_of(ledger::sign_command(payload, keys));
+}
+
+Leaf SmallLog::leaf_of(const ledger::Envelope& envelope) {
+    const ledger::Command command = ledger::read_command(envelope.payload).value();
     Leaf leaf;
     leaf.leaf_class = ledger::LeafClass::open;
-    leaf.type = type;
-    leaf.id = id;
+    leaf.type = command.type;
+    leaf.id = command.id;
     leaf.digest = ledger::digest(envelope);
-    leaf.payload = payload;
+    leaf.payload = envelope.payload;
     for (const ledger::EnvelopeSignature& signature : envelope.signatures) {
         leaf.signers.push_back(signature.keyid.hex());
         leaf.signatures.push_back(signature.sig);
@@ -331,6 +336,13 @@ void SmallLog::save(const std::string& folder) const {
         std::ofstream(fs::path(folder) / name, std::ios::binary) << bytes;
     };
     put("checkpoint", note());
+    std::string lines;
+    for (const ledger::HandoverProof& handover : handovers) {
+        lines += to_text(handover) + "\n";
+    }
+    if (!lines.empty()) {
+        put("handovers", lines);
+    }
     const bool has_long_leaf = std::ranges::any_of(entries, [](const std::string& entry) {
         return entry.size() > ledger::leaf_bytes_max;
     });

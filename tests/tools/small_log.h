@@ -5,7 +5,9 @@
 #include "ledger/governance/membership.h"
 #include "ledger/log/batch.h"
 #include "ledger/log/checkpoint.h"
+#include "ledger/log/envelope.h"
 #include "ledger/log/leaf.h"
+#include "ledger/verify/audit/signers.h"
 #include "ledger/verify/receipt/receipt.h"
 
 #include <cstdint>
@@ -27,13 +29,16 @@ public:
     const std::string& genesis_file() const { return genesis_file_; }
 
     std::vector<ledger::Leaf> leaves;
-    std::uint64_t cosigned_at = 1'790'000'100;  // Unix seconds, in the next note()
+    std::vector<ledger::HandoverProof> handovers;  // of replace_node(); save() writes them too
+    std::uint64_t cosigned_at = 1'790'000'100;     // Unix seconds, in the next note()
 
     // An open leaf for a command of that body, signed with the keys of these members. `log` is the
     // node's log key.
     ledger::Leaf open_leaf(
         std::string_view type, std::string_view body, const std::vector<std::string>& signers
     );
+    // The open leaf of any signed command.
+    static ledger::Leaf leaf_of(const ledger::Envelope& envelope);
     // Appends a leaf in a block of its own, one second after the last.
     void append(ledger::Leaf leaf);
     // Appends a refused command with that error code. Its leaf is as long as the statement makes

@@ -58,6 +58,10 @@ void SmallLog::replace_node() {
     append(open_leaf("membership.decide", body.text(), {"bike", "check"}));
     while (const auto next = membership_history().next()) {
         add_change(*next);
+        if (ledger::needs_handover(*next)) {
+            const ledger::Receipt signed_by_old = receipt(leaves.size() - 1);
+            handovers.push_back({.leaf = signed_by_old.leaf, .proof = signed_by_old.proof});
+        }
     }
     log_ = key("log");
     cosign_ = key("cosign");

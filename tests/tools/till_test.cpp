@@ -15,7 +15,7 @@ using testing::Not;
 class Till : public PointsTest {
 protected:
     Till() {
-        rules = 2;
+        pin_ledger();
         certified = true;
         objects = {
             {"/v1/keys/" + key.id().hex(), R"({"owner":"shop"})"},
@@ -27,14 +27,11 @@ protected:
 
     // What the node says about the redemption.
     void show(const std::string& state, const std::string& rest = R"("till":null)") {
-        const std::string usual =
-            R"({"state":")" + state +
-            R"(","offer":"shop.latte","title":{"zh":"拿铁","en":"Latte"},"quantity":1,)"
-            R"("points":"200","pickup":{"demanded":true,"commitment":")" +
-            ledger::pickup_commitment(code_.redemption, code_.secret).hex() +
-            R"("},"box":null,"hold_until":1795221910000,"steps":[],"merchant":"shop",)"
-            R"("confirmed":"0","refunded":"0","reserved_at":1795221010000,"confirmed_at":null,)"
-            R"("refund_until":null,"voucher":null,"sold_at":null,"till":null,"invoice":null})";
+        const Hash commitment = ledger::pickup_commitment(code_.redemption, code_.secret);
+        const std::string usual = redemption_reply(
+            R"("state":")" + state + R"(","pickup":{"demanded":true,"commitment":")" +
+            commitment.hex() + R"("})"
+        );
         objects[1].second = with_members(usual, rest);
     }
 
@@ -80,7 +77,7 @@ TEST_F(Till, FindsOfferQuantityAndPointsByItself) {
 
 TEST_F(Till, ReportsSoldOnlyWhenCertified) {
     certified = false;
-    EXPECT_EQ(run({"confirm", code}), 0) << "the ledger has the sale";
+    EXPECT_EQ(run({"confirm", code}), 7);
     EXPECT_THAT(out.str(), HasSubstr("NOT YET: 1 × Latte, 200 points"));
     EXPECT_THAT(out.str(), Not(HasSubstr("sold")));
     EXPECT_THAT(err.str(), HasSubstr("scan the same code again"));
@@ -98,7 +95,7 @@ TEST_F(Till, ACodeIsHandedOverOnlyWhenTheSaleIsCertified) {
     ASSERT_EQ(run({"voucher", "secret"}), 0);
     const Voucher voucher = shop_voucher(load_voucher_secret(), redemption);
     certified = false;
-    EXPECT_EQ(run({"confirm", code, "--voucher"}), 0) << err.str();
+    EXPECT_EQ(run({"confirm", code, "--voucher"}), 7) << err.str();
     EXPECT_THAT(err.str(), HasSubstr("Hand over " + voucher.code + " once this is sold"));
     show(
         "confirmed",
@@ -111,6 +108,82 @@ TEST_F(Till, ACodeIsHandedOverOnlyWhenTheSaleIsCertified) {
     EXPECT_THAT(err.str(), HasSubstr("takes no codes: hand over " + voucher.code));
 }
 
+TEST_F(Till, AConfirmationSendsOnlyACommitmentToTheCode) {
+    const std::string file = path("voucher.json");
+    EXPECT_EQ(run({"confirm", code, "--points", "50", "--voucher-file", file}), 0);
+    const auto voucher = try_call([&] { return read_voucher(file, redemption); });
+    ASSERT_TRUE(voucher) << "and others cannot read it: " << voucher.error().message;
+    EXPECT_EQ(voucher->code.size(), 29U);
+    const Hash commitment = commit("voucher", voucher->salt, voucher->code);
+    EXPECT_THAT(only_command(), HasSubstr(R"("voucher":")" + commitment.hex()));
+    for (const FakeRequest& request : node.requests()) {
+        EXPECT_THAT(request.body + request.head, Not(HasSubstr(voucher->code)));
+    }
+    EXPECT_THAT(out.str(), HasSubstr("sold: 1 × Latte, 50 points"));
+}
+
+TEST_F(Till, ConfirmingAgainKeepsTheVoucher) {
+    const std::vector<std::string> words{
+        "confirm", code, "--points", "50", "--voucher-file", path("voucher.json")
+    };
+    EXPECT_EQ(run(words), 0);
+    const std::string first = read(path("voucher.json"));
+    EXPECT_EQ(run(words), 0);
+    EXPECT_EQ(read(path("voucher.json")), first);
+    const auto commands = sent();
+    ASSERT_EQ(commands.size(), 2U);
+    EXPECT_EQ(text_of_command(commands[0]), text_of_command(commands[1]));
+}
+
+TEST_F(Till, AVoucherOfAnotherRedemptionIsNotUsedTwice) {
+    const std::string file = path("voucher.json");
+    EXPECT_EQ(run({"confirm", code, "--points", "50", "--voucher-file", file}), 0);
+    const std::string other(32, 'c');
+    objects[2].second = redemption_reply("");
+    EXPECT_EQ(run({"confirm", other, "--points", "50", "--voucher-file", file}), 2);
+    EXPECT_EQ(sent().size(), 1U);
+    EXPECT_THAT(err.str(), HasSubstr(redemption));
+}
+
+TEST_F(Till, AMerchantMayBringItsOwnCode) {
+    const std::string file = write("own.json", R"({"code":"GIFT-0001"})");
+    EXPECT_EQ(run({"confirm", code, "--points", "50", "--voucher-file", file}), 0);
+    const auto voucher = try_call([&] { return read_voucher(file, redemption); });
+    ASSERT_TRUE(voucher);
+    EXPECT_EQ(voucher->code, "GIFT-0001");
+    EXPECT_THAT(only_command(), HasSubstr(voucher->commitment().hex()));
+}
+
+TEST_F(Till, ADryConfirmationMakesNoVoucher) {
+    EXPECT_EQ(
+        run({"confirm", code, "--points", "50", "--voucher-file", path("v"), "--dry-run"}), 0
+    );
+    EXPECT_FALSE(std::filesystem::exists(path("v")));
+}
+
+TEST_F(Till, AnOfferWithoutPickupCodesIsSoldByTheId) {
+    objects[1].second = redemption_reply("");
+    EXPECT_EQ(run({"confirm", redemption}), 0) << err.str();
+    EXPECT_THAT(only_command(), HasSubstr(R"("pickup":null)"));
+}
+
+TEST_F(Till, BelowRules4EverySaleAsksForTheVote) {
+    rules = 3;
+    for (const std::vector<std::string>& words : std::vector<std::vector<std::string>>{
+             {"confirm", code},
+             {"redeem", "shop.latte", "--account", account},
+             {"refund", code, "--points", "5"},
+             {"voucher", "use", "G4G8-YQC5-WSBP"},
+             {"offer", "revise", "shop.latte", "--price", "250"},
+         }) {
+        err.str("");
+        EXPECT_EQ(run(words), 2) << words.front();
+        EXPECT_THAT(err.str(), HasSubstr("tanji rules activate latest")) << words.front();
+    }
+    EXPECT_THAT(sent(), IsEmpty());
+    EXPECT_EQ(run({"release", redemption}), 0) << "a holder still gets the points back";
+}
+
 TEST_F(Till, AScriptWaitsForWhatItAskedFor) {
     certified = false;
     const auto waited = [&] {
@@ -120,8 +193,8 @@ TEST_F(Till, AScriptWaitsForWhatItAskedFor) {
         }
         return target.contains("until=certified");
     };
-    EXPECT_EQ(run({"confirm", code, "--json"}), 0);
-    EXPECT_FALSE(waited());
+    EXPECT_EQ(run({"confirm", code, "--json"}), 7);
+    EXPECT_TRUE(waited());
     EXPECT_THAT(out.str(), HasSubstr(R"("certified":false)"));
     EXPECT_EQ(run({"confirm", code, "--until", "committed"}), 0);
     EXPECT_FALSE(waited());
@@ -262,10 +335,7 @@ TEST_F(Till, SavesAForgedCodeAsEvidence) {
 
 class OneLineOffer : public PointsTest {
 protected:
-    OneLineOffer() {
-        rules = 2;
-        objects = {{"/v1/programmes?limit=500", programmes(R"("any")")}};
-    }
+    OneLineOffer() { objects = {{"/v1/programmes?limit=500", programmes(R"("any")")}}; }
     static std::string programmes(const std::string& second) {
         return R"({"data":[{"slug":"green","merchants":["shop"],"utc_offset_minutes":480},)"
                R"({"slug":"ride","merchants":)" +

@@ -19,9 +19,9 @@ protected:
     void SetUp() override {
         ASSERT_NO_THROW(add_trust(tool, {.file = write("genesis.json", log.genesis_file())}));
     }
-    Caught<void> update(const SmallLog& served, NodeRelease kind = NodeRelease::first) {
+    Caught<void> update(const SmallLog& served) {
         const FakeNode node([&](const FakeRequest& request) {
-            return answer_of(served, request.target, kind);
+            return answer_of(served, request.target);
         });
         return try_call([&] { return update_trust(tool, {.file = {}, .node = node.url()}); });
     }
@@ -63,10 +63,7 @@ TEST_F(TrustTest, ReceiptsStayGoodWhenNodesAreReplaced) {
 TEST_F(TrustTest, AGovernorWithANewKeyStillDecides) {
     log.replace_key();
     log.replace_node();
-    const auto unlisted = update(log, NodeRelease::first);
-    ASSERT_FALSE(unlisted);
-    EXPECT_THAT(unlisted.error().message, HasSubstr("does not follow from genesis"));
-    const auto updated = update(log, NodeRelease::present);
+    const auto updated = update(log);
     ASSERT_TRUE(updated) << updated.error().message;
     EXPECT_TRUE(verify(log.receipt(5)));
 }
@@ -164,15 +161,14 @@ TEST(NodeReply, AnyLeafIndexNeedsAProof) {
 
 // The log passes every replay, but its first voter has not handed over.
 TEST_F(TrustTest, UnconfirmedVotersCountNowhere) {
-    add_trust(tool, {.file = path("genesis.json"), .confirm_signers = true});
     log.replace_node();
+    log.handovers.clear();
     log.save(path("log"));
-    const FakeNode node([&](const FakeRequest& request) {
-        return answer_of(log, request.target, NodeRelease::present);
-    });
+    const FakeNode node([&](const FakeRequest& request) { return answer_of(log, request.target); });
     Remote remote({.nodes = node.url()});
+    const FollowOptions unpinned{.warn_unpinned = [](const Message&) {}};
     const auto shown =
-        follow_memberships(getter_of(remote), log.genesis(), pinned_by(log.genesis()), {});
+        follow_memberships(getter_of(remote), log.genesis(), pinned_by(log.genesis()), unpinned);
     std::filesystem::create_directories(path("dossier/proofs"));
     write("dossier/proofs/genesis.json", log.genesis_file());
     write("dossier/alliance.json", to_text(shown.proof));

@@ -90,7 +90,6 @@ TEST_F(WaitingTest, ProgramsGetTheBatchesWithTheTimeAtWhichTheyLapse) {
 }
 
 TEST_F(WaitingTest, ANewDrawKeyIsNotForBatchesThatWaitAlready) {
-    rules = 3;
     objects.emplace_back("/v1/keys/" + key.id().hex(), R"({"owner":"verifier-a"})");
     objects.emplace_back("/v1/activities/" + std::string(32, 'a'), R"({"drawn_by":"verifier"})");
     EXPECT_EQ(run({"key", "draw"}), 0) << err.str();

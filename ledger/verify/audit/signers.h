@@ -3,7 +3,7 @@
 // as CometBFT's light client does. Whoever can move a pin could already forge a receipt under it.
 // A replay of governance is weaker, because the source of a log chooses its leaves and their times.
 //
-// All functions are pure. api/pages/src/proof/signers.ts has the same rule, and both are tested
+// All functions are pure. api/js/src/proof/signers.ts has the same rule, and both are tested
 // with tests/vectors/signers.json.
 
 #pragma once
@@ -53,9 +53,8 @@ std::optional<KnownVoters> advance(const KnownVoters& voters, const HandoverProo
 // given order.
 bool vouch_for(KnownVoters voters, std::span<const HandoverProof> handovers, std::string_view note);
 
-// What a person has decided: the settings `confirm_signers` and `confirmed_policy`.
+// What a person has decided: the setting `confirmed_policy`.
 struct Confirmation {
-    bool is_required = false;
     std::optional<Hash> policy = {};  // the SHA-256 of a policy's text
 };
 
@@ -63,7 +62,7 @@ struct Confirmation {
 enum class Endorsement : std::uint8_t {
     quorum,   // of the newest pinned voters, or of those that a person has confirmed
     retired,  // the log ends before the newest pinned policy, so it only verifies stored receipts
-    none,     // only the replay supports them, so a person or the caller's fallback decides
+    none,     // only the replay supports them, so a person decides
 };
 
 // Applies the rule to `claimed`, which was replayed from leaves in the checkpoint of `note`.

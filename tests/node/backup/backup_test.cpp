@@ -505,17 +505,15 @@ TEST(Restore, OnlyABackupWithoutItsHandoversNeedsAPerson) {
         const auto backup = Backup::open(node.backup());
         const auto restored =
             restore_backup(*backup, made.directory, made.identity, [](auto, auto) {}, confirmation);
-        if (!restored) {
-            return restored.error().detail;
-        }
-        return std::string(restored->are_voters_endorsed ? "endorsed" : "warned");
+        return restored ? std::string("restored") : restored.error().detail;
     };
-    EXPECT_EQ(outcome("whole", {.is_required = true}), "endorsed");
+    EXPECT_EQ(outcome("whole", {}), "restored");
     ASSERT_TRUE(std::filesystem::remove(alliance_file(node.backup())));
-    EXPECT_TRUE(outcome("strict", {.is_required = true}).starts_with(unendorsed_backup));
-    EXPECT_EQ(outcome("lenient", {}), "warned");
+    EXPECT_TRUE(outcome("alone", {}).starts_with(unendorsed_backup));
     const ledger::MembershipHistory history = node.city.membership_history();
-    EXPECT_EQ(outcome("confirmed", {true, sha256(history.policy(history.newest()))}), "endorsed");
+    EXPECT_EQ(
+        outcome("confirmed", {.policy = sha256(history.policy(history.newest()))}), "restored"
+    );
 }
 
 TEST(Restore, ALogWithoutItsFirstBlocksIsAsGood) {

@@ -1,4 +1,4 @@
-// A node with `confirm_signers` learns new voters by hand-over certificates, and keeps those.
+// A node learns new voters by hand-over certificates, and keeps those.
 #include "alliance_fixture.h"
 #include "ledger/state/store/schema.h"
 #include "node/replica/cosigner_set.h"
@@ -43,7 +43,6 @@ protected:
             .learned = [&](auto, const auto&, const auto&) { said += "learned"; },
             .pinned = pinned,
             .confirmation = confirmation,
-            .unconfirmed = [&](auto) { said += "warned, "; },
         });
         fetch.offered(1, offer, 1);
         while (const auto query = std::exchange(asked, std::nullopt)) {
@@ -58,12 +57,11 @@ protected:
 
 TEST_F(HandoverTest, OnlyAGapNeedsAPerson) {
     const ManifestReply& offer = offers_.back();
-    EXPECT_EQ(outcome(offer, {.is_required = true}), "learned");
+    EXPECT_EQ(outcome(offer, {}), "learned");
     store(offers_.front().newest, false);
-    EXPECT_THAT(outcome(offer, {.is_required = true}), testing::HasSubstr("node.confirmed_policy"));
-    EXPECT_EQ(outcome(offer, {}), "warned, learned");
+    EXPECT_THAT(outcome(offer, {}), testing::HasSubstr("node.confirmed_policy"));
     const ledger::MembershipHistory history = city_.membership_history();
-    EXPECT_EQ(outcome(offer, {true, sha256(history.policy(history.newest()))}), "learned");
+    EXPECT_EQ(outcome(offer, {sha256(history.policy(history.newest()))}), "learned");
 }
 
 TEST_F(HandoverTest, ACopiedFileCountsOnlyWithItsWholeProof) {

@@ -87,7 +87,6 @@ int FromBackup::prepare(InitOptions& options) {
         options.request.genesis = backup_->genesis().file;
     }
     confirmation_ = {
-        .is_required = true,
         .policy = Hash::from_hex(options.request.settings.node.confirmed_policy),
     };
     options.request.fill = [this](const DataDirectory& directory, const NodeIdentity& identity) {
@@ -106,9 +105,6 @@ void FromBackup::print() const {
     std::cout << "state   block " << state_.head.block << ", from " << path_ << "\n";
     for (const std::string& fault : state_.errors) {
         std::cout << "note    " << fault << ". The other nodes have it\n";
-    }
-    if (!state_.are_voters_endorsed) {
-        std::cout << "note    " << unendorsed_backup << ". Compare /log/policy with two members\n";
     }
     if (!state_.waits_for.empty()) {
         std::cout << "note    " << state_.waits_for << ". The node will ask the others\n";

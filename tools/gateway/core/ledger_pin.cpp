@@ -1,5 +1,6 @@
 #include "tools/gateway/core/ledger_pin.h"
 
+#include "tools/lib/client/agreed_voters.h"
 #include "tools/lib/client/receipt_verifier.h"
 
 namespace tanji::gateway {
@@ -11,7 +12,7 @@ struct LedgerPin {
     std::string stored;                                // as this instance last read or wrote it
 };
 
-// A policy file for each ledger.
+// A policy file for each ledger. An empty one pins the founders.
 const Mark<std::string> pin_mark{"ledger.pin"};
 
 // Compare-and-swap, because another instance may have a newer one.
@@ -23,6 +24,25 @@ void store_pin(
         if (pin_mark.of(id.hex()).read_or_default(gateway.db()) == from) {
             pin_mark.of(id.hex()).write(gateway.db(), to);
         }
+    });
+} catch (const DatabaseError&) {
+    return;  // Health reports a full disk, and the next check tries again
+}
+
+// A disagreement pins the founders, or a dishonest node could wait until it answers alone.
+void store_first_pin(Gateway& gateway, const Hash& id) try {
+    const auto agreed =
+        tools::try_call([&] { return tools::agreed_policies(gateway.nodes().urls(), id); });
+    if (!agreed) {
+        return;  // the next check tries again
+    }
+    if (!*agreed) {
+        log("the nodes name different voters, so only the founders are pinned. If sales stop, ask "
+            "two members for the digest of their policy, and set `confirmed_policy`");
+    }
+    gateway.db().unwatched_transaction([&] {
+        gateway.db().lock("recovery");
+        pin_mark.of(id.hex()).write_if_absent(gateway.db(), agreed->value_or(""));
     });
 } catch (const DatabaseError&) {
     return;  // Health reports a full disk, and the next check tries again
@@ -44,23 +64,20 @@ void refresh_pin(Gateway& gateway) {
 
 void add_ledger_pin(Gateway& gateway, FieldReader& settings) {
     tools::FollowOptions& options = gateway.state<LedgerPin>().options;
-    options.confirmation.is_required = settings.boolean("confirm_signers", false);
+    settings.boolean("confirm_signers", true);
     if (settings.has("confirmed_policy")) {
         options.confirmation.policy =
             Hash::from_hex(settings.hex("confirmed_policy", 2 * Hash::length));
     }
-    options.nodes = gateway.nodes().urls();
-    options.warn = [](const Message& doubt) { log("warning: " + doubt.english); };
     gateway.daily("ledger_pin", [&gateway] { refresh_pin(gateway); });
-}
-
-bool confirms_signers(Gateway& gateway) {
-    return gateway.state<LedgerPin>().options.confirmation.is_required;
 }
 
 void use_pinned_ledger(Gateway& gateway, const Hash& id) {
     auto& pin = gateway.state<LedgerPin>();
     gateway.node().use(id);
+    if (!pin.options.confirmation.policy && !pin_mark.of(id.hex()).read(gateway.db())) {
+        store_first_pin(gateway, id);
+    }
     const auto verifier = gateway.node().verifier();
     const std::string proven = verifier->proven_policies();
     if (verifier == pin.verifier && proven != pin.stored) {
@@ -85,11 +102,12 @@ void rewind_pin(Gateway& gateway, const Hash& id, TreeSize size) {
     pin_mark.of(id.hex()).write(gateway.db(), kept);
 }
 
-void check_successor(Gateway& gateway, const std::string& url, const Hash& successor) {
-    tools::Remote node({.nodes = url, .timeout_s = 0});
-    const tools::GetText get = tools::with_limits(tools::getter_of(node));
-    const auto genesis = tools::ReceiptVerifier(successor).genesis(get);
-    tools::follow_successor(get, *genesis, gateway.state<LedgerPin>().options);
+bool confirms_signers(Gateway& /*gateway*/) {
+    return true;
+}
+
+void check_successor(Gateway& /*gateway*/, const std::string& /*url*/, const Hash& successor) {
+    tools::fail(tools::Cause::unproven, Message(successor.hex()));
 }
 
 }  // namespace tanji::gateway

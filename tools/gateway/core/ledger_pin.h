@@ -1,6 +1,7 @@
 // The gateway's pin: whose signatures count on its ledger (ledger/verify/audit/signers.h). The
 // database has the proven policies, so that retired voters do not count again after a restart. A
-// daily job asks every node for newer ones, because a host need not mention them.
+// daily job asks every node for newer ones, because a host need not mention them. The first pin
+// has the voters on which all answering nodes agree (tools/lib/client/agreed_voters.h).
 
 #pragma once
 
@@ -8,9 +9,8 @@
 
 namespace tanji::gateway {
 
-// Reads `confirm_signers` and `confirmed_policy`. REQUIRES: before the parts are added.
+// Reads `confirmed_policy`. REQUIRES: before the parts are added.
 void add_ledger_pin(Gateway& gateway, FieldReader& settings);
-bool confirms_signers(Gateway& gateway);
 
 // Signs for this ledger, and verifies with its stored pin. Stores what this instance has proven
 // since the last call. REQUIRES: outside a transaction, and one thread at a time.
@@ -18,8 +18,8 @@ void use_pinned_ledger(Gateway& gateway, const Hash& id);
 // Forgets the policies that a ledger has lost by going back to this size.
 void rewind_pin(Gateway& gateway, const Hash& id, TreeSize size);
 
-// Throws Failure unless the gateway may follow this node's successor without a person. The cause is
-// `unproven` unless the node merely gave no answer.
+// Only a person confirms signers and successors: the first is true, and the second always throws.
+bool confirms_signers(Gateway& gateway);
 void check_successor(Gateway& gateway, const std::string& url, const Hash& successor);
 
 }  // namespace tanji::gateway

@@ -63,40 +63,12 @@ private:
 
     // Finds the leaves that changed the consortium, as listed by the node.
     void find_leaves() {
-        auto decisions = try_call([&] { return get_list("/v1/decisions"); });
-        if (!decisions && decisions.error().cause == Cause::not_found) {
-            // Nodes of release 0.1.0 have no such list, and only changes of the membership.
-            return find_memberships();
-        }
-        for (const JsonValue& decision : unwrap(std::move(decisions))) {
+        for (const JsonValue& decision : get_list("/v1/decisions")) {
             const std::uint64_t leaf = number_of(decision, "leaf_index");
             const bool is_left_out = shops_ == Shops::leave_out && flag_of(decision, "shop");
             if (leaf < size_ && !is_left_out) {
                 leaves_.insert(leaf);
             }
-        }
-    }
-
-    void find_memberships() {
-        const auto memberships = get_list("/v1/memberships");
-        std::set<std::string> decisions;
-        for (const JsonValue& membership : memberships) {
-            const std::uint64_t leaf = number_of(membership, "leaf_index");
-            if (leaf > 0 && leaf < size_) {
-                leaves_.insert(leaf);
-                decisions.insert(text_of(membership, "decision"));
-            }
-        }
-        find_decisions(decisions);
-    }
-
-    void find_decisions(const std::set<std::string>& decisions) {
-        for (const std::string& id : decisions) {
-            if (!CommandId::from_hex(id)) {
-                not_proven("the node did not name the decision behind a membership");
-            }
-            const auto command = get_json("/v1/commands/" + id);
-            leaves_.insert(number_of(command, "leaf_index"));
         }
     }
 
@@ -253,29 +225,6 @@ FollowResult follow(
     return followed;
 }
 
-// The fallback for a membership that only a replay supports. The read is linearizable, so a node
-// that lags or whose ledger has lost its majority gives no answer, and has no veto.
-void check_fallback(
-    const ledger::MembershipHistory& claimed, const FollowOptions& options, const Message& doubt
-) {
-    if (options.confirmation.is_required) {
-        fail(Cause::unproven, doubt);
-    }
-    if (options.nodes.size() < 2) {
-        return;
-    }
-    const ledger::MembershipRow& newest = claimed.newest();
-    for (const std::string& url : options.nodes) {
-        Remote node({.nodes = url, .timeout_s = 0});  // the client adds five seconds
-        const auto theirs =
-            node.try_json(fmt::format("/v1/memberships/{}", newest.membership.number));
-        if (theirs ? theirs->text_in("policy") != claimed.policy(newest)
-                   : theirs.error().code == "not_found") {
-            fail(Cause::unproven, tr("the node names voters that {} does not know", url));
-        }
-    }
-}
-
 FollowResult with_endorsement(
     FollowResult result, const ledger::Pinned& known, const FollowOptions& options
 ) {
@@ -374,14 +323,22 @@ ledger::Endorsement accept_signers(
             "the checkpoint of {} leaves: {}", checkpoint_in(note).size, endorsement.error().detail
         );
     }
-    if (*endorsement == ledger::Endorsement::none) {
-        const Message doubt =
+    if (*endorsement != ledger::Endorsement::none) {
+        return *endorsement;
+    }
+    if (!options.warn_unpinned) {
+        fail(
+            Cause::unproven,
             tr("the new voters are unconfirmed, because no quorum of the known ones has handed "
                "over to them. Ask two members for the digest of their policy, and give it to tanji "
-               "trust update --confirmed-policy, or to a gateway as `confirmed_policy`");
-        check_fallback(claimed, options, doubt);
-        options.warn(doubt);
+               "trust update --confirmed-policy, or to a gateway as `confirmed_policy`")
+        );
     }
+    options.warn_unpinned(
+        tr("no hand-over certificates lead from genesis to these voters. Compare the digest of "
+           "their policy with two members: {}",
+           sha256(claimed.policy(claimed.newest())).hex())
+    );
     return *endorsement;
 }
 
@@ -391,7 +348,7 @@ FollowResult follow_memberships(
     const ledger::Pinned& known,
     const FollowOptions& options
 ) {
-    const GetText read = options.confirmation.is_required ? with_limits(get) : get;
+    const GetText read = with_limits(get);
     const auto read_and_follow = [&](Shops shops) {
         return follow(AllianceReader(read, shops).run(), genesis, known, shops);
     };
@@ -415,18 +372,6 @@ FollowResult follow_leaves(
     FollowResult result =
         followed ? std::move(*followed) : follow(std::move(shown), genesis, known, Shops::read);
     return with_endorsement(std::move(result), known, options);
-}
-
-FollowResult follow_successor(
-    const GetText& get, const ledger::Genesis& successor, const FollowOptions& options
-) {
-    const Message doubt =
-        tr("the successor of the pinned ledger is unconfirmed. Compare its ID with two members, "
-           "and pin its file with tanji trust add");
-    check_fallback(ledger::genesis_memberships(successor), options, doubt);
-    FollowResult result = follow_memberships(get, successor, pinned_by(successor), options);
-    options.warn(doubt);
-    return result;
 }
 
 }  // namespace tanji::tools

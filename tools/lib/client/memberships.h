@@ -2,8 +2,7 @@
 // members, keys and quorum policy, reading only the governance leaves. The node only says where to
 // look: leaf 0 must be the pinned genesis, each leaf needs an inclusion proof, each change a
 // decision that the governors signed, and the last policy must certify the checkpoint. New
-// voters count by the rule of ledger/verify/audit/signers.h. Where that needs a person and no
-// setting demands one, a weaker fallback decides here, and warns.
+// voters count by the rule of ledger/verify/audit/signers.h.
 
 #pragma once
 
@@ -37,8 +36,9 @@ GetText with_limits(GetText get);
 // What decides if no quorum of the pinned voters vouches for new ones.
 struct FollowOptions {
     ledger::Confirmation confirmation = {};
-    std::vector<std::string> nodes = {};  // the URLs of all listed nodes, each of which has a veto
-    std::function<void(const Message&)> warn = [](const Message&) {};
+    // Set only by a reader that has no pin, and so takes the ledger itself from its source. It gets
+    // that source's voters too, with this warning if no certificates lead to them.
+    std::function<void(const Message&)> warn_unpinned = {};
 };
 
 // Reads the checkpoint of a signed note. Fails as unproven if it has none.
@@ -54,11 +54,11 @@ ledger::Pinned followed(ledger::Pinned pinned, const ledger::MembershipHistory& 
 // The policies of all memberships, as a policy file.
 std::string policies_text(const ledger::MembershipHistory& membership_history);
 
-// The certificates that a node lists. An older release has none.
+// The certificates that a node lists.
 std::vector<ledger::HandoverProof> fetch_handovers(const GetText& get);
 
-// Like ledger::endorsement_of(), but returns `none` only if the fallback accepts the history.
-// Otherwise it fails as unproven.
+// Like ledger::endorsement_of(), but fails as unproven where that returns `none`, unless the reader
+// has no pin.
 ledger::Endorsement accept_signers(
     const ledger::MembershipHistory& claimed,
     std::string_view note,
@@ -99,7 +99,7 @@ struct FollowResult {
 
 // Follows the members, keys and nodes from `genesis` up to the newest certified checkpoint of a
 // node. `known` has the policies that were proven before. Fails as unproven if the node's leaves do
-// not prove its checkpoint.
+// not prove its checkpoint. It applies with_limits().
 FollowResult follow_memberships(
     const GetText& get,
     const ledger::Genesis& genesis,
@@ -112,12 +112,6 @@ FollowResult follow_leaves(
     const ledger::Genesis& genesis,
     const ledger::Pinned& known,
     const FollowOptions& options
-);
-
-// The same for a successor of a pinned ledger that no person has confirmed, so only the fallback
-// can accept it. The replay shows that the governors at the cut have signed its file.
-FollowResult follow_successor(
-    const GetText& get, const ledger::Genesis& successor, const FollowOptions& options
 );
 
 }  // namespace tanji::tools

@@ -72,13 +72,10 @@ bool claims_leaf(const JsonValue& reply) {
     return outcome_in(reply).find("leaf_index") != nullptr || reply.find("leaf_index") != nullptr;
 }
 
-ReceiptVerifier::ReceiptVerifier(
-    ledger::Pinned pinned, std::optional<ledger::Genesis> genesis, FollowOptions options
-)
+ReceiptVerifier::ReceiptVerifier(ledger::Pinned pinned, std::optional<ledger::Genesis> genesis)
     : ledger_(pinned.ledger),
       genesis_(genesis ? std::make_shared<ledger::Genesis>(std::move(*genesis)) : nullptr),
-      pinned_(std::make_shared<ledger::Pinned>(std::move(pinned))),
-      options_(std::move(options)) {}
+      pinned_(std::make_shared<ledger::Pinned>(std::move(pinned))) {}
 
 void ReceiptVerifier::restore(std::string policies, FollowOptions options) {
     const std::scoped_lock guard(mutex_);
@@ -97,7 +94,6 @@ void ReceiptVerifier::pin_proven_policies() {
             unwrap(Cause::unavailable, ledger::read_policy_file(proven_policies_)).policies;
     }
     pinned_ = std::make_shared<ledger::Pinned>(std::move(pinned));
-    has_fallen_back_ = false;
     certified_.clear();
 }
 
@@ -118,7 +114,7 @@ void ReceiptVerifier::refresh(const GetText& get) {
         const auto theirs =
             unwrap(Cause::unavailable, ledger::read_policy_file(get("/log/policy")));
         if (theirs.policies.back().from > newest_policy_from()) {
-            follow(get, false);
+            follow(get);
         }
     });
 }
@@ -211,7 +207,7 @@ ledger::Checkpoint ReceiptVerifier::certified_checkpoint(
     if (!checked && can_follow && checked.error().reason != "signature") {
         const std::unique_lock turn(following_, following_wait);
         if (!check_quorum(checkpoint, note)) {
-            unproven_or_unavailable([&] { follow(get, true); });
+            unproven_or_unavailable([&] { follow(get); });
         }
         checked = check_quorum(checkpoint, note);
     }
@@ -240,14 +236,13 @@ Status ReceiptVerifier::check_quorum(const ledger::Checkpoint& checkpoint, std::
 }
 
 // Policies are only added, so a node that omits a change cannot bring back a replaced key.
-void ReceiptVerifier::follow(const GetText& get, bool may_fall_back) {
+void ReceiptVerifier::follow(const GetText& get) {
     std::unique_lock guard(mutex_);
     const auto founding = genesis_;
     const auto known = pinned_;
-    FollowOptions options = options_;
+    const FollowOptions options = options_;
     guard.unlock();
-    options.confirmation.is_required |= !may_fall_back;
-    const FollowResult result = follow_memberships(with_limits(get), *founding, *known, options);
+    const FollowResult result = follow_memberships(get, *founding, *known, options);
     guard.lock();
     const ledger::MembershipHistory& history = result.membership_history;
     if (history.newest().policy_from() <= ledger::newest_policy(*pinned_).from) {
@@ -258,10 +253,7 @@ void ReceiptVerifier::follow(const GetText& get, bool may_fall_back) {
     }
     pinned_ = std::make_shared<ledger::Pinned>(followed(*known, history));
     certified_.clear();
-    has_fallen_back_ |= result.endorsement != ledger::Endorsement::quorum;
-    if (!has_fallen_back_) {
-        proven_policies_ = policies_text(history);
-    }
+    proven_policies_ = policies_text(history);
 }
 
 }  // namespace tanji::tools

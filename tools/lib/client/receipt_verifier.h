@@ -49,17 +49,15 @@ public:
     // Pins the ledger by its ID. The first call fetches the genesis file, and compares its digest.
     explicit ReceiptVerifier(const Hash& ledger) : ledger_(ledger) {}
     // Starts with policies that were proven before. Without `genesis`, it learns no others.
-    ReceiptVerifier(
-        ledger::Pinned pinned, std::optional<ledger::Genesis> genesis, FollowOptions options
-    );
+    ReceiptVerifier(ledger::Pinned pinned, std::optional<ledger::Genesis> genesis);
 
     // Replaces the pin by a text of proven_policies(), and sets the options. Until then, new voters
     // count only by a quorum. REQUIRES: the verifier was made from an ID.
     void restore(std::string policies, FollowOptions options);
-    // A policy file to store, or empty. It omits what only the fallback has accepted.
+    // A policy file to store, or empty.
     std::string proven_policies();
     // Pins the node's voters if they are newer. Without this, retired voters count until an honest
-    // receipt lacks their quorum. It never uses the fallback. REQUIRES: as for genesis().
+    // receipt lacks their quorum. REQUIRES: as for genesis().
     void refresh(const GetText& get);
 
     // REQUIRES: the verifier was made from an ID, or with a genesis file.
@@ -80,7 +78,7 @@ private:
     ledger::Checkpoint certified_checkpoint(std::string_view note, const GetText& get);
     Status check_quorum(const ledger::Checkpoint& checkpoint, std::string_view note);
     TreeSize newest_policy_from();
-    void follow(const GetText& get, bool may_fall_back);
+    void follow(const GetText& get);
     void pin_proven_policies();
 
     const Hash ledger_;
@@ -88,9 +86,8 @@ private:
     std::mutex mutex_;  // guards the members below
     std::shared_ptr<const ledger::Genesis> genesis_;
     std::shared_ptr<const ledger::Pinned> pinned_;
-    FollowOptions options_{.confirmation = {.is_required = true}};
+    FollowOptions options_;
     std::string proven_policies_;
-    bool has_fallen_back_ = false;
     std::deque<ledger::Checkpoint> certified_;  // the newest ones, which need no second check
 };
 

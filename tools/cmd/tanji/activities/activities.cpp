@@ -29,7 +29,7 @@ void add_attest_options(Subcommand& command, AttestOptions& options) {
             "--method",
             &options.method,
             "people checked the drawn sample, or all records, or only this program recomputed "
-            "them. Default under rules 4: program, if the scheme allows it"
+            "them. Default: program, if the scheme allows it"
         )
         .one_of({ledger::attestation_methods.begin(), ledger::attestation_methods.end()});
     command.option("--level", &options.level, "how closely you looked")
@@ -293,12 +293,11 @@ void show_sample(const CliContext& tool, const std::string& batch, const std::st
     if (has_grants(facts)) {
         fail("a batch of grants has no sample: use --method all or --method program");
     }
-    const auto proven = prove_facts(pinned_verifier(tool, remote).get(), remote, batch, facts);
+    ReceiptVerifier verifier = pinned_verifier(tool, remote);
+    const ProvenBatch proven = prove_facts(verifier, remote, batch, facts);
     const auto draw = draw_from(tool, remote, facts, {.file = draw_key});
     auto records = read_records(remote, batch, "tanji show sample");
-    if (proven) {
-        check_records(*proven, records);
-    }
+    check_records(proven, records);
     const auto sample = draw ? first_sample(*draw, records) : draw_sample_of(remote, batch);
     auto methodology = load_methodology(&remote, text_of(header_of(facts), "methodology"));
     Rows rows{heading(methodology)};

@@ -161,13 +161,10 @@ JsonValue read_batch_facts(const CliContext& tool, Remote& remote, const std::st
     return facts;
 }
 
-std::optional<ProvenBatch> prove_facts(
-    ReceiptVerifier* verifier, Remote& remote, const std::string& batch, const JsonValue& facts
+ProvenBatch prove_facts(
+    ReceiptVerifier& verifier, Remote& remote, const std::string& batch, const JsonValue& facts
 ) {
-    if (verifier == nullptr) {
-        return std::nullopt;
-    }
-    ProvenBatch proven = prove_batch(*verifier, batch, getter_of(remote));
+    ProvenBatch proven = prove_batch(verifier, batch, getter_of(remote));
     const JsonValue::Array& leaves = list_of(facts, "leaves");
     if (text_of(facts, "id") != batch || text_of(facts, "scheme") != proven.header.scheme ||
         to_canonical_text(header_of(facts)) != to_canonical_text(proven.header_json) ||

@@ -26,9 +26,8 @@ std::set<std::string> schemes_of_grants(Remote& remote);
 // Reads a batch and prints the facts that a member should see before it signs.
 JsonValue read_batch_facts(const CliContext& tool, Remote& remote, const std::string& batch);
 // Proves the batch, and fails as unproven if `facts` from read_batch_facts() describe another one.
-// Nothing without a verifier.
-std::optional<ProvenBatch> prove_facts(
-    ReceiptVerifier* verifier, Remote& remote, const std::string& batch, const JsonValue& facts
+ProvenBatch prove_facts(
+    ReceiptVerifier& verifier, Remote& remote, const std::string& batch, const JsonValue& facts
 );
 // Whether a batch from read_batch_facts() is one of grants.
 bool has_grants(const JsonValue& facts);

@@ -2,8 +2,8 @@
 // (recheck.h), and refuses to accept differing records or a sample that fails the sampling plan.
 // Without one, the verifier has to state what was checked. The verdict carries the SHA-256 of a
 // report; a generated report is salted, and saved before the verdict is sent. From rules 4 on it
-// names its method, which says that people checked records only if the verifier says so. On a
-// pinned ledger, it first proves the batch and its records (proven_batch.h).
+// names its method, which says that people checked records only if the verifier says so. It first
+// proves the batch and its records (proven_batch.h).
 
 #include "tools/cmd/tanji/activities/attest.h"
 
@@ -54,16 +54,12 @@ Findings accept_own_findings(
         fail("--method program recomputes the records: give the verifier's token with --token-file"
         );
     }
-    const bool has_looked =
-        has_method || (findings.draw ? !options.looked.empty() : options.sampled > 0);
-    const bool said = has_looked && !options.evidence.empty();
+    const bool said = (has_method || options.sampled > 0) && !options.evidence.empty();
     if (!said && !options.send.dry_run) {
         fail(
             "no record was read: give the verifier's token with --token-file, or say what you have "
             "checked yourself with {} and --evidence REPORT",
-            has_method      ? "--method"
-            : findings.draw ? "--looked RECORDS"
-                            : "--sampled NUMBER"
+            has_method ? "--method" : "--sampled NUMBER"
         );
     }
     if (has_method ? options.method == "sample" && !options.reject && options.looked != "drawn"
@@ -76,10 +72,7 @@ Findings accept_own_findings(
     tool.log_info(
         "the records were not recomputed, because that needs the verifier's token: --token-file"
     );
-    findings.looked = parse_ranges(options.looked).value_or(IndexRanges{});
-    findings.sampled = findings.draw         ? number_of_records(findings.looked)
-                       : options.sampled > 0 ? options.sampled
-                                             : std::min(count, ledger::sample_min);
+    findings.sampled = options.sampled > 0 ? options.sampled : std::min(count, ledger::sample_min);
     findings.is_supposed = !said;
     return findings;
 }
@@ -107,9 +100,8 @@ void follow_plan(const AttestOptions& options, Findings& findings) {
         micrograms.push_back(drawable_micrograms(record.outcome, record.said));
     }
     findings.checked->sample = records_to_review(*findings.draw, micrograms, findings.wrong);
-    findings.looked = looked_at(options, findings.checked->sample);
-    findings.sampled = number_of_records(findings.looked);
-    const auto result = judge(*findings.draw, micrograms, findings.looked, findings.wrong);
+    const IndexRanges looked = looked_at(options, findings.checked->sample);
+    const auto result = judge(*findings.draw, micrograms, looked, findings.wrong);
     if (!options.reject && result.says == Says::look_further) {
         fail(
             "not signed: {} records of the first {} draws have no finding. tanji show sample lists "
@@ -153,14 +145,10 @@ Findings read_batch(
     const auto methodology = load_methodology(&remote, text_of(header, "methodology"));
     const auto factors = load_factors(&remote, text_of(header, "factors"));
     // A failed proof is the node's fault, and so no reason to reject the batch.
-    if (const auto& proven = findings.proven) {
-        check_records(*proven, records);
-        if (methodology.digest != proven->header.methodology_digest ||
-            factors.digest() != proven->header.factors_digest) {
-            fail(
-                Exit::unproven, tr("the node's methodology or factors are not those of the batch")
-            );
-        }
+    check_records(findings.proven, records);
+    if (methodology.digest != findings.proven.header.methodology_digest ||
+        factors.digest() != findings.proven.header.factors_digest) {
+        fail(Exit::unproven, tr("the node's methodology or factors are not those of the batch"));
     }
     auto checked =
         try_call([&] { return recheck(std::move(records), header, methodology, factors); });
@@ -249,13 +237,13 @@ Findings gather_findings(
     Remote& remote,
     const AttestOptions& options,
     const JsonValue& batch,
-    std::optional<ProvenBatch> proven
+    ProvenBatch proven
 ) {
     const JsonValue& header = header_of(batch);
     Findings findings;
     findings.proven = std::move(proven);
     findings.is_grant = has_grants(batch);
-    if (options.method.empty() || options.method == "sample") {
+    if (options.method == "sample") {
         findings.draw = draw_from(
             tool, remote, batch, {.file = options.draw_key, .is_lost = options.has_no_draw}
         );
@@ -263,15 +251,12 @@ Findings gather_findings(
     if (findings.draw && !findings.draw->proof && !options.reject) {
         fail(
             "your member had no draw key when this batch came, so another verifier has to accept "
-            "it. Or use --reject, and the provider sends its records again{}",
-            options.method.empty() ? "" : ". Or check every record, and use --method all"
+            "it. Or use --reject, and the provider sends its records again. Or check every "
+            "record, and use --method all"
         );
     }
     findings.wrong =
         parse_ranges(options.reject ? options.wrong : options.except).value_or(IndexRanges{});
-    if (findings.draw && options.sampled > 0) {
-        fail("this batch needs to know which records you looked at: --looked RECORDS");
-    }
     if (tool.token_file.empty()) {
         return accept_own_findings(tool, options, number_of(header, "count"), std::move(findings));
     }
@@ -452,7 +437,7 @@ std::string public_statement(const AttestOptions& options, const Findings& findi
 Draft draft_of(
     const AttestOptions& options, const Findings& findings, const Hash& report, std::uint64_t rules
 ) {
-    const bool is_drawn = findings.draw || !options.method.empty();
+    const bool is_drawn = !options.method.empty();
     const client::ActivityAttest attest{
         .batch = options.batch,
         .is_drawn = is_drawn,
@@ -462,7 +447,6 @@ Draft draft_of(
         .report = report,
         .sampled = findings.sampled,
         .reason = options.reason,
-        .looked = findings.looked,
         .method = options.method,
         .draw = findings.draw && findings.draw->proof ? findings.draw->proof->hex() : "",
         .statement = is_drawn ? public_statement(options, findings) : "",
@@ -580,23 +564,21 @@ void check_people(const AttestOptions& options, const JsonValue& batch, std::uin
 
 // Adapts the options to the version of the verdict that the batch needs: afterwards `method` is set
 // exactly for version 3. Unless the verifier says that people checked records, it is `program`.
-AttestOptions adapted(AttestOptions options, const JsonValue& batch, std::uint64_t rules) {
+AttestOptions adapted(AttestOptions options, const JsonValue& batch, const LedgerInfo& facts) {
     const std::uint64_t count = number_of(header_of(batch), "count");
-    const bool is_drawn = text_of(batch, "drawn_by") == "verifier";
-    if (is_drawn && options.method == "sample") {
-        options.looked = "drawn";
-    }
-    if (!is_drawn || !name_attestation_method(rules)) {
+    if (text_of(batch, "drawn_by") != "verifier") {
         if (options.method == "program") {
             fail("--method program needs rules 4, and a batch that came under rules 3 or later");
         }
-        if (options.method == "all" && is_drawn) {
-            options.looked = fmt::format("0-{}", count - 1);
-        } else if (options.method == "all") {
+        if (options.method == "all") {
             options.sampled = static_cast<std::uint32_t>(count);
         }
         options.method.clear();
         return options;
+    }
+    require_rules(facts, name_attestation_method, tr("a verdict on this batch"));
+    if (options.method == "sample") {
+        options.looked = "drawn";
     }
     if (options.sampled > 0) {
         fail("this batch needs to know how it was checked: --method sample, all or program");
@@ -646,11 +628,10 @@ Message review_of(const AttestOptions& options, const Findings& findings) {
                : options.reject            ? tr("The grantor's staff rejected the batch.")
                                            : tr("The grantor's staff checked every grant.");
     }
-    if (options.method == "program" || (options.method.empty() && options.looked.empty())) {
+    if (options.method == "program" || options.method.empty()) {
         return tr("The verifier reports no check by a person.");
     }
-    return options.method.empty()       ? tr("Records looked at: {}.", findings.sampled)
-           : options.reject             ? tr("The verifier's staff rejected the batch.")
+    return options.reject               ? tr("The verifier's staff rejected the batch.")
            : options.method == "sample" ? tr("People checked every record of the random sample.")
                                         : tr("People checked every record.");
 }
@@ -695,13 +676,13 @@ void warn_of_unreplaced(
 PreparedVerdict prepare_verdict(
     const CliContext& tool,
     Remote& remote,
-    ReceiptVerifier* verifier,
+    ReceiptVerifier& verifier,
     const LedgerInfo& facts,
     const AttestOptions& given
 ) {
     const auto batch = read_batch_facts(tool, remote, given.batch);
     auto proven = prove_facts(verifier, remote, given.batch, batch);
-    AttestOptions options = adapted(given, batch, facts.rules);
+    AttestOptions options = adapted(given, batch, facts);
     check_people(options, batch, reviewers_for(remote, batch));
     if (name_attestation_method(facts.rules)) {
         check_objections(tool, remote, options, batch);
@@ -725,15 +706,12 @@ void attest(CliContext& tool, const AttestOptions& given) {
     }
     Remote remote(tool);
     const auto facts = fetch_ledger_info(remote);
-    const auto verifier = pinned_verifier(tool, remote);
-    if (!verifier && !given.send.dry_run) {
-        warn_of_missing_pin(tool);
-    }
+    ReceiptVerifier verifier = pinned_verifier(tool, remote);
     if (given.all) {
-        return attest_all(tool, remote, verifier.get(), facts, given);
+        return attest_all(tool, remote, verifier, facts, given);
     }
     const auto [options, findings, report, draft] =
-        prepare_verdict(tool, remote, verifier.get(), facts, given);
+        prepare_verdict(tool, remote, verifier, facts, given);
     if (findings.is_supposed) {
         return simulate_verdict(tool, remote, facts, draft);
     }

@@ -14,15 +14,14 @@ namespace tanji::tools {
 
 // What a verdict is based on.
 struct Findings {
-    std::optional<ProvenBatch> proven;  // empty if the ledger is not pinned
-    std::uint64_t sampled = 0;          // number of reviewed records
-    std::optional<Draw> draw;           // from rules 3 on; from rules 4 on only for a sample
-    IndexRanges looked;                 // then these are the records
-    IndexRanges wrong;                  // and these of them were wrong
-    std::optional<Recheck> checked;     // empty if the verifier checked without this program
-    std::string error;                  // why the records could not be recomputed
-    bool is_supposed = false;           // unchecked: allows a dry run, but no signature
-    bool is_grant = false;              // the batch is one of grants, and its provider attests it
+    ProvenBatch proven;
+    std::uint64_t sampled = 0;  // reviewed records, for a verdict without a method
+    std::optional<Draw> draw;   // only for the method `sample`
+    IndexRanges wrong;
+    std::optional<Recheck> checked;  // empty if the verifier checked without this program
+    std::string error;               // why the records could not be recomputed
+    bool is_supposed = false;        // unchecked: allows a dry run, but no signature
+    bool is_grant = false;           // the batch is one of grants, and its provider attests it
 };
 
 // The report that the verdict refers to: the verifier's own, or one made from the recomputation.
@@ -39,11 +38,11 @@ struct PreparedVerdict {
     Draft draft;
 };
 // Reads and checks the batch `given.batch`. Fails if the findings do not allow the verdict, or if
-// there is a verifier and the node cannot prove header, records and results.
+// the node cannot prove header, records and results.
 PreparedVerdict prepare_verdict(
     const CliContext& tool,
     Remote& remote,
-    ReceiptVerifier* verifier,
+    ReceiptVerifier& verifier,
     const LedgerInfo& facts,
     const AttestOptions& given
 );
@@ -64,7 +63,7 @@ void warn_of_unreplaced(
 void attest_all(
     const CliContext& tool,
     Remote& remote,
-    ReceiptVerifier* verifier,
+    ReceiptVerifier& verifier,
     const LedgerInfo& facts,
     const AttestOptions& options
 );

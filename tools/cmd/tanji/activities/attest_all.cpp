@@ -111,7 +111,7 @@ std::vector<CommandReply> send_verdicts(
 void attest_all(
     const CliContext& tool,
     Remote& remote,
-    ReceiptVerifier* verifier,
+    ReceiptVerifier& verifier,
     const LedgerInfo& facts,
     const AttestOptions& options
 ) {

@@ -174,7 +174,7 @@ void check_upper_tiles(
 // Compares the sums that the members have signed with those of the log. Browsers rely on them.
 class SavingsAudit {
 public:
-    // Reads the signed sums. Older nodes and most copies have none, and then nothing is compared.
+    // Reads the signed sums. Most copies have none, and then nothing is compared.
     // Call it before the checkpoint is read, so that the log covers them.
     static SavingsAudit open(AuditSource& source);
 
@@ -313,8 +313,7 @@ private:
     std::optional<ledger::Genesis> genesis_;
     Trust trust_;
     ledger::NoteVerdict checkpoint_;
-    bool doubtful_ = false;  // certified only by a later membership, or not at all
-    bool is_pinned_ = false;
+    bool doubtful_ = false;    // certified only by a later membership, or not at all
     TimeMs horizon_ = 0;       // as the node states it
     TimeMs pruned_until_ = 0;  // private data up to this time is not audited
     std::optional<ledger::Replay> replay_;
@@ -352,15 +351,11 @@ void Audit::read_genesis_leaf(AuditSource& source) {
     genesis_ = std::move(*genesis);
     use_ledger_zone(genesis_->utc_offset_minutes);
     auto trust = try_call([&] { return find_trust(tool_, genesis_->ledger, genesis_->origin); });
-    is_pinned_ = trust.has_value();
     // A pin that cannot be read is an error, and not the same as no pin.
     if (!trust && tool_.policy_file.empty() && try_call([&] { return pinned_ledgers(); })) {
-        check_unpinned_allowed();
-        trust = try_call([&] {
-            return trust_genesis(
-                founding, "no ledger is pinned, so the policy comes from the log's own leaf 0"
-            );
-        });
+        trust = without_pin(trust_genesis(
+            founding, "no ledger is pinned, so the policy comes from the log's own leaf 0"
+        ));
     }
     if (!trust) {
         throw trust.error();
@@ -483,7 +478,7 @@ void Audit::run() {
         .savings = savings_->checked(policies),
         .savings_2 = savings_->checked_2(policies),
         .pruned_until = pruned_until_,
-        .is_pinned = is_pinned_,
+        .is_pinned = trust_.root != TrustRoot::unpinned,
         .seconds = took.count(),
         .cpu_seconds = ticks / CLOCKS_PER_SEC
     };

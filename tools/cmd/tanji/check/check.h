@@ -16,7 +16,6 @@ namespace tanji::tools {
 struct TrustOptions {
     std::string file = {};
     std::string node = {};  // update: empty for --node
-    bool confirm_signers = false;
     std::string confirmed_policy = {};
 };
 void add_trust(CliContext& tool, const TrustOptions& options);

@@ -65,7 +65,7 @@ void check_sums(const CliContext& tool, const fs::path& folder) {
 // Says how the reader can know that this is the right ledger.
 void print_ledger(const CliContext& tool, const fs::path& folder) {
     const auto warn = [&](const Message& doubt) { tool.log_info(tr("warning: {}", doubt)); };
-    const auto ledgers = try_call([&] { return trust_of_dossier(folder, {.warn = warn}); });
+    const auto ledgers = try_call([&] { return trust_of_dossier(folder, warn); });
     if (!ledgers) {
         return;
     }
@@ -112,22 +112,20 @@ void verify_dossier(CliContext& tool, const VerifyOptions& options, const std::s
     unwrap(proven);
 }
 
-std::vector<Trust> trust_of_dossier(const fs::path& folder, FollowOptions options) {
+std::vector<Trust> trust_of_dossier(
+    const fs::path& folder, const std::function<void(const Message&)>& warn_unpinned
+) {
     try {
         auto trust = trust_genesis(
             read_file(folder / dossier::genesis, ledger::successor_bytes_max),
             "genesis from " + folder.string()
         );
-        options.confirmation.is_required = requires_confirmation(trust);
+        FollowOptions options;
         if (auto known = try_call([&] { return find_pinned(trust.pinned.ledger, ""); })) {
             trust.pinned = std::move(known->pinned);
-        } else if (options.confirmation.is_required) {
-            not_proven(
-                "the successor of the pinned ledger is unconfirmed. Compare its ID with two "
-                "members, and pin its file with tanji trust add"
-            );
         } else {
-            check_unpinned_allowed();
+            trust.pinned = without_pin(trust).pinned;
+            options.warn_unpinned = warn_unpinned;
         }
         const auto text = read_file(folder / dossier::alliance, alliance_bytes_max);
         const auto changes =

@@ -37,7 +37,8 @@ void verify_dossier(CliContext& tool, const VerifyOptions& options, const std::s
 // The ledger of a dossier, with all policies and keys since its founding. They follow from the
 // reader's pin, or else from the genesis file in the folder. The ledgers before it come behind it.
 std::vector<Trust> trust_of_dossier(
-    const std::filesystem::path& folder, FollowOptions options = {}
+    const std::filesystem::path& folder,
+    const std::function<void(const Message&)>& warn_unpinned = [](const Message&) {}
 );
 
 // The same, for changes that were followed already. REQUIRES: trust.genesis.

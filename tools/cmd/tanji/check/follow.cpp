@@ -4,7 +4,6 @@
 #include "ledger/governance/successor.h"
 #include "tools/cmd/tanji/check/log_tree.h"
 #include "tools/lib/base/json_builder.h"
-#include "tools/lib/client/node_urls.h"
 
 #include <algorithm>
 #include <ranges>
@@ -45,11 +44,13 @@ AllianceLeaves read_alliance_leaves(std::string_view json) {
 }
 
 FollowOptions follow_options(const CliContext& tool, const Trust& trust) {
-    return {
-        .confirmation = {.is_required = requires_confirmation(trust)},
-        .nodes = node_urls_in(tool.node),
-        .warn = [&tool](const Message& doubt) { tool.log_info(tr("warning: {}", doubt)); },
-    };
+    FollowOptions options;
+    if (trust.root == TrustRoot::unpinned) {
+        options.warn_unpinned = [&tool](const Message& doubt) {
+            tool.log_info(tr("warning: {}", doubt));
+        };
+    }
+    return options;
 }
 
 // Certificates that cannot be read are like missing ones: the rule then refuses or warns.
@@ -90,18 +91,8 @@ void accept_replayed(
     if (trust.first_from <= checkpoint_in(note).size) {
         pinned.policies.front().from = trust.first_from;
     }
-    FollowOptions options = follow_options(tool, trust);
-    options.nodes.clear();  // --node may be of another ledger than this log
+    const FollowOptions options = follow_options(tool, trust);
     accept_signers(replayed, note, parse_handover_lines(handover_lines), pinned, options);
-}
-
-bool succeeds_pinned(const Trust& trust) {
-    const auto pinned = pinned_ledgers();
-    return std::ranges::any_of(trust.pinned.earlier, [&](const ledger::EarlierLedger& before) {
-        return std::ranges::any_of(pinned, [&](const Trust& each) {
-            return each.pinned.ledger == before.ledger;
-        });
-    });
 }
 
 void check_retained(
@@ -184,13 +175,12 @@ void print_succession(const CliContext& tool, const ledger::Genesis& successor) 
     ));
 }
 
-Trust find_successor_at(Remote& remote) {
-    const auto file = remote.get_text("/v1/genesis");
-    auto trust = trust_genesis(file, "successor from " + remote.url());
-    if (!succeeds_pinned(trust)) {
-        fail("nothing is pinned for {}", trust.pinned.origin);
+void refuse_successor_at(Remote& remote) {
+    const auto served =
+        try_call([&] { return trust_genesis(remote.get_text("/v1/genesis"), remote.url()); });
+    if (served) {
+        refuse_unconfirmed_successor(*served);
     }
-    return trust;
 }
 
 }  // namespace tanji::tools

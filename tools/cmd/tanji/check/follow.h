@@ -22,8 +22,7 @@ namespace tanji::tools {
 std::string to_text(const AllianceLeaves& shown);
 AllianceLeaves read_alliance_leaves(std::string_view json);
 
-// The pin's setting, the nodes of --node, and warnings on stderr. REQUIRES: `tool` outlives the
-// result.
+// Without a pin, they warn on stderr. REQUIRES: `tool` outlives the result.
 FollowOptions follow_options(const CliContext& tool, const Trust& trust);
 
 // A mirror or a saved audit has the hand-over certificates in this file of its log, one per line.
@@ -41,9 +40,6 @@ void accept_replayed(
     std::string_view note,
     std::string_view handover_lines
 );
-
-// Whether one of the ledgers before this one is pinned.
-bool succeeds_pinned(const Trust& trust);
 
 // Fails with Exit::lost if a successor of this ledger is known that dropped one of these leaves.
 // REQUIRES: the leaves are proven.
@@ -70,8 +66,8 @@ bool has_lost_leaves(const Trust& trust, const ledger::Checkpoint& checkpoint);
 // Says which ledger has ended, where and why.
 void print_succession(const CliContext& tool, const ledger::Genesis& successor);
 
-// The file of the ledger that a node serves, if it succeeds a pinned one. It counts only after
-// follow_successor(). Fails with Exit::usage if none of its ledgers is pinned.
-Trust find_successor_at(Remote& remote);
+// Fails as unproven if the node claims to serve a successor of a pinned ledger. REQUIRES: the
+// node's ledger is not pinned.
+void refuse_successor_at(Remote& remote);
 
 }  // namespace tanji::tools

@@ -1,9 +1,7 @@
 #include "tools/cmd/tanji/check/proven_sending.h"
 
 #include "ledger/log/command.h"
-#include "tools/cmd/tanji/check/follow.h"
-#include "tools/cmd/tanji/check/trust.h"
-#include "tools/lib/base/files.h"
+#include "tools/cmd/tanji/check/node_trust.h"
 
 #include <algorithm>
 #include <utility>
@@ -11,88 +9,8 @@
 namespace tanji::tools {
 namespace {
 
-// Each run of `tanjid demo` founds another ledger with the same keys.
-constexpr std::string_view demo_origin = "tanji.example/demo";
-
-// Has the ID of the pinned ledger with which the key was last used.
-std::filesystem::path ledger_file_of(const KeyId& key) {
-    return state_folder() / "ledgers" / key.hex();
-}
-
-bool belongs_to_any(const KeyId& key, const std::vector<Trust>& pinned) {
-    const auto used = Hash::from_hex(try_read_file(ledger_file_of(key)).value_or(""));
-    return std::ranges::any_of(pinned, [&](const Trust& trust) {
-        return trust.pinned.origin != demo_origin &&
-               (trust.keys.contains(key) || used == trust.pinned.ledger);
-    });
-}
-
-// Nothing if the node's ledger succeeds no pinned one.
-std::optional<Trust> proven_successor(const CliContext& tool, Remote& remote, const Hash& ledger) {
-    auto successor = try_call([&] { return find_successor_at(remote); });
-    if (!successor && successor.error().cause == Exit::unavailable) {
-        throw std::move(successor).error();
-    }
-    if (!successor || successor->pinned.ledger != ledger) {
-        return std::nullopt;
-    }
-    check_only_successor(tool, *successor);
-    const FollowResult changes = follow_successor(
-        with_limits(getter_of(remote)), *successor->genesis, follow_options(tool, *successor)
-    );
-    successor->pinned = followed(successor->pinned, changes.membership_history);
-    tool.log_info(tr("the pinned ledger has a successor: pin it with tanji trust update"));
-    return std::move(*successor);
-}
-
-std::optional<Trust> trust_for_node(
-    const CliContext& tool, Remote& remote, const std::optional<KeyId>& signer
-) {
-    const bool has_policy = !tool.policy_file.empty();
-    const std::vector<Trust> pinned = pinned_ledgers();
-    if (!has_policy && pinned.empty()) {
-        return std::nullopt;
-    }
-    const Hash ledger = fetch_ledger_info(remote).ledger;
-    if (known_successor(tool, ledger)) {
-        fail(Exit::unproven, tr("{} serves a ledger that has ended", remote.url()));
-    }
-    // The node names its ledger, so it could choose a pinned demo, whose keys anyone can derive.
-    const bool has_confirmed_pin = std::ranges::any_of(pinned, requires_confirmation);
-    const auto check_is_confirmed = [&](const Trust& served) {
-        if (has_confirmed_pin && !has_policy && !requires_confirmation(served)) {
-            fail(
-                Exit::unproven,
-                tr("{} serves a ledger that is not pinned with --confirm-signers. Ask another "
-                   "node, or name that ledger's genesis file with --policy",
-                   remote.url())
-            );
-        }
-    };
-    auto trust = try_call([&] { return find_trust(tool, ledger, ""); });
-    if (trust && trust->pinned.ledger == ledger) {
-        check_is_confirmed(*trust);
-        if (signer && !has_policy &&
-            try_read_file(ledger_file_of(*signer)).value_or("") != ledger.hex()) {
-            ignore_errors([&] { save_file(ledger_file_of(*signer), ledger.hex()); });
-        }
-        return std::move(*trust);
-    }
-    auto successor = proven_successor(tool, remote, ledger);
-    if (successor) {
-        check_is_confirmed(*successor);
-    }
-    const bool needs_pin = has_policy || has_confirmed_pin;
-    if (!successor && (needs_pin || (signer && belongs_to_any(*signer, pinned)))) {
-        fail(
-            Exit::unproven,
-            tr("{} serves ledger {}, not the pinned one. Ask another node, or pin that ledger with "
-               "tanji trust add",
-               remote.url(),
-               ledger.hex())
-        );
-    }
-    return successor;
+ReceiptVerifier verifier_of(Trust trust) {
+    return {std::move(trust.pinned), std::move(trust.genesis)};
 }
 
 // Whether each member of `said` that `proven` has too is equal, and `said` names no goods of its
@@ -168,29 +86,9 @@ void resume(CliContext& tool) {
 
 }  // namespace
 
-std::unique_ptr<ReceiptVerifier> pinned_verifier(
-    const CliContext& tool, Remote& remote, const std::optional<KeyId>& signer
-) {
-    auto trust = trust_for_node(tool, remote, signer);
-    if (!trust) {
-        return nullptr;
-    }
-    FollowOptions options = follow_options(tool, *trust);
-    return std::make_unique<ReceiptVerifier>(
-        std::move(trust->pinned), std::move(trust->genesis), std::move(options)
-    );
-}
-
-std::unique_ptr<ReceiptVerifier> pinned_verifier(const CliContext& tool, Remote& remote) {
+ReceiptVerifier pinned_verifier(const CliContext& tool, Remote& remote) {
     const auto key = try_call([&] { return load_keys(tool, {}).front().id(); });
-    return pinned_verifier(tool, remote, key ? std::optional(*key) : std::nullopt);
-}
-
-void warn_of_missing_pin(const CliContext& tool) {
-    tool.log_info(
-        tr("warning: this ledger is not pinned, so the node's word is not verified: run tanji "
-           "trust add genesis.json")
-    );
+    return verifier_of(trust_for_node(tool, remote, key ? std::optional(*key) : std::nullopt));
 }
 
 void add_proven_options(Subcommand& command, SendOptions& send) {
@@ -201,7 +99,7 @@ void add_proven_options(Subcommand& command, SendOptions& send) {
             "--until",
             &send.until,
             "committed: do not wait for the members' signatures; certified: exit status 7 if they "
-            "did not sign in time; default on a pinned ledger: the same after 3 seconds"
+            "did not sign in time; default: the same after 3 seconds"
         )
         .one_of({"committed", "certified"});
 }
@@ -219,25 +117,20 @@ Delivered deliver_proven(
     const auto sent = unwrap(Exit::usage, ledger::read_envelope(outbox_entry.body));
     const auto signer =
         sent.signatures.empty() ? std::nullopt : std::optional(sent.signatures.front().keyid);
-    const auto verifier = pinned_verifier(tool, remote, signer);
-    if (!verifier) {
-        warn_of_missing_pin(tool);
-        return deliver(tool, remote, outbox_entry, delivery);
-    }
+    ReceiptVerifier verifier = verifier_of(trust_for_node(tool, remote, signer));
     if (until.empty()) {
         delivery.until_certified = true;
         delivery.certificate_s = pos_timeout_s;
     }
     delivery.stays_in_outbox = true;
     Delivered delivered = deliver(tool, remote, outbox_entry, delivery);
-    delivered.is_pinned = true;
     const bool is_certified = flag_of(delivered.outcome, "certified");
     if (delivery.until_certified && delivered.applied() && !is_certified) {
         return delivered;
     }
     if (is_certified || (delivery.until_certified && claims_leaf(delivered.reply))) {
         const std::string node = remote.url();
-        const auto verified = try_call([&] { verify_outcome(*verifier, remote, sent, delivered); });
+        const auto verified = try_call([&] { verify_outcome(verifier, remote, sent, delivered); });
         if (!verified) {
             throw unproven_outcome(node, outbox_entry.id, verified.error());
         }
@@ -263,9 +156,9 @@ std::optional<Delivered> send_proven(
 }
 
 void check_applied(const CliContext& tool, Remote& remote, const CommandId& command) {
-    const auto verifier = pinned_verifier(tool, remote);
+    ReceiptVerifier verifier = pinned_verifier(tool, remote);
     const auto verified = try_call([&] {
-        if (verifier && !verifier->prove_leaf(command, getter_of(remote)).leaf.applied) {
+        if (!verifier.prove_leaf(command, getter_of(remote)).leaf.applied) {
             fail(Exit::unproven, tr("the node's reply contradicts its receipt"));
         }
     });

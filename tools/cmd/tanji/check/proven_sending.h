@@ -1,7 +1,7 @@
 // Sends the commands after which goods or money change hands, and `tanji resume`, which repeats
-// them. If the ledger is pinned (trust.h), their outcome counts only with a verified receipt. Until
-// then the command stays in the outbox, and a false proof is an unknown outcome, never a refusal.
-// Without a pin, the node's word counts, after a warning.
+// them. Their outcome counts only with a receipt that the ledger's pin verifies (node_trust.h).
+// Until then the command stays in the outbox, and a false proof is an unknown outcome, never a
+// refusal.
 
 #pragma once
 
@@ -9,7 +9,6 @@
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/client/receipt_verifier.h"
 
-#include <memory>
 #include <optional>
 #include <string_view>
 
@@ -21,21 +20,13 @@ inline constexpr unsigned pos_timeout_s = 3;
 // Failure::reason after a receipt did not verify.
 inline constexpr std::string_view proof_failed = "proof_failed";
 
-// A verifier for the node's ledger, if --policy or a pin names it or a ledger that it succeeds.
-// Otherwise null. A node cannot avoid verification by naming another ledger: that fails as unproven
-// with --policy, and if a pinned ledger has `signer` in its genesis file or has been used with it.
-std::unique_ptr<ReceiptVerifier> pinned_verifier(
-    const CliContext& tool, Remote& remote, const std::optional<KeyId>& signer
-);
-// The same for the key of --key, if there is one.
-std::unique_ptr<ReceiptVerifier> pinned_verifier(const CliContext& tool, Remote& remote);
-
-void warn_of_missing_pin(const CliContext& tool);
+// A verifier with trust_for_node(), for the key of --key if there is one.
+ReceiptVerifier pinned_verifier(const CliContext& tool, Remote& remote);
 
 // Like add_send_options(), but `until` is empty by default.
 void add_proven_options(Subcommand& command, SendOptions& send);
 
-// Like deliver(). With a pin it waits for certification, unless `until` is `committed`. A reply
+// Like deliver(). It waits for certification, unless `until` is `committed`. A reply
 // that says `certified` has then been verified, and conclude() fails for one that does not.
 Delivered deliver_proven(
     const CliContext& tool,
@@ -53,7 +44,7 @@ std::optional<Delivered> send_proven(
     const SendOptions& send
 );
 
-// For a command that a node only lists as applied. With a pin, fails unless its receipt says so.
+// For a command that a node only lists as applied. Fails unless its receipt says so.
 void check_applied(const CliContext& tool, Remote& remote, const CommandId& command);
 
 void register_resume(Group& top);

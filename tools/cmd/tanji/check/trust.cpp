@@ -11,29 +11,25 @@
 #include "tools/lib/text/edited_text.h"
 
 #include <algorithm>
+#include <memory>
 
+#include <dirent.h>
 #include <fmt/ranges.h>
+#include <sys/file.h>
 
 namespace tanji::tools {
 namespace {
 
 constexpr std::size_t policies_bytes_max = 16UZ * 1024 * 1024;
+constexpr const char* machine_genesis = "/etc/tanji/genesis.json";
 
 std::filesystem::path trust_folder() {
     return config_folder() / "trust";
 }
 
-// In a separate folder, because earlier versions read every file beside the genesis files as a
-// genesis file.
+// In a separate folder, because every file in the trust folder is a genesis file.
 std::filesystem::path policies_file(const Hash& ledger) {
     return trust_folder() / "policies" / (ledger.hex() + ".txt");
-}
-
-// An empty file. A ledger and all its successors share it.
-std::filesystem::path confirmation_file(const Trust& trust) {
-    const auto& earlier = trust.pinned.earlier;
-    const Hash& first = earlier.empty() ? trust.pinned.ledger : earlier.front().ledger;
-    return trust_folder() / "policies" / (first.hex() + ".confirm-signers");
 }
 
 // Every lookup of trust precedes a signature check, so the library must agree with the nodes.
@@ -99,6 +95,10 @@ bool knows_signer(const Trust& trust, const ledger::Note& note) {
 
 }  // namespace
 
+bool Trust::is_demo() const {
+    return pinned.origin == "tanji.example/demo";
+}
+
 ledger::KnownKeys Trust::known_keys() const {
     return [this](const KeyId& id) -> std::optional<PublicKey> {
         const auto found = keys.find(id);
@@ -148,6 +148,45 @@ namespace {
 
 std::vector<Trust>::iterator find_ledger(std::vector<Trust>& known, const Hash& ledger) {
     return std::ranges::find(known, ledger, [](const Trust& one) { return one.pinned.ledger; });
+}
+
+std::vector<Trust> stored_ledgers() {
+    check_library();
+    std::vector<Trust> pinned;
+    for (const std::string& name : file_names(trust_folder())) {
+        if (name.ends_with(".part")) {
+            continue;  // another process is writing it, or was interrupted
+        }
+        auto file = read_file(trust_folder() / name, ledger::successor_bytes_max);
+        auto trust = trust_genesis(file, "pinned ledger " + name.substr(0, name.find('.')));
+        if (trust.pinned.ledger.hex() + ".json" != name) {
+            const auto path = trust_folder() / name;
+            fail("{} is damaged: pin that ledger again", path.string());
+        }
+        add_policies(trust);
+        pinned.push_back(std::move(trust));
+    }
+    return pinned;
+}
+
+bool are_all_demos(const std::vector<Trust>& ledgers) {
+    return std::ranges::all_of(ledgers, &Trust::is_demo);
+}
+
+// Nothing if there is no such file, or if this user may not read it.
+std::optional<Trust> trust_of_machine() {
+    const auto file = try_read_file(machine_genesis, ledger::successor_bytes_max);
+    if (!file) {
+        return std::nullopt;
+    }
+    auto trust = try_call([&] {
+        return trust_genesis(*file, fmt::format("genesis from {}", machine_genesis));
+    });
+    if (!trust) {
+        fail(Exit::usage, with_subject(machine_genesis, trust.error().translatable()));
+    }
+    trust->root = TrustRoot::machine;
+    return std::move(*trust);
 }
 
 // Adds the ledgers before these, as the files of their successors have them.
@@ -259,17 +298,9 @@ Trust find_trust_of_key(const CliContext& tool, std::uint32_t log_key_id) {
 }
 
 std::vector<Trust> pinned_ledgers() {
-    check_library();
-    std::vector<Trust> pinned;
-    for (const std::string& name : file_names(trust_folder())) {
-        auto file = read_file(trust_folder() / name, ledger::successor_bytes_max);
-        auto trust = trust_genesis(file, "pinned ledger " + name.substr(0, name.find('.')));
-        if (trust.pinned.ledger.hex() + ".json" != name) {
-            const auto path = trust_folder() / name;
-            fail("{} is damaged: pin that ledger again", path.string());
-        }
-        add_policies(trust);
-        pinned.push_back(std::move(trust));
+    std::vector<Trust> pinned = stored_ledgers();
+    if (auto machine = are_all_demos(pinned) ? trust_of_machine() : std::nullopt) {
+        pinned.push_back(std::move(*machine));
     }
     return pinned;
 }
@@ -278,28 +309,56 @@ void pin_genesis(const Trust& trust, std::string_view file) {
     save_file(trust_folder() / (trust.pinned.ledger.hex() + ".json"), file);
 }
 
-void require_confirmation(const Trust& trust) {
-    save_file(confirmation_file(trust), "");
+bool pin_first(const Trust& trust, std::string_view policies) {
+    make_folder(trust_folder());
+    const auto close_folder = [](DIR* folder) { closedir(folder); };
+    const std::unique_ptr<DIR, decltype(close_folder)> lock(opendir(trust_folder().c_str()));
+    if (!lock || flock(dirfd(lock.get()), LOCK_EX) != 0) {
+        fail("cannot lock {}", trust_folder().string());
+    }
+    if (!are_all_demos(stored_ledgers())) {
+        return false;
+    }
+    // The genesis file comes last, so that no reader sees the pin without its voters.
+    if (!policies.empty()) {
+        save_file(policies_file(trust.pinned.ledger), policies);
+    }
+    pin_genesis(trust, trust.genesis->file);
+    return true;
 }
 
-bool requires_confirmation(const Trust& trust) {
-    std::error_code unreadable;  // then the pins are unreadable too
-    return std::filesystem::exists(confirmation_file(trust), unreadable);
+bool has_real_pin() {
+    return !are_all_demos(pinned_ledgers());
 }
 
-void check_unpinned_allowed() {
-    if (std::ranges::any_of(pinned_ledgers(), requires_confirmation)) {
+void refuse_unconfirmed_successor(const Trust& trust) {
+    auto pinned = pinned_ledgers();
+    for (const ledger::EarlierLedger& before : trust.pinned.earlier) {
+        if (find_ledger(pinned, before.ledger) != pinned.end()) {
+            not_proven(
+                "the successor of the pinned ledger is unconfirmed. Compare its ID with two "
+                "members, and pin its file with tanji trust add"
+            );
+        }
+    }
+}
+
+Trust without_pin(Trust trust) {
+    refuse_unconfirmed_successor(trust);
+    if (has_real_pin()) {
         fail(
             Exit::unproven,
             "its ledger is not pinned, and anyone can found one under any name. Get the genesis "
             "file from a member, and pin it with tanji trust add"
         );
     }
+    trust.root = TrustRoot::unpinned;
+    return trust;
 }
 
 std::size_t pin_policies(const ledger::MembershipHistory& membership_history, TreeSize size) {
     const auto path = policies_file(membership_history.ledger);
-    auto trusted = with_earlier(pinned_ledgers());
+    auto trusted = with_earlier(stored_ledgers());
     if (find_ledger(trusted, membership_history.ledger) == trusted.end()) {
         return 0;
     }
@@ -403,29 +462,7 @@ void report_and_pin_ended(
     }
 }
 
-void pin_file(CliContext& tool, const TrustOptions& options) {
-    const auto file = read_file(options.file, ledger::successor_bytes_max);
-    const auto trust = trust_genesis(file, options.file);
-    check_only_successor(tool, trust);
-    if (options.confirm_signers) {
-        require_confirmation(trust);
-    }
-    pin_genesis(trust, file);
-    const std::string id = trust.pinned.ledger.hex();
-    if (trust.genesis->succession != nullptr) {
-        print_succession(tool, *trust.genesis);
-        tool.log_info(
-            "only the file says who its governors were: compare the ledger id with two of them"
-        );
-    }
-    if (tool.json) {
-        tool.print(json_object({{"ledger", id}, {"origin", trust.pinned.origin}}));
-    } else {
-        tool.out << to_table({{"ledger", id}, {"origin", trust.pinned.origin}});
-    }
-}
-
-// The fallback or an older release may have pinned false voters, who then vouch for themselves.
+// A pin's voters may rest on the word of nodes, and false ones then vouch for themselves.
 void warn_of_unproven_pin(
     const CliContext& tool,
     const Trust& trust,
@@ -439,8 +476,7 @@ void warn_of_unproven_pin(
         pinned_by(*trust.genesis),
         options.confirmation.policy
     );
-    if (log.endorsement != ledger::Endorsement::none &&
-        from_genesis != ledger::Endorsement::quorum) {
+    if (from_genesis != ledger::Endorsement::quorum) {
         tool.log_info(
             tr("warning: no hand-over certificates lead from genesis to the pinned voters. Unless "
                "you have done so, confirm them with --confirmed-policy")
@@ -448,74 +484,11 @@ void warn_of_unproven_pin(
     }
 }
 
-void pin_newest(CliContext& tool, const TrustOptions& options) {
-    CliContext asked = tool;
-    asked.node = options.node.empty() ? tool.node : options.node;
-    asked.token_file.clear();  // only public data is read
-    Remote remote(asked);
-    const auto facts = remote.get_json("/v1/ledger");
-    const auto id = Hash::from_hex(text_of(facts, "ledger"));
-    auto trust =
-        try_call([&] { return find_pinned(id.value_or(Hash{}), text_of(facts, "origin")); });
-    const bool is_successor = !trust;
-    if (is_successor) {
-        auto successor = try_call([&] { return find_successor_at(remote); });
-        const bool is_none = !successor && successor.error().cause == Exit::usage;
-        trust = is_none ? std::move(trust) : std::move(successor);
-    }
-    if (!trust) {
-        throw trust.error();
-    }
-    FollowOptions following = follow_options(asked, *trust);
-    following.confirmation.policy = Hash::from_hex(options.confirmed_policy);
-    following.confirmation.is_required |= !options.confirmed_policy.empty();
-    const GetText get = getter_of(remote);
-    const auto followed_log =
-        is_successor ? follow_successor(get, *trust->genesis, following)
-                     : follow_memberships(get, *trust->genesis, trust->pinned, following);
-    const ledger::MembershipHistory& history = followed_log.membership_history;
-    const auto is_confirmed = [&](const ledger::MembershipRow& row) {
-        return sha256(history.policy(row)) == following.confirmation.policy;
-    };
-    if (!options.confirmed_policy.empty() &&
-        std::ranges::none_of(history.memberships, is_confirmed)) {
-        not_proven("no policy of this node has the confirmed digest");
-    }
-    warn_of_unproven_pin(tool, *trust, followed_log, following);
-    if (is_successor) {
-        check_only_successor(tool, *trust);
-        pin_genesis(*trust, trust->genesis->file);
-        print_succession(tool, *trust->genesis);
-    }
-    report_and_pin_ended(tool, *trust, followed_log.ended);
-    const TreeSize size = followed_log.checkpoint.checkpoint.size;
-    const auto added = pin_policies(history, size);
-    trust = find_pinned(trust->pinned.ledger, "");
-    if (tool.json) {
-        tool.print(trust_json(*trust));
-        return;
-    }
-    print_policies(tool, *trust);
-    const bool is_proven = !is_successor && followed_log.endorsement != ledger::Endorsement::none;
-    tool.log_info(fmt::format(
-        "{}: {} new, {} from genesis up to {} leaves",
-        trust->source,
-        added,
-        is_proven ? "proven" : "replayed",
-        size
-    ));
-}
-
 void register_add_trust(Group& trust) {
     Subcommand command = trust.add("add", "pin a ledger by its genesis file");
     command.examples("tanji trust add genesis.json");
     auto& options = command.run_with(add_trust);
     command.option("GENESIS", &options.file).required();
-    command.option(
-        "--confirm-signers",
-        &options.confirm_signers,
-        "accept a successor, or voters without a hand-over certificate, only after you confirm them"
-    );
 }
 
 void register_update_trust(Group& trust) {
@@ -534,7 +507,66 @@ void register_update_trust(Group& trust) {
 }  // namespace
 
 void add_trust(CliContext& tool, const TrustOptions& options) {
-    pin_file(tool, options);
+    const auto file = read_file(options.file, ledger::successor_bytes_max);
+    const auto trust = trust_genesis(file, options.file);
+    check_only_successor(tool, trust);
+    pin_genesis(trust, file);
+    const std::string id = trust.pinned.ledger.hex();
+    if (trust.genesis->succession != nullptr) {
+        print_succession(tool, *trust.genesis);
+        tool.log_info(
+            "only the file says who its governors were: compare the ledger id with two of them"
+        );
+    }
+    if (tool.json) {
+        tool.print(json_object({{"ledger", id}, {"origin", trust.pinned.origin}}));
+    } else {
+        tool.out << to_table({{"ledger", id}, {"origin", trust.pinned.origin}});
+    }
+}
+
+void update_trust(CliContext& tool, const TrustOptions& options) {
+    CliContext asked = tool;
+    asked.node = options.node.empty() ? tool.node : options.node;
+    asked.token_file.clear();  // only public data is read
+    Remote remote(asked);
+    const auto facts = remote.get_json("/v1/ledger");
+    const auto id = Hash::from_hex(text_of(facts, "ledger"));
+    auto trust =
+        try_call([&] { return find_pinned(id.value_or(Hash{}), text_of(facts, "origin")); });
+    if (!trust) {
+        refuse_successor_at(remote);
+        throw trust.error();
+    }
+    const FollowOptions following{
+        .confirmation = {.policy = Hash::from_hex(options.confirmed_policy)}
+    };
+    const auto followed_log =
+        follow_memberships(getter_of(remote), *trust->genesis, trust->pinned, following);
+    const ledger::MembershipHistory& history = followed_log.membership_history;
+    const auto is_confirmed = [&](const ledger::MembershipRow& row) {
+        return sha256(history.policy(row)) == following.confirmation.policy;
+    };
+    if (!options.confirmed_policy.empty() &&
+        std::ranges::none_of(history.memberships, is_confirmed)) {
+        not_proven("no policy of this node has the confirmed digest");
+    }
+    warn_of_unproven_pin(tool, *trust, followed_log, following);
+    if (trust->root == TrustRoot::machine) {
+        pin_genesis(*trust, trust->genesis->file);
+    }
+    report_and_pin_ended(tool, *trust, followed_log.ended);
+    const TreeSize size = followed_log.checkpoint.checkpoint.size;
+    const auto added = pin_policies(history, size);
+    trust = find_pinned(trust->pinned.ledger, "");
+    if (tool.json) {
+        tool.print(trust_json(*trust));
+        return;
+    }
+    print_policies(tool, *trust);
+    tool.log_info(
+        fmt::format("{}: {} new, proven from genesis up to {} leaves", trust->source, added, size)
+    );
 }
 
 void list_trust(CliContext& tool) {
@@ -548,10 +580,6 @@ void list_trust(CliContext& tool) {
     } else {
         tool.out << to_table(rows);
     }
-}
-
-void update_trust(CliContext& tool, const TrustOptions& options) {
-    pin_newest(tool, options);
 }
 
 void register_trust(Group& top) {

@@ -2,6 +2,7 @@
 // whose SHA-256 is the ledger ID and which determines the first quorum policy. Later policies are
 // pinned only when the log proves them (memberships.h), and a log that proves other policies for
 // the same sizes is rejected. Pins are files in the user's configuration; --policy overrides them.
+// A user without a pin has that of the machine: the genesis file that founding has installed.
 
 #pragma once
 
@@ -13,6 +14,7 @@
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/lib/client/memberships.h"
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -20,6 +22,13 @@
 #include <vector>
 
 namespace tanji::tools {
+
+// Who vouches for a ledger's ID.
+enum class TrustRoot : std::uint8_t {
+    user,      // by a pin or --policy
+    machine,   // by its genesis file
+    unpinned,  // only the log, node or dossier that is being read
+};
 
 // The keys and policies that a verification relies on, and their source.
 struct Trust {
@@ -31,7 +40,10 @@ struct Trust {
     // The size from which the first policy holds, as its file says. If it is the only one, it is
     // tried for earlier sizes too.
     TreeSize first_from = 0;
+    TrustRoot root = TrustRoot::user;
 
+    // Each run of `tanjid demo` founds another ledger, with keys that anyone can derive.
+    bool is_demo() const;
     ledger::KnownKeys known_keys() const;
     // A possible innocent reason why a checkpoint of that size failed: the known policies may not
     // hold for that size. It is text to add to the error message, or empty if there is no such
@@ -71,13 +83,17 @@ Trust find_trust_of_key(const CliContext& tool, std::uint32_t log_key_id);
 std::vector<Trust> pinned_ledgers();
 // Pins a ledger: saves its genesis file, from which `trust` was made.
 void pin_genesis(const Trust& trust, std::string_view file);
-// From now on only a person confirms this ledger's successors, and voters without a hand-over.
-void require_confirmation(const Trust& trust);
-// Whether that was set for this ledger, or for one that it claims to succeed.
-bool requires_confirmation(const Trust& trust);
-// Call this before relying on a genesis file that only a log, node or dossier supplies. Fails as
-// unproven if any pin requires confirmation.
-void check_unpinned_allowed();
+// The same with the text of a policy file, which may be empty. Returns false and changes nothing if
+// the user has a pin other than a demo's, also one that another process is saving.
+bool pin_first(const Trust& trust, std::string_view policies);
+// Whether a ledger other than a demo is pinned. Then no other ledger counts without a pin.
+bool has_real_pin();
+
+// Fails as unproven if this ledger claims to succeed a pinned one. REQUIRES: it is not pinned.
+void refuse_unconfirmed_successor(const Trust& trust);
+// For a reader of a genesis file that only a log, node or dossier supplies. Fails as unproven if
+// has_real_pin().
+Trust without_pin(Trust trust);
 
 // Pins the policies that the leaves of a log of `size` leaves prove, if its genesis is pinned.
 // Returns how many are new. Fails as unproven if other policies are pinned for the same sizes,

@@ -255,12 +255,8 @@ bool MonitorRound::follow(const std::string& url, Trust& trust) const {
     asked.node = url;
     asked.token_file.clear();  // only public data is read
     Remote remote(asked);
-    FollowOptions options = follow_options(tool_, trust);
-    options.nodes = settings_.nodes;
     const auto proven = try_call([&] {
-        return follow_memberships(
-            with_limits(getter_of(remote)), *trust.genesis, trust.pinned, options
-        );
+        return follow_memberships(getter_of(remote), *trust.genesis, trust.pinned, {});
     });
     if (proven) {
         trust.pinned = followed(std::move(trust.pinned), proven->membership_history);

@@ -39,7 +39,6 @@ struct Delivered {
     std::string detail_zh;
     std::string reason;
     bool wants_certificate = false;  // the caller asked to wait for a certificate
-    bool is_pinned = false;          // a reply that says `certified` has been verified
 
     bool applied() const { return status >= 200 && status < 300; }
 };

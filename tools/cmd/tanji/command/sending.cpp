@@ -220,7 +220,12 @@ std::string proposal_body(const Draft& draft, const LedgerInfo& facts, unsigned 
 
 void require_rules(const LedgerInfo& facts, bool (*gate)(std::uint64_t), const Message& what) {
     if (!gate(facts.rules)) {
-        fail(Exit::usage, tr("{} needs newer rules: this ledger has rules {}", what, facts.rules));
+        fail(
+            "{} needs newer rules: this ledger has rules {}. Vote first: each governor runs tanji "
+            "rules activate latest",
+            what,
+            facts.rules
+        );
     }
 }
 

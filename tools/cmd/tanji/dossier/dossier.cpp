@@ -140,11 +140,7 @@ Trust find_ledger(const CliContext& tool, Remote& remote) {
         throw known.error();
     }
     if (!known) {
-        if (succeeds_pinned(served)) {
-            follow_successor(getter_of(remote), *served.genesis, follow_options(tool, served));
-        } else {
-            check_unpinned_allowed();
-        }
+        served = without_pin(std::move(served));
         tool.log_info(fmt::format(
             "only {} says that {} is ledger {}: compare this id with a member, by another way",
             remote.url(),

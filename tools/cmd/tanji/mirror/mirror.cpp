@@ -342,8 +342,7 @@ Trust trust_in_log(const CliContext& tool, const std::string& genesis_file) {
     auto trust = try_call([&] { return find_trust(tool, own->pinned.ledger, own->pinned.origin); });
     // A pin that cannot be read is an error, and not the same as no pin.
     if (!trust && tool.policy_file.empty() && try_call([&] { return pinned_ledgers(); })) {
-        check_unpinned_allowed();
-        return std::move(*own);
+        return without_pin(std::move(*own));
     }
     if (trust && trust->pinned.ledger != own->pinned.ledger) {
         not_proven(

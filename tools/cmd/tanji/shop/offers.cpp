@@ -250,12 +250,13 @@ void publish_terms(const CliContext& tool, const OfferTerms& options) {
                            : std::optional(read_count(errors, "--stock", options.stock));
     Remote remote(tool);
     auto programmes = remote.try_list("/v1/programmes");
-    auto rules = programmes ? try_call([&] { return fetch_rules(remote); })
-                            : std::unexpected(programmes.error());
-    if (!rules && !errors.any()) {
-        throw rules.error();
+    const auto facts = programmes ? try_call([&] { return fetch_ledger_info(remote); })
+                                  : std::unexpected(programmes.error());
+    if (!facts && !errors.any()) {
+        throw facts.error();
     }
-    if (programmes) {
+    if (facts) {
+        require_selling_rules(*facts);
         choose_programme(errors, *programmes, options.programme, draft);
     }
     // It is open at once, also if the clock of this machine is ahead of the ledger.
@@ -265,14 +266,14 @@ void publish_terms(const CliContext& tool, const OfferTerms& options) {
     draft.closes_at = start_of_day(today + 366, draft.utc_offset_minutes) * tanji::ms_per_s;
     fill_terms(errors, options, draft);
     errors.verdict();
-    draft.pickup = draft.pickup && keep_sales(*rules);
     const client::OfferPublish publish{draft.offer, draft, draft.programme, stock, draft.pickup};
     const std::string said = print_terms(tool, options, draft, tr("published"));
-    send_terms(tool, remote, publish.draft(*rules), options, said);
+    send_terms(tool, remote, publish.draft(facts->rules), options, said);
 }
 
 void revise_terms(const CliContext& tool, const OfferTerms& options) {
     Remote remote(tool);
+    require_selling_rules(fetch_ledger_info(remote));
     const client::Offer offer = fetch_offer(remote, options.offer);
     const auto programme = remote.get_json("/v1/programmes/" + offer.programme);
     InputErrors errors;

@@ -61,8 +61,7 @@ public:
             .points = std::min(accepted.points, redemption->points),
             .pickup = pickup_proof(*redemption, parse_presented_code(accepted.code)),
         };
-        // Rules 1 know no offline sales, and refuse this body.
-        Draft draft = confirm.draft(newest_rules);
+        Draft draft = confirm.draft(counter_.facts.rules);
         draft.id = new_id(now_ms());
         OfflineSale sending = accepted;
         sending.command = draft.id->hex();
@@ -89,7 +88,7 @@ private:
         return is_applied(deliver_proven(tool_, counter_.remote, *kept, "", {}));
     }
 
-    // Fails if it is applied, but still lacks the certificate that a pin requires.
+    // Fails if it is applied, but still lacks its certificate.
     static bool is_applied(const Delivered& confirmation) {
         if (confirmation.applied()) {
             conclude({confirmation});
@@ -169,6 +168,7 @@ void send_offline_sale(CliContext& tool) {
     }
     Remote remote(tool);
     auto counter = open_pos(tool, remote);
+    require_selling_rules(counter.facts);
     settle_offline_sales(tool, counter, list);
 }
 

@@ -1,10 +1,10 @@
 #include "tools/cmd/tanji/shop/pos.h"
 
+#include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "ledger/base/time.h"
 #include "ledger/carbon/points/clearing.h"
 #include "ledger/log/mask.h"
-#include "tools/cmd/tanji/check/trust.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/month/sheet_writer.h"
 #include "tools/cmd/tanji/remote/day_option.h"
@@ -305,9 +305,9 @@ Amount read_count(InputErrors& errors, std::string_view option, const std::strin
     return amount.value_or(0);
 }
 
-std::uint64_t fetch_rules(Remote& remote) {
-    const auto ledger = remote.get_json("/v1/ledger");
-    return std::max<std::uint64_t>(1, number_of(ledger, "rules"));
+// Refunds have the newest body of all commands of a sale.
+void require_selling_rules(const LedgerInfo& facts) {
+    require_rules(facts, client::refund_by_units, tr("selling"));
 }
 
 PosSession open_pos(const CliContext& tool, Remote& remote) {
@@ -367,7 +367,7 @@ GoodsAgreement compare_goods(
                differing)
         );
     }
-    if (!stalled.empty() && std::ranges::any_of(pinned_ledgers(), requires_confirmation)) {
+    if (!stalled.empty()) {
         CliError unconfirmed = make_error(
             Exit::unavailable,
             tr("{} cannot confirm the goods now. Hand over nothing, and try again. Two working "
@@ -401,7 +401,7 @@ client::Redemption fetch_agreed_redemption(
 }
 
 client::Offer fetch_offer(Remote& remote, const std::string& offer) {
-    return client::read_offer(remote.get_json("/v1/offers/" + offer), client::first_rules);
+    return client::read_offer(remote.get_json("/v1/offers/" + offer), newest_rules);
 }
 
 std::string clock_text(TimeMs time) {

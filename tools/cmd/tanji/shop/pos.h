@@ -28,8 +28,8 @@ PresentedCode parse_presented_code(const std::string& code_or_id);
 // Reads a whole number, at least 1.
 Amount read_count(InputErrors& errors, std::string_view option, const std::string& text);
 
-// The version of the rules. Rules 1 know neither pickup codes nor sales.
-std::uint64_t fetch_rules(Remote& remote);
+// Fails with the advice to vote, unless the ledger has rules 4 or later.
+void require_selling_rules(const LedgerInfo& facts);
 
 // A node, and the shop for which it is asked. A key that has ended opens none.
 struct PosSession {
@@ -53,7 +53,7 @@ enum class GoodsAgreement : std::uint8_t {
 // No receipt proves to a merchant which goods were reserved, so one node could relabel a cheap
 // order. This compares `said`, the current node's reply for `target`, with the other nodes of
 // --node until one agrees about the goods. Fails as unproven if all that answer differ or refuse.
-// With --confirm-signers, fails as unavailable if one runs but cannot read. Otherwise it warns if
+// Fails as unavailable if one runs but cannot read. Otherwise it warns if
 // none answers, unless the current node runs on this machine.
 GoodsAgreement compare_goods(
     const CliContext& tool,

@@ -1,15 +1,19 @@
-#include "tools/cmd/tanji/shop/redemptions.h"
+// `tanji redeem`, `release` and `refund`. A purchase has two phases, like a card's authorisation
+// and capture: the holder puts a hold on points, and the merchant confirms the sale (sell.cpp) or
+// either side releases it. A refund whose reply was lost is resent from the outbox, so repeating
+// the subcommand does not refund twice.
 
 #include "ledger/base/crypto.h"
+#include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "ledger/carbon/points/offer.h"
 #include "ledger/log/command.h"
 #include "tools/cmd/tanji/check/proven_sending.h"
+#include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/cmd/tanji/shop/pos.h"
 #include "tools/cmd/tanji/shop/secrets.h"
 #include "tools/cmd/terminal/subcommand.h"
-#include "tools/lib/base/files.h"
 #include "tools/lib/client/node_text.h"
 
 #include <algorithm>
@@ -27,12 +31,6 @@ struct RedeemOptions {
     std::string instruction;  // digest, or a file
     SendOptions send;
 };
-
-void check_id(const std::string& id) {
-    if (!CommandId::from_hex(id)) {
-        fail("{} is not the id of a redemption: expected 32 hexadecimal digits", id);
-    }
-}
 
 Amount read_points(const std::string& text) {
     const auto points = parse_amount(text);
@@ -158,23 +156,6 @@ bool is_applied(const Sent& sent, const SendOptions& send) {
     return sent && sent->applied() && !send.dry_run;
 }
 
-void print_handover_hint(
-    const CliContext& tool,
-    const std::string& file,
-    const Voucher& voucher,
-    const Delivered& confirmed
-) {
-    if (flag_of(confirmed.outcome, "certified")) {
-        tool.log_info("certified: the code in " + file + " may be handed over");
-    } else if (!confirmed.is_pinned || !confirmed.wants_certificate) {
-        tool.log_info(fmt::format(
-            "hand over the code in {} when `tanji show voucher {}` says released",
-            file,
-            voucher.commitment().hex()
-        ));
-    }
-}
-
 // Prints the outcome. As JSON, the reply has the pickup code as one more field.
 void print_reserved(
     const CliContext& tool,
@@ -182,7 +163,7 @@ void print_reserved(
     const SendOptions& send,
     const std::string& pickup_code
 ) {
-    const bool has_code = reserved.applied() && !send.dry_run && !pickup_code.empty();
+    const bool has_code = reserved.applied() && !send.dry_run;
     if (auto* reply = std::get_if<JsonValue::Object>(&reserved.reply.value);
         has_code && reply != nullptr) {
         reply->push_back({"pickup_code", {pickup_code}});
@@ -201,9 +182,9 @@ void redeem(CliContext& tool, const RedeemOptions& options) {
     const auto instruction = digest_of(options.instruction);
     Remote remote(tool);
     const auto facts = fetch_ledger_info(remote);
+    require_selling_rules(facts);
     const auto account = account_to_charge(tool, facts, options);
     const auto points = price_of(remote, options);
-    const auto rules = fetch_rules(remote);
     const auto keys = load_keys(tool, {});
     const CommandId id = new_id(std::max(now_ms(), facts.time));
     const ledger::PickupCode pickup = pickup_code_of(keys.front(), id);
@@ -217,12 +198,11 @@ void redeem(CliContext& tool, const RedeemOptions& options) {
         .pickup = ledger::pickup_commitment(id, pickup.secret),
         .box = box_key(box_secret(keys.front(), id)),
     };
-    Draft draft = reserve.draft(rules);
+    Draft draft = reserve.draft(facts.rules);
     draft.id = id;
-    const std::string code = keep_sales(rules) ? to_text(pickup) : std::string();
     auto reserved = send_draft(tool, remote, facts, draft, options.send);
     if (reserved) {
-        print_reserved(tool, *reserved, options.send, code);
+        print_reserved(tool, *reserved, options.send, to_text(pickup));
     }
     // Remember the holder's account, so that --account can be omitted next time. Not for
     // custodians, whose key signs for many accounts.
@@ -273,14 +253,13 @@ std::optional<OutboxEntry> unanswered_refund(const CommandId& redemption, Amount
 }
 
 // Says what the cashier may not expect of this refund. Returns whether it deserves a question.
-// `returned` is set if the refund names its units.
+// `returned` units go back to the stock.
 bool warn_of_refund(
     const CliContext& tool,
     Remote& remote,
     const client::Redemption& sale,
     Amount points,
-    bool returns_stock,
-    std::optional<std::uint64_t> returned
+    std::uint64_t returned
 ) {
     const Amount refunded = sale.refunded;
     const Amount left = sale.confirmed - refunded;
@@ -297,29 +276,9 @@ bool warn_of_refund(
         ));
     }
     const auto offer = remote.try_json("/v1/offers/" + sale.offer);
-    const bool has_stock = offer && client::read_offer(*offer, client::first_rules).has_stock;
-    const std::uint64_t units = sale.quantity;
-    if (has_stock && returned) {
+    if (offer && client::read_offer(*offer, newest_rules).has_stock) {
         tool.log_info(
-            tr("{} of {} units return to the stock; --units changes that", *returned, units)
-        );
-    } else if (has_stock && points < left) {
-        tool.log_info(
-            tr("warning: a partial refund does not change the stock. --stock of the last refund "
-               "decides for the whole quantity of {}",
-               units)
-        );
-    } else if (has_stock && returns_stock && (refunded > 0 || used != 0)) {
-        tool.log_info(
-            tr("warning: this refund returns the whole quantity of {} to the stock. --stock "
-               "write_off returns none",
-               units)
-        );
-    } else if (has_stock && refunded > 0) {
-        tool.log_info(
-            tr("warning: none of the quantity of {} returns to the stock. tanji offer restock adds "
-               "what came back earlier",
-               units)
+            tr("{} of {} units return to the stock; --units changes that", returned, sale.quantity)
         );
     }
     return used != 0 || refunded > 0;
@@ -334,11 +293,8 @@ void register_refund_redemption(Group& top) {
     const auto& id = command.required("ID");
     const auto& given_points =
         command.required("--points", "points to give back, at most those that were confirmed");
-    const auto& stock = command.text(
-        "--stock",
-        "whether the refunded goods can be sold again; before rules 4 only the last refund counts",
-        "return"
-    );
+    const auto& stock =
+        command.text("--stock", "whether the refunded goods can be sold again", "return");
     command.one_of({"return", "write_off"});
     const auto& given_units = command.text(
         "--units", "how many units return to the stock; default: those that --points pays for"
@@ -357,6 +313,7 @@ void register_refund_redemption(Group& top) {
         }
         Remote remote(tool);
         const auto facts = fetch_ledger_info(remote);
+        require_selling_rules(facts);
         // Nothing if this key may not read the purchase. The ledger then decides without a warning.
         const auto reply = remote.try_json(
             "/v1/redemptions/" + shown.redemption.hex(), member_credential(tool, remote)
@@ -366,13 +323,11 @@ void register_refund_redemption(Group& top) {
         const bool sends = send.is_final();
         std::optional<std::uint64_t> units;
         if (wanted) {
-            require_rules(facts, client::refund_by_units, Message("--units", "--units"));
             units = static_cast<std::uint64_t>(*wanted);
-        } else if (client::refund_by_units(facts.rules) && sale) {
+        } else if (sale) {
             units = stock == "return" ? sale->refunded_units(points) : 0;
         }
-        const bool is_doubtful =
-            sale && warn_of_refund(tool, remote, *sale, points, stock == "return", units);
+        const bool is_doubtful = sale && warn_of_refund(tool, remote, *sale, points, units.value());
         if (const auto earlier =
                 sends ? unanswered_refund(shown.redemption, points) : std::nullopt) {
             const Delivered again =
@@ -402,30 +357,6 @@ void register_refund_redemption(Group& top) {
 }
 
 }  // namespace
-
-void confirm_redemption(CliContext& tool, const ConfirmOptions& options) {
-    check_id(options.redemption);
-    const auto points = read_points(options.points);
-    const auto voucher = find_voucher(options.voucher_file, options.redemption);
-    // Save the code before the ledger gets the commitment to it: the merchant could not hand over a
-    // lost code.
-    if (!options.send.dry_run) {
-        write_file(options.voucher_file, voucher.to_json(), true);
-    }
-    const client::RedemptionConfirm confirm{options.redemption, points, voucher.commitment()};
-    Remote remote(tool);
-    const auto facts = fetch_ledger_info(remote);
-    const auto confirmed =
-        send_proven(tool, remote, facts, confirm.draft(client::first_rules), options.send);
-    if (confirmed) {
-        print_outcomes(tool, {*confirmed});
-        print_state(tool, *confirmed, options.send);
-    }
-    if (is_applied(confirmed, options.send)) {
-        print_handover_hint(tool, options.voucher_file, voucher, *confirmed);
-    }
-    outcome_of(confirmed);
-}
 
 void register_redeem(Group& top) {
     Subcommand command = top.add("redeem", "reserve an offer with points");

@@ -1,14 +1,12 @@
 // `tanji confirm`: completes a sale at a point of sale (POS) from the customer's pickup code. The
-// text output says "sold" only once a cosigned checkpoint covers the sale; --voucher-file in the
-// first release's form keeps that release's output. Scanning again is idempotent, because an
-// unanswered or uncertified confirmation is resent from the outbox. It retries during a leader
-// election, and can fall back to an offline sale (offline_sales.h).
+// output says "sold" only once a cosigned checkpoint covers the sale. Scanning again is idempotent,
+// because an unanswered or uncertified confirmation is resent from the outbox. It retries during a
+// leader election, and can fall back to an offline sale (offline_sales.h).
 
 #include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/shop/offline_sales.h"
 #include "tools/cmd/tanji/shop/pos.h"
-#include "tools/cmd/tanji/shop/redemptions.h"
 #include "tools/cmd/tanji/shop/secrets.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/cmd/terminal/subcommand.h"
@@ -21,28 +19,11 @@
 namespace tanji::tools {
 namespace {
 
-// Sends a confirmation. Without --until it waits some seconds for the certificate, for a person who
-// reads the answer. A sale that gets none in that time stays in the outbox, so that the same code
-// asks for it again. With --json and no pin, the reply comes as soon as the ledger has the sale.
+// A sale that gets no certificate in time stays in the outbox, so the same code asks for it again.
 Delivered send_sale(
     const CliContext& tool, Remote& remote, const OutboxEntry& outbox_entry, const SendOptions& send
 ) {
-    Delivery delivery = delivery_of(send);
-    const bool is_for_people = send.until.empty() && !tool.json && !delivery.dry_run;
-    if (is_for_people) {
-        delivery.until_certified = true;
-        delivery.certificate_s = pos_timeout_s;
-    }
-    auto sale = deliver_proven(tool, remote, outbox_entry, send.until, delivery);
-    if (!is_for_people || sale.is_pinned) {
-        return sale;
-    }
-    // Programs for earlier releases get 0 for a sale that the ledger has, certified or not.
-    sale.wants_certificate = false;
-    if (sale.applied() && !flag_of(sale.outcome, "certified")) {
-        save_to_outbox(outbox_entry);
-    }
-    return sale;
+    return deliver_proven(tool, remote, outbox_entry, send.until, delivery_of(send));
 }
 
 // `sold: 1 × Latte, 200 points`. If the sale is not certified, says that it is too early for that.
@@ -114,10 +95,13 @@ bool is_in_outbox(const CommandId& command) {
 }
 
 struct SellOptions {
-    ConfirmOptions confirm;
+    std::string code;  // a pickup code, or the redemption's id
+    std::string points;
+    std::string voucher_file;
     std::string offline_points;  // limit of offline sales, used if no node answers
     std::string invoice;
     bool voucher = false;  // give a voucher, whose code all tills of the shop know
+    SendOptions send;
 };
 
 // The parsed options of a sale, before any request.
@@ -131,43 +115,22 @@ struct Sale {
 
 Sale read_sale(const SellOptions& options) {
     InputErrors errors;
-    const PresentedCode shown =
-        errors.collect([&] { return parse_presented_code(options.confirm.redemption); });
+    const PresentedCode shown = errors.collect([&] { return parse_presented_code(options.code); });
     const auto read_points = [&](std::string_view option, const std::string& text) {
         return text.empty() ? 0 : read_count(errors, option, text);
     };
     Sale sale{
         .shown = shown,
-        .points = read_points("--points", options.confirm.points),
+        .points = read_points("--points", options.points),
         .limit = read_points("--offline-points", options.offline_points),
         .command = new_id(now_ms()),
         .options = options,
     };
-    if (options.voucher && !options.confirm.voucher_file.empty()) {
+    if (options.voucher && !options.voucher_file.empty()) {
         errors.add("--voucher and --voucher-file: choose one of them");
     }
     errors.verdict();
     return sale;
-}
-
-// Programs for the first release call it so, and get what they got then.
-bool is_released_form(const Sale& sale) {
-    return !sale.shown.secret && sale.points > 0 && sale.limit == 0 && !sale.options.voucher &&
-           !sale.options.confirm.voucher_file.empty() && sale.options.invoice.empty();
-}
-
-// Under rules 1 a code is only a way to write the id.
-void sell_under_rules_1(CliContext& tool, const Sale& sale) {
-    ConfirmOptions options = sale.options.confirm;
-    options.redemption = sale.shown.redemption.hex();
-    InputErrors errors;
-    errors.require(options.points, "--points");
-    errors.require(options.voucher_file, "--voucher-file");
-    if (errors.any()) {
-        errors.add("the rules of this ledger are those of the first release, and need both");
-    }
-    errors.verdict();
-    confirm_redemption(tool, options);
 }
 
 // Refuses a code that the ledger would refuse, because its refusal would stay public.
@@ -195,7 +158,7 @@ void check_code(const client::Redemption& redemption, const PresentedCode& shown
 // commitment, because the shop could not hand over a lost code.
 std::optional<Voucher> voucher_for(const Sale& sale) {
     const std::string id = sale.shown.redemption.hex();
-    const std::string& file = sale.options.confirm.voucher_file;
+    const std::string& file = sale.options.voucher_file;
     if (sale.options.voucher) {
         return shop_voucher(load_voucher_secret(), id);
     }
@@ -203,7 +166,7 @@ std::optional<Voucher> voucher_for(const Sale& sale) {
         return std::nullopt;
     }
     auto voucher = find_voucher(file, id);
-    if (!sale.options.confirm.send.dry_run) {
+    if (!sale.options.send.dry_run) {
         write_file(file, voucher.to_json(), true);
     }
     return voucher;
@@ -252,7 +215,7 @@ void reprint_voucher(
 std::optional<Delivered> ask_again(
     const CliContext& tool, PosSession& counter, const Sale& sale, const OutboxEntry& lost
 ) {
-    const SendOptions& send = sale.options.confirm.send;
+    const SendOptions& send = sale.options.send;
     const auto redemption = fetch_agreed_redemption(tool, counter, sale.shown.redemption);
     auto delivered = send_sale(tool, counter.remote, lost, send);
     if (!delivered.applied()) {
@@ -290,7 +253,7 @@ void sell_here(const CliContext& tool, PosSession& counter, const Sale& sale) {
     };
     Draft draft = confirmation.draft(counter.facts.rules);
     draft.id = sale.command;
-    const SendOptions& send = sale.options.confirm.send;
+    const SendOptions& send = sale.options.send;
     const auto outbox_entry = sign_draft(tool, counter.remote, counter.facts, draft, send);
     if (!outbox_entry) {
         return;  // saved for others
@@ -335,11 +298,8 @@ bool has_accepted(const OfflineSaleStore& list, const CommandId& redemption) {
 // Sells, and settles earlier offline sales: after the customer's sale, unless it is the same code.
 void sell_and_settle(CliContext& tool, const Sale& sale) {
     Remote remote(tool);
-    const auto rules = fetch_rules(remote);
-    if (!keep_sales(rules)) {
-        return sell_under_rules_1(tool, sale);
-    }
     auto counter = open_pos(tool, remote);
+    require_selling_rules(counter.facts);
     const auto list = try_call([&] { return open_offline_sales(tool); });
     if (list && has_accepted(*list, sale.shown.redemption)) {
         settle_or_warn(tool, counter, *list);
@@ -376,9 +336,6 @@ bool is_outage(const CliError& failed) {
 
 void sell(CliContext& tool, const SellOptions& options) {
     const auto sale = read_sale(options);
-    if (is_released_form(sale)) {
-        return confirm_redemption(tool, options.confirm);
-    }
     const bool has_line = Nodes(tool).answer_within(std::chrono::seconds(pos_timeout_s));
     if (sale.limit == 0) {
         if (!has_line) {
@@ -403,7 +360,7 @@ void sell(CliContext& tool, const SellOptions& options) {
     }
     const OfflineSale accepted{
         .redemption = sale.shown.redemption,
-        .code = options.confirm.redemption,
+        .code = options.code,
         .points = sale.points,
         .at = now_ms(),
         .command = is_in_outbox(sale.command) ? sale.command.hex() : std::string(),
@@ -421,19 +378,17 @@ void register_sale(Group& top) {
         "      --key shop.pem --until certified"
     );
     auto& options = command.run_with(sell);
-    ConfirmOptions& confirm = options.confirm;
-    command
-        .option("CODE", &confirm.redemption, "the customer's pickup code, or the redemption's id")
+    command.option("CODE", &options.code, "the customer's pickup code, or the redemption's id")
         .required();
     command.option(
         "--points",
-        &confirm.points,
+        &options.points,
         "points to take, default: all that are held; the rest returns to the account"
     );
     command.option("--voucher", &options.voucher, "give a voucher that all tills of the shop know");
     command.option(
         "--voucher-file",
-        &confirm.voucher_file,
+        &options.voucher_file,
         "file with a voucher code of your own, which is never sent; made if missing"
     );
     command.option("--invoice", &options.invoice, "number of the invoice");
@@ -444,7 +399,7 @@ void register_sale(Group& top) {
             "if no node answers, accept codes on trust up to this sum; needs --points"
         )
         .or_env("TANJI_OFFLINE_POINTS");
-    add_proven_options(command, confirm.send);
+    add_proven_options(command, options.send);
 }
 
 }  // namespace tanji::tools

@@ -4,6 +4,7 @@
 // reach a node in plain text. secrets.h has the cryptography.
 
 #include "ledger/base/crypto.h"
+#include "ledger/base/rules.h"
 #include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/shop/pos.h"
@@ -20,7 +21,7 @@ namespace {
 client::Redemption own_redemption(CliContext& tool, Remote& remote, const CommandId& id) {
     auto fields = grant_by_key(tool, remote, {}, "account");
     const auto reply = remote.get_json("/v1/redemptions/" + id.hex(), fields);
-    return client::read_redemption(reply, client::first_rules);
+    return client::read_redemption(reply, newest_rules);
 }
 
 void print_code(const CliContext& tool, const CommandId& redemption, std::string_view code) {
@@ -103,7 +104,7 @@ struct Known {
     JsonValue voucher;
 };
 
-// The commitment to a code. A voucher file of the first release has the commitment itself.
+// The commitment to a code. A voucher file has the commitment itself.
 std::string commitment_to(const std::string& code) {
     if (Hash::from_hex(code)) {
         return code;
@@ -133,7 +134,7 @@ Known find_by_code(const CliContext& tool, Remote& remote, const std::string& co
     if (agreed != GoodsAgreement::no_second_node) {
         agreed = compare_goods(tool, remote, target, {}, offer);
     }
-    const auto terms = client::read_offer(offer, client::first_rules).terms;
+    const auto terms = client::read_offer(offer, newest_rules).terms;
     known.title = agreed == GoodsAgreement::without_title
                       ? text_of(known.voucher, "offer")
                       : tool.text({terms.title_en, terms.title_zh});
@@ -159,7 +160,7 @@ void print_success(const CliContext& tool, const Known& known, const Message& st
         tool.print(to_canonical_text(known.voucher));
         return;
     }
-    const std::uint64_t quantity = number_of(known.voucher, "quantity");  // 0 from an older node
+    const std::uint64_t quantity = number_of(known.voucher, "quantity");
     tool.print(fmt::format(
         "{}: {}{}, {} {}",
         tool.text(state),
@@ -219,9 +220,10 @@ void register_use_voucher(Group& vouchers) {
     const auto& send = command.include(add_proven_options);
     command.run([&](CliContext& tool) {
         Remote remote(tool);
+        const auto facts = fetch_ledger_info(remote);
+        require_selling_rules(facts);
         const auto known = find_by_code(tool, remote, subject);
         check_usable(known);
-        const auto facts = fetch_ledger_info(remote);
         const Json body = json_object({{"voucher", known.commitment}});
         const Draft draft{.type = "voucher.use", .id = new_id(now_ms()), .body = body.text()};
         const auto sent = send_proven(tool, remote, facts, draft, send);
