@@ -151,19 +151,6 @@ Bytes creation_data(
         .append(to_array(signers.signers.size(), addresses_in_words(signers.signers)));
 }
 
-Bytes anchor_data(
-    const ContractAnchor& anchor, const ChainSignatures& signatures, std::uint16_t threshold
-) {
-    constexpr std::uint64_t signatures_at = 4 * word_bytes;
-    const Bytes signed_by = joined(signatures, threshold);
-    return selector("anchor(uint64,bytes32,bytes32,bytes)")
-        .append(to_word(anchor.size))
-        .append(anchor.root.view())
-        .append(anchor.note.view())
-        .append(to_word(signatures_at))
-        .append(to_array(signed_by.size(), signed_by));
-}
-
 Bytes proven_anchor_data(
     const ContractAnchor& anchor,
     const ChainSignatures& signatures,

@@ -1,8 +1,8 @@
-// Bindings for the smart contracts TanjiAnchors and TanjiAnchors2 (packs/anchor-contract): calldata
-// in the Solidity ABI, storage layout, events and code hashes. A contract accepts a checkpoint's
-// root with M-of-N signatures; TanjiAnchors2 also requires a Merkle consistency proof. A hash chain
-// over all anchors exposes an RPC node that omits one. docs/formats.md, "Anchors on a chain",
-// describes the bytes.
+// Bindings for the smart contract TanjiAnchors2 (packs/anchor-contract): calldata in the Solidity
+// ABI, storage layout, events and code hashes. It accepts a checkpoint's root with M-of-N
+// signatures and a Merkle consistency proof. A hash chain over all anchors exposes an RPC node that
+// omits one. The first contract, TanjiAnchors, wants no such proof, so it is only read and left.
+// docs/formats.md, "Anchors on a chain", describes the bytes.
 
 #pragma once
 
@@ -72,12 +72,9 @@ using ChainSignatures = std::map<ChainAddress, ChainSignature>;
 Bytes creation_data(
     const Hash& ledger, const ContractSigners& signers, const ChainAddress& former = {}
 );
-// For TanjiAnchors. The contract takes exactly as many signatures as its threshold says, so
-// the others are left out. REQUIRES: at least `threshold` signatures. The same below.
-Bytes anchor_data(
-    const ContractAnchor& anchor, const ChainSignatures& signatures, std::uint16_t threshold
-);
-// For TanjiAnchors2. `proof` is the consistency proof from the contract's newest anchor.
+// For TanjiAnchors2. `proof` is the consistency proof from the contract's newest anchor. The
+// contract takes exactly as many signatures as its threshold says, so the others are left out.
+// REQUIRES: at least `threshold` signatures. The same below.
 Bytes proven_anchor_data(
     const ContractAnchor& anchor,
     const ChainSignatures& signatures,

@@ -20,6 +20,14 @@ constexpr TimeMs an_hour = 3'600'000;
 
 }  // namespace
 
+std::string first_contract_alarm(const ledger::ChainAddress& contract) {
+    return fmt::format(
+        "the contract {} is a TanjiAnchors, which would also accept another history, so nodes do "
+        "not write to it. Move to a new one with `tanjid chain move --begin`",
+        to_text(contract)
+    );
+}
+
 ledger::EvmClient chain_node_at(const std::string& url) {
     const api::SplitUrl parts = api::split_url(url);
     const HttpTransport send = requests_to(parts.server, answer_bytes_max);

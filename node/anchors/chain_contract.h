@@ -76,6 +76,9 @@ public:
     virtual Status send(ByteView transaction) = 0;
 };
 
+// Why nodes write no anchor to a contract of ContractKind::counts_leaves, and what to do.
+std::string first_contract_alarm(const ledger::ChainAddress& contract);
+
 // The node of a chain at this URL, with or without a path. Connects on first use.
 ledger::EvmClient chain_node_at(const std::string& url);
 

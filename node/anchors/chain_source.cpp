@@ -124,8 +124,9 @@ ChainSubmitter::Input ChainSource::input_for(const ledger::View& view) const {
 }
 
 Result<bool> ChainSource::take_step(const ledger::View& view, const std::stop_token& stop) {
-    const bool is_busy =
-        !has_looked_ || (!is_contradicted() && submitter_.is_busy(input_for(view)));
+    // A glance at the first contract would succeed, and so end the alarm.
+    const bool is_busy = !has_looked_ || look_.kind == ledger::ContractKind::counts_leaves ||
+                         (!is_contradicted() && submitter_.is_busy(input_for(view)));
     auto step = polling_.next(tools().now(), is_busy);
     Status done;
     if (step == ChainPolling::Step::glance) {
@@ -166,6 +167,9 @@ Status ChainSource::poll_contract(
     const Status compared = compare(view, stop);
     if (is_contradicted()) {
         return compared;
+    }
+    if (look_.kind == ledger::ContractKind::counts_leaves) {
+        return compared ? refuse_first_contract() : compared;
     }
     if (purpose == PollTarget::anchors && submitter_.is_busy(input_for(view))) {
         return poll_contract(view, PollTarget::sending, stop);
@@ -262,16 +266,12 @@ Result<bool> ChainSource::write_transaction(const ChainSubmitter::Input& input) 
     return true;
 }
 
-// A contract that wants a proof gets the one from its newest anchor. The signatures do not depend
-// on it.
+// The contract wants the proof from its newest anchor. The signatures do not depend on it.
 Result<Bytes> ChainSource::data_for(
     const ledger::ContractAnchor& anchor,
     const ledger::ChainSignatures& signatures,
     const ContractState& look
 ) const {
-    if (look.kind == ledger::ContractKind::counts_leaves) {
-        return anchor_data(anchor, signatures, look.newest.threshold);
-    }
     const auto view = tools().view();
     if (view->head().size < anchor.size) {
         return refuse(ErrorCode::behind, "this node lost the end of its ledger, and is getting it");
@@ -308,17 +308,8 @@ Result<ledger::ChainSignatures> ChainSource::signatures_for(const ChainSubmitter
     if (input.now - *lacking_since_ < signing_ms) {
         return accepted;
     }
-    if (accepted.empty() && head.threshold == 1) {
-        successor_ = successor_ ? successor_ : contract_->successor();
-    }
-    if (successor_) {
-        return refuse(
-            ErrorCode::bad_request,
-            "the members have left the contract {} to {}. Set `chain.contract` to the new one, and "
-            "restart this node",
-            to_text(place_.contract),
-            to_text(*successor_)
-        );
+    if (accepted.empty()) {
+        TRY(check_not_left());
     }
     if (accepted.empty() && head.threshold == 1) {
         return refuse(
@@ -338,6 +329,28 @@ Result<ledger::ChainSignatures> ChainSource::signatures_for(const ChainSubmitter
         came.refusals.empty() ? "" : ": ",
         came.refusals
     );
+}
+
+// Members leave a contract by making its successor the only signer.
+Status ChainSource::check_not_left() {
+    if (!successor_ && look_.newest.threshold == 1) {
+        successor_ = contract_->successor();
+    }
+    if (!successor_) {
+        return {};
+    }
+    return refuse(
+        ErrorCode::bad_request,
+        "the members have left the contract {} to {}. Set `chain.contract` to the new one, and "
+        "restart this node",
+        to_text(place_.contract),
+        to_text(*successor_)
+    );
+}
+
+Status ChainSource::refuse_first_contract() {
+    TRY(check_not_left());
+    return refuse(ErrorCode::bad_request, "{}", first_contract_alarm(place_.contract));
 }
 
 Status ChainSource::remember() {

@@ -114,6 +114,8 @@ private:
         const ContractState& look
     ) const;
     Result<ledger::ChainSignatures> signatures_for(const ChainSubmitter::Input& input);
+    Status check_not_left();
+    Status refuse_first_contract();
     Status remember();
     std::string memory_file() const;
 

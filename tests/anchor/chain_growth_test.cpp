@@ -17,7 +17,6 @@ ledger::ContractAnchor anchor_of(const ledger::View& view, TreeSize size) {
 
 TEST(ChainGrowth, MembersSendTheProof) {
     ChainAlliance alliance;
-    alliance.chain.kind = ledger::ContractKind::proves_growth;
     for (int i = 0; i < 300; ++i) {
         alliance.ledger.grow();
         alliance.step();
@@ -29,7 +28,6 @@ TEST(ChainGrowth, MembersSendTheProof) {
 
 TEST(ChainGrowth, AnAnchorThatWasOutrunGetsANewProof) {
     ChainAlliance alliance;
-    alliance.chain.kind = ledger::ContractKind::proves_growth;
     for (int i = 0; i < 5; ++i) {
         alliance.ledger.grow();
     }
@@ -48,6 +46,22 @@ TEST(ChainGrowth, AnAnchorThatWasOutrunGetsANewProof) {
     alliance.chain.mine();
     EXPECT_EQ(alliance.chain.head().anchor.size, alliance.ledger.size());
     EXPECT_EQ(alliance.chain.reverted(), 0U);
+}
+
+TEST(ChainGrowth, OnTheFirstContractANodeAsksForTheMoveUntilItIsDone) {
+    ChainAlliance alliance;
+    alliance.chain.kind = ledger::ContractKind::counts_leaves;
+    for (int i = 0; i < 240; ++i) {
+        alliance.step();
+        ASSERT_THAT(anchor_warning(alliance.state(0), 0), HasSubstr("`tanjid chain move --begin`"));
+    }
+    EXPECT_TRUE(alliance.chain.anchors().empty());
+    EXPECT_EQ(alliance.chain.reverted(), 0U);
+    alliance.chain.leave_to(
+        *ledger::parse_chain_address("0x00000000000000000000000000000000000000bb")
+    );
+    alliance.run(60);
+    EXPECT_THAT(alliance.state(0).failed, HasSubstr("have left the contract"));
 }
 
 TEST(ChainGrowth, ANodeNamesTheContractToWhichTheMembersLeft) {

@@ -61,7 +61,7 @@ private:
 // Three members with a node each.
 class ObservingAlliance {
 public:
-    explicit ObservingAlliance(std::uint64_t rules = default_rules) {
+    explicit ObservingAlliance(std::uint64_t rules = newest_rules) {
         ledger::Genesis genesis = made::empty_genesis(founded_at);
         genesis.rules = rules;
         for (const std::string member : {"bike", "mall", "metro"}) {

@@ -90,12 +90,7 @@ TEST(ChainTurns, NobodyWaitsForeverForAnotherMember) {
 // A schedule of faults.
 class ChainSchedule : public testing::TestWithParam<unsigned> {
 protected:
-    ChainSchedule() {
-        alliance_.chain.has_free_gas = GetParam() > 8;
-        if (GetParam() % 2 == 0) {
-            alliance_.chain.kind = ledger::ContractKind::proves_growth;
-        }
-    }
+    ChainSchedule() { alliance_.chain.has_free_gas = GetParam() > 8; }
 
     unsigned below(unsigned max) { return static_cast<unsigned>(random_() % max); }
 

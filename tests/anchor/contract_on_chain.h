@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <fstream>
 #include <iostream>
+#include <ranges>
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -27,21 +28,33 @@ inline constexpr std::string_view threshold_invalid = "must want at least one si
 inline constexpr std::string_view not_continued = "does not lead from the contract's newest anchor";
 inline constexpr std::string_view former_not_left = "have not left it to this one";
 
+inline Bytes abi_word(std::uint64_t number) {
+    Bytes bytes(24, '\0');
+    append_u64(bytes, number);
+    return bytes;
+}
+
+// Data that adds an anchor to a contract TanjiAnchors, which Tanji itself only reads.
+inline Bytes old_anchor_data(
+    const ContractAnchor& anchor, const ChainSignatures& signatures, std::uint16_t threshold
+) {
+    Bytes data(keccak256("anchor(uint64,bytes32,bytes32,bytes)").view().substr(0, 4));
+    data.append(abi_word(anchor.size)).append(anchor.root.view()).append(anchor.note.view());
+    data.append(abi_word(128)).append(abi_word(threshold * ChainSignature::length));
+    for (const auto& [signer, signature] : signatures | std::views::take(threshold)) {
+        data += signature.view();
+    }
+    return data;
+}
+
 // Data that makes a contract TanjiAnchors. Tanji itself makes only TanjiAnchors2.
 inline Bytes old_creation_data(const Hash& ledger, const ContractSigners& signers) {
-    std::ifstream file(
-        std::string(tests::data_folder) + "/../packs/anchor-contract/TanjiAnchors.bin"
-    );
+    std::ifstream file(std::string(tests::data_folder) + "/chain/TanjiAnchors.bin");
     std::string code;
     file >> code;
-    const auto word = [](std::uint64_t number) {
-        Bytes bytes(24, '\0');
-        append_u64(bytes, number);
-        return bytes;
-    };
     Bytes data = from_hex(code).value();
-    data.append(ledger.view()).append(word(96)).append(word(signers.threshold));
-    data += word(signers.signers.size());
+    data.append(ledger.view()).append(abi_word(96)).append(abi_word(signers.threshold));
+    data += abi_word(signers.signers.size());
     for (const ChainAddress& signer : signers.signers) {
         data.append(12, '\0').append(signer.view());
     }
@@ -110,7 +123,7 @@ protected:
         const ContractAnchor& anchor, const ChainSignatures& signatures, std::uint16_t threshold
     ) {
         if (kind_ == ContractKind::counts_leaves) {
-            return anchor_data(anchor, signatures, threshold);
+            return old_anchor_data(anchor, signatures, threshold);
         }
         const TreeSize from = std::min(head().anchor.size, anchor.size);
         return proven_anchor_data(anchor, signatures, threshold, tree_.proof(from, anchor.size));

@@ -51,16 +51,13 @@ bool SimulatedChain::accepts(const ledger::ContractHead& head, const Transaction
 
 bool SimulatedChain::is_grown(const ledger::ContractHead& head, const Transaction& transaction)
     const {
-    if (kind == ledger::ContractKind::counts_leaves || !transaction.proof) {
-        return kind == ledger::ContractKind::counts_leaves && !transaction.proof;
-    }
     const Hash& root = head.anchors == 0 ? ledger::empty_root() : head.anchor.root;
     return ledger::verify_consistency(
                head.anchor.size,
                transaction.anchor.size,
                root,
                transaction.anchor.root,
-               *transaction.proof
+               transaction.proof
     )
         .has_value();
 }
@@ -135,8 +132,7 @@ void SimulatedChain::leave_to(const ledger::ChainAddress& successor) {
     blocks_.back().head.threshold = 1;
 }
 
-// Reads a transaction of type 2 that calls anchor(size, root, note, signatures), with or without a
-// proof.
+// Reads a transaction of type 2 that calls anchor(size, root, note, signatures, proof).
 Status SimulatedChain::take(const ledger::ChainAddress& from, ByteView raw) {
     const auto fields = ledger::read_rlp_list(raw.substr(1), 12);
     if (raw.front() != 2 || !fields || fields->size() != 12) {
@@ -149,7 +145,6 @@ Status SimulatedChain::take(const ledger::ChainAddress& from, ByteView raw) {
         const std::uint64_t at = 4 + read_u64(word(index).substr(24));
         return data.substr(at + 32, width * read_u64(data.substr(at + 24)));
     };
-    const bool has_proof = read_u64(word(3).substr(24)) == 5 * 32;
     Transaction transaction{
         .max_fee = *fields->at(3).number(),
         .tip = *fields->at(2).number(),
@@ -160,11 +155,8 @@ Status SimulatedChain::take(const ledger::ChainAddress& from, ByteView raw) {
         .signatures = Bytes(array(3, 1)),
         .proof = {},
     };
-    if (has_proof) {
-        transaction.proof.emplace();
-        for (ByteView rest = array(4, 32); !rest.empty(); rest.remove_prefix(32)) {
-            transaction.proof->push_back(*Hash::from(rest.substr(0, 32)));
-        }
+    for (ByteView rest = array(4, 32); !rest.empty(); rest.remove_prefix(32)) {
+        transaction.proof.push_back(*Hash::from(rest.substr(0, 32)));
     }
     const Account account(from, *fields->at(1).number());
     if (account.second < blocks_.back().nonces[from]) {

@@ -36,7 +36,7 @@ public:
     std::uint64_t base_fee = 1'000'000'000;
     bool has_free_gas = false;  // and no account has funds
     bool is_congested = false;  // blocks take no transactions
-    ledger::ContractKind kind = ledger::ContractKind::counts_leaves;
+    ledger::ContractKind kind = ledger::ContractKind::proves_growth;
     // As on Ethereum if it is 32: the second last boundary between so many blocks is final.
     std::uint64_t epoch = 0;
 
@@ -70,7 +70,7 @@ private:
         std::uint64_t tip = 0;
         ledger::ContractAnchor anchor;
         Bytes signatures;
-        std::optional<std::vector<Hash>> proof;  // only one kind of contract wants one
+        std::vector<Hash> proof;
     };
     using Account = std::pair<ledger::ChainAddress, std::uint64_t>;  // with the nonce
     struct Block {

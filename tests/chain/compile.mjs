@@ -1,11 +1,12 @@
 #!/usr/bin/env node
-// Compiles the contracts of packs/anchor-contract and compares the results with the files beside them.
+// Compiles the anchor contracts and compares the results with the committed files.
 // `npm run compile` writes them instead.
 import { readFileSync, writeFileSync } from 'node:fs';
 import solc from 'solc';
 
-const names = ['TanjiAnchors', 'TanjiAnchors2'];
-const folder = new URL('../../packs/anchor-contract/', import.meta.url);
+const shipped = new URL('../../packs/anchor-contract/', import.meta.url);
+// Of the first contract only the running code ships, because proofs name its hash.
+const folders = { TanjiAnchors: new URL('.', import.meta.url), TanjiAnchors2: shipped };
 const settings = {
   evmVersion: 'london', // later versions use an instruction that older chains lack
   viaIR: true,
@@ -17,7 +18,7 @@ const settings = {
 };
 
 let different = 0;
-for (const name of names) {
+for (const [name, folder] of Object.entries(folders)) {
   const source = `${name}.sol`;
   const sources = { [source]: { content: readFileSync(new URL(source, folder), 'utf8') } };
   const output = JSON.parse(solc.compile(JSON.stringify({ language: 'Solidity', sources, settings })));
@@ -31,7 +32,7 @@ for (const name of names) {
     [`${name}.bin-runtime`]: evm.deployedBytecode.object,
   };
   for (const [file, text] of Object.entries(files)) {
-    const path = new URL(file, folder);
+    const path = new URL(file, file.endsWith('.bin-runtime') ? shipped : folder);
     if (process.argv.includes('--write')) {
       writeFileSync(path, `${text}\n`);
     } else if (readFileSync(path, 'utf8') !== `${text}\n`) {

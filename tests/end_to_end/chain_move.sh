@@ -1,6 +1,6 @@
 #!/bin/sh
-# Four nodes that anchor in a contract of an earlier version move to the one that accepts only one
-# history, without a gap. Then they replace a signer.
+# Four nodes raise an alarm on the first contract, and move to the one that accepts only one history,
+# without losing an anchor. Then they replace a signer.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 contract=$here/../chain

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # All members put back old copies of their nodes and tell another past. Their ledger was anchored by a
-# witness and in a contract of the older kind, which would take the other past, too. An auditor who knows one of the two, or has one old receipt, finds it.
+# witness and in a contract. An auditor who knows one of the two, or has one old receipt, finds it.
 # Before that, a node that was off and one that was put back from a copy raise no false alarm.
 #
 #     tests/end_to_end/rewritten.sh FOLDER_OF_THE_PROGRAMS
@@ -61,18 +61,8 @@ for member in "${members[@]}"; do
     addresses+=("$(tanjid chain key -c "$member/node.toml" "${on_chain[@]}")")
     ask_chain anvil_setBalance "[\"${addresses[-1]}\",\"0xde0b6b3a7640000\"]" >"$work/answer"
 done
-# The contract of earlier versions, which does not check that the ledger continues.
-word() { printf '%64s' "$1" | tr ' ' 0; }
-creation=$(cat "$here/../../packs/anchor-contract/TanjiAnchors.bin")
-creation+=$(sha256sum genesis.json | cut -d' ' -f1)$(word 60)$(word 3)$(word "${#members[@]}")
-for signer in $(printf '%s\n' "${addresses[@]#0x}" | sort); do creation+=$(word "$signer"); done
-sender=$(ask_chain eth_accounts '[]' | jq -r '.result[0]')
-sent=$(ask_chain eth_sendTransaction \
-    "[{\"from\":\"$sender\",\"gas\":\"0x2dc6c0\",\"data\":\"0x$creation\"}]" | jq -r .result)
-is_made() {
-    address=$(ask_chain eth_getTransactionReceipt "[\"$sent\"]" | jq -er .result.contractAddress)
-}
-await is_made
+tanjid chain deploy "${addresses[@]}" -c metro/node.toml "${on_chain[@]}" >"$work/deployed"
+address=$(grep -o '0x[0-9a-f]\{40\}' "$work/deployed")
 outsiders=("${on_chain[@]}" --set "chain.contract=$address"
     --set "witnesses.ask=[\"$vkey http://127.0.0.1:$((port + 50))/witness\"]" --set witnesses.every_s=1)
 

@@ -170,6 +170,8 @@ int run_chain_status(const ConfigSelection& choice) {
         std::cout << fmt::format(
             "left to    {}. Set `chain.contract` to it, and restart this node\n", to_text(*next)
         );
+    } else if (look->kind == ledger::ContractKind::counts_leaves) {
+        std::cout << fmt::format("ALARM      {}\n", first_contract_alarm(place.contract));
     }
     print_signing_key(contract, account, *look);
     print_accounts(*chain, account, ChainAccounts(chain_accounts_file(data_dir)), *look);
