@@ -28,7 +28,7 @@ std::optional<JsonValue> header_json_in(const ledger::Leaf& leaf) {
     return command ? std::optional(command->body) : std::nullopt;
 }
 
-// From rules 3 on, the micrograms are no public figure. Programs of earlier releases look for them.
+// From rules 3 on, the micrograms are no public figure, so the field repeats the grams shown.
 Int128 counted_ug(
     const ledger::BatchRow& batch,
     const std::optional<ledger::Leaf>& submitted,

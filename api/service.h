@@ -123,7 +123,7 @@ struct NodeState {
     // whether the two nodes have a connection; true for the answering node itself
     bool connected = false;
     std::string program = {};  // its version; empty if it was never heard from
-    // The newest rules version that its program knows. Programs of the first release do not say.
+    // The newest rules version that its program knows. Empty until it has said so.
     std::optional<std::uint16_t> rules_known = {};
     // All blocks up to this one are durable on that node. Only the leader knows this.
     std::optional<BlockIndex> match = {};

@@ -1,7 +1,7 @@
-// How a node with `api.withhold` obeys a registrar's orders (ledger/log/mask.h). The store keeps
-// every byte. Handlers get a MaskedView, whose reader masks the ordered entries, and the same texts
-// in the rows of their objects. So no route has to know what is withheld, except those that prove
-// an entry. An order counts only if this node computes both of its hashes itself.
+// How a node obeys a registrar's orders (ledger/log/mask.h). The store keeps every byte. Handlers
+// get a MaskedView, whose reader masks the ordered entries, and the same texts in the rows of their
+// objects. So no route has to know what is withheld, except those that prove an entry. An order
+// counts only if this node computes both of its hashes itself.
 
 #pragma once
 

@@ -54,7 +54,7 @@ ClockGuard::ClockGuard(NodeContext& context, const OpenedData& data, bool is_dem
             "node",
             "clock.unguarded",
             "this is the only voter, so one start with a future clock expires points and prunes "
-            "history for good: set clock.confirm_after_days"
+            "history for good: remove clock.confirm_after_days = 0"
         );
         return;
     }

@@ -270,8 +270,7 @@ api::Diagnostics HealthMonitor::diagnostics() const {
     return diagnostics;
 }
 
-// A wrong node.member is only a warning: released versions started with it, and the keys decide
-// which node this is.
+// A wrong node.member is only a warning, because the keys decide which node this is.
 std::string HealthMonitor::member_advice() const {
     return context_.config.node.member == context_.identity.entry.member
                ? std::string()

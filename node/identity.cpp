@@ -127,7 +127,6 @@ Result<Config> config_of_node(const std::string& data_dir, const std::string& ge
     }
     config.node.member = identity->entry.member;
     config.peers.listen = listen_for(identity->entry.address);
-    config.clock.confirm_after_days = new_confirm_after_days;
     return config;
 }
 

@@ -437,12 +437,7 @@ Status StalledBlockMonitor::check_entry(const ledger::ParsedCommand& command) co
                            command.head.type
                        )
                      : check_records(command);
-    if (may && dependencies_.context.config.api.public_text == "organisations") {
-        may = check_public_text(dependencies_.store, command);
-    }
-    if (may && dependencies_.context.config.api.strict_text) {
-        may = check_strict_text(dependencies_.store, command);
-    }
+    may = may ? check_public_text(dependencies_.store, command) : may;
     // A command that was executed only gets its outcome again. The node that sent it here may not
     // have executed it yet, and would tell its client of the refusal.
     const auto was_executed = [&] {

@@ -42,8 +42,6 @@ api::ApiSettings api_settings(const NodeApi::Dependencies& parts) {
     }
     std::erase_if(settings.gateways, [](const auto& each) { return each.second.empty(); });
     settings.footer = parts.context.config.api.footer;
-    settings.only_organisations_publish = parts.context.config.api.public_text == "organisations";
-    settings.withholds = parts.context.config.api.withhold;
     settings.version = program_version();
     settings.commit = program_commit();
     settings.formats = known_formats();

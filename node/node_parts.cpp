@@ -69,9 +69,7 @@ std::expected<void, StartError> Node::Parts::start() {
     clock_guard = std::make_unique<ClockGuard>(context, data, options.demo);
     const Config::AccessLog& accesses = context.config.access_log;
     auto opened_log = AccessLog::open(
-        accesses.file.empty() ? context.directory.access_log() : accesses.file,
-        accesses.keep_days,
-        accesses.compress
+        accesses.file.empty() ? context.directory.access_log() : accesses.file, accesses.keep_days
     );
     if (!opened_log) {
         return refused(opened_log.error());
@@ -237,8 +235,6 @@ CatchUpOptions Node::Parts::catch_up_options() {
         .can_offer = snapshots->can_offer(),
         .are_shared = snapshots->are_shared(),
         .chain_fault = alliance->fault(),
-        .is_sole_prover = members->membership_history()->newest().membership.number > 1 &&
-                          members->are_all_older(),
     };
 }
 
@@ -448,12 +444,7 @@ void Node::Parts::make_signers() {
         .genesis = identity.genesis,
         .view = view,
         .now = now,
-        .send =
-            [this](consensus::NodeId to, PeerMessage message) {
-                if (members->knows_protocol(to, 3)) {
-                    members->send(to, std::move(message));
-                }
-            },
+        .send = sender(),
         .differs =
             [this](consensus::NodeId node) {
                 context.logger.log(
@@ -608,14 +599,6 @@ void Node::Parts::make_snapshots(const ledger::MembershipHistory& membership_his
         .flush = [this](std::function<void()> done) { ledger_thread->flush_then(std::move(done)); },
         .may_prune = [this](BlockIndex first) { prune(first); },
         .peers = [this] { return members->others(); },
-        .has_older_peer =
-            [this] { return members->has_peer_without(protocol_of_skipped_snapshots); },
-        .has_peer_without_cycle =
-            [this] { return members->has_peer_without(protocol_of_purge_cycle); },
-        .takes_compressed_chunks =
-            [this](auto node) {
-                return members->knows_protocol(node, protocol_of_compressed_chunks);
-            },
         .learned =
             [this](consensus::NodeId from, const AllianceHistory& history) {
                 members->set_proven(

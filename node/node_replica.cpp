@@ -110,9 +110,7 @@ std::expected<void, StartError> Node::Parts::start_replica(OpenedData data) {
 }
 
 void Node::Parts::make_ledger_thread() {
-    current_view = std::make_unique<CurrentView>(
-        [this] { return ledger_thread->ledger().view(); }, context.config.api.withhold
-    );
+    current_view = std::make_unique<CurrentView>([this] { return ledger_thread->ledger().view(); });
     ledger_thread = std::make_unique<LedgerThread>(
         *store,
         *log,

@@ -135,8 +135,7 @@ void SavingsSigner::settle() {
         if (theirs.digest_2 == own.digest_2) {
             made_2->signatures.emplace(witness.name, theirs.signature_2);
         }
-        const bool is_older_program = theirs.digest_2 == Hash{};
-        if (theirs.digest == own.digest && (is_older_program || theirs.digest_2 == own.digest_2)) {
+        if (theirs.digest == own.digest && theirs.digest_2 == own.digest_2) {
             differing_.erase(node->node);
         } else if (differing_.insert(node->node).second) {
             parts_.differs(node->node);

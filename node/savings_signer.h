@@ -1,7 +1,7 @@
 // Totals the emission reductions in the public log by month, signs the totals and collects the
 // other members' signatures, so that a browser can check a large log's totals without reading it.
 // Totals cover only certified entries, and are published once a quorum has signed the same digest.
-// Each version has its own signatures, because older programs sign only the first.
+// Each version of the totals has its own signatures.
 // The work runs on its own thread, and nothing else in the node waits for it.
 
 #pragma once

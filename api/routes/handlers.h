@@ -98,12 +98,10 @@ Object or_404(std::optional<Object> object, fmt::format_string<Args...> message,
 
 struct ApiSettings {
     bool public_cluster = true;
-    bool withholds = false;
     std::string public_url;  // the start of links in certificates; empty: links are paths only
     // The gateways that the pages may call: a role, and a URL or a path on this node's host.
     std::vector<std::pair<std::string_view, std::string>> gateways;
     std::vector<std::pair<std::string, std::string>> footer;  // a text, and its URL or nothing
-    bool only_organisations_publish = false;
     std::string version = "0.1.0";
     std::string commit;
     // The newest version of each format that the node knows, by name.

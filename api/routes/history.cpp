@@ -196,8 +196,8 @@ void LineSources::write_batch(
     }
 }
 
-// Released wallets take every source with a `batch` for rides, and show the title of any other. So
-// a grant has the kind `other`, and its details in an object of their own.
+// A source with a `batch` means rides, and wallets show the title of any other. So a
+// grant has the kind `other`, and its details in an object of their own.
 void LineSources::write_grant(
     JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch, Amount points
 ) {

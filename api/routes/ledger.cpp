@@ -46,9 +46,7 @@ void write_site(JsonWriter& out, const Context& context) {
         out.close_object();
     }
     write_footer(out, context.settings);
-    if (context.settings.only_organisations_publish) {
-        out.member("public_text", "organisations");
-    }
+    out.member("public_text", "organisations");
 }
 
 Response root(Context& context, const Request&, const ledger::View& view) {

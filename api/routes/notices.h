@@ -42,7 +42,8 @@ std::optional<NoticeCursor> parse_notice_cursor(std::string_view text);
 // The leaf of a batch can have ten thousand lines, and most may be of other members.
 inline constexpr std::size_t notice_lines_max = 20'000;
 
-// The kinds that a caller gets only on request. Released back ends send every notice to its holder.
+// The kinds that a caller gets only on request, because a back end may send each notice to its
+// holder.
 struct OptionalNotices {
     bool earned = false;
     bool erased = false;

@@ -25,19 +25,15 @@ namespace tanji::api {
 namespace {
 
 // Gateways hide the details that a shop has signed for the offer up to this time.
-std::optional<TimeMs> details_withheld_until(
-    const Context& context, const ledger::View& view, const std::string& id
-) {
-    return context.settings.withholds && is_suspended(view, ledger::merchant_of(id))
-               ? time_ms_max
-               : offer_withheld_at(view, id);
+std::optional<TimeMs> details_withheld_until(const ledger::View& view, const std::string& id) {
+    return is_suspended(view, ledger::merchant_of(id)) ? time_ms_max : offer_withheld_at(view, id);
 }
 
-Response list_offers(Context& context, const Request& request, const ledger::View& view) {
+Response list_offers(const Request& request, const ledger::View& view) {
     Page page(request, view);
     const bool only_withheld = flag_parameter(request, "withheld").value_or(false);
     const auto withheld_until = [&](const std::string& id) {
-        return only_withheld ? details_withheld_until(context, view, id) : std::nullopt;
+        return only_withheld ? details_withheld_until(view, id) : std::nullopt;
     };
     const auto open = flag_parameter(request, "open");
     // An offer's ID begins with its merchant. Later merchants' offers only end the scan.
@@ -362,10 +358,7 @@ Response list_voucher_requests(const Request& request, const ledger::View& view)
 void add_offer_routes(Router& router, Context& context) {
     Routes routes(router, context);
     routes.list(
-        "listOffers",
-        "/v1/offers",
-        {"merchant", "programme", "open", "withheld"},
-        bound(context, list_offers)
+        "listOffers", "/v1/offers", {"merchant", "programme", "open", "withheld"}, list_offers
     );
     routes.show("getOffer", "/v1/offers/{offer}", {}, show_offer);
 }

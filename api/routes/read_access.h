@@ -1,6 +1,6 @@
 // Authorisation of reads of private data, on a need-to-know basis. From rules 3 on, a member may
 // read personal data only while it has a task there (docs/api.md, "Tasks"). Under earlier rules a
-// task never ends, because released programs rely on it. Admission control has checked member
+// task never ends. Admission control has checked member
 // tokens; read grants are verified here, because only the ledger knows the keys of accounts and
 // members. handlers.h declares the checks that most handlers call.
 

@@ -6,7 +6,6 @@
 #include "ledger/base/crypto.h"
 
 #include <algorithm>
-#include <map>
 
 namespace tanji::api {
 namespace {
@@ -86,31 +85,9 @@ Response send_first_page(const Request& request, std::string_view name) {
     throw Refused(refuse(ErrorCode::unknown_endpoint, "there is no endpoint {}", request.path));
 }
 
-// Page names of earlier releases, and the pages that have their content now.
-const std::map<std::string_view, std::string_view> merged_pages{
-    {"blockchain.md", "anchors.md"},
-    {"chain-contract.md", "anchors.md"},
-    {"container.md", "installations.md"},
-    {"disk-space.md", "storage.md"},
-    {"files.md", "storage.md"},
-    {"month.md", "merchants.md"},
-    {"nodes.md", "governance.md"},
-    {"proxy.md", "installations.md"},
-    {"restart.md", "deployment.md"},
-    {"secrets.md", "backup-contents.md"},
-    {"shop.md", "merchants.md"},
-    {"start.md", "installations.md"},
-    {"status-page.md", "monitoring.md"},
-    {"stopped-block.md", "recovery.md"},
-    {"successor.md", "restore.md"},
-    {"tokens.md", "deployment.md"},
-    {"what-to-do-when.md", "governance.md"},
-};
-
 // The contents are docs/operating.md, the other pages the files beside it.
 Response send_manual(const Request& request) {
-    const std::string_view asked = request.path_param("file");
-    const std::string_view name = merged_pages.contains(asked) ? merged_pages.at(asked) : asked;
+    const std::string_view name = request.path_param("file");
     const auto page = std::ranges::find(assets::manual, name, &assets::File::name);
     const bool is_contents = name == "operating.md";
     if (!is_contents && page == assets::manual.end()) {

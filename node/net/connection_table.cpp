@@ -42,7 +42,6 @@ void ConnectionTable::on_successor_file(Bytes file) const {
 Hello ConnectionTable::own_hello(Lane lane) const {
     const Present now = options_.present ? options_.present() : Present{};
     Hello hello;
-    hello.protocol_max = options_.protocol_max;
     hello.lane = lane;
     hello.ledger = options_.ledger;
     hello.node = options_.self;
@@ -57,9 +56,7 @@ Hello ConnectionTable::own_hello(Lane lane) const {
 
 Hello ConnectionTable::answer_to(const Hello& theirs) const {
     Hello hello = own_hello(theirs.lane);
-    if (negotiate_protocol(hello, theirs) >= 2) {
-        hello.rules = options_.rules;
-    }
+    hello.rules = options_.rules;
     return hello;
 }
 
@@ -317,6 +314,29 @@ consensus::Incarnation Incarnations::newest(consensus::NodeId node) const {
                : found->second.processes.back().incarnation;
 }
 
+namespace {
+
+// Both sides log the message, so it names the nodes by number.
+Refused refused_protocol(const Hello& theirs, const Hello& own) {
+    const bool is_older = theirs.protocol_max < own.protocol_min;
+    const Hello& older = is_older ? theirs : own;
+    const Hello& newer = is_older ? own : theirs;
+    return {
+        .code = "version",
+        .message = fmt::format(
+            "node {} has protocol {}, but node {} needs at least {}: upgrade every node to {} "
+            "first, or stop all nodes and upgrade them together",
+            older.node,
+            older.protocol_max,
+            newer.node,
+            newer.protocol_min,
+            is_older ? first_release_of_oldest_protocol : "the next release"
+        ),
+    };
+}
+
+}  // namespace
+
 std::optional<Refused> check_hello(
     const Hello& theirs, const Hello& own, const KeyDirectory::Holder& holder
 ) {
@@ -329,11 +349,8 @@ std::optional<Refused> check_hello(
             fmt::format("that key belongs to node {}, not to node {}", holder.node, theirs.node)
         };
     }
-    if (theirs.protocol_min > own.protocol_max || own.protocol_min > theirs.protocol_max) {
-        return Refused{
-            "version",
-            fmt::format("this node supports protocols {} to {}", own.protocol_min, own.protocol_max)
-        };
+    if (!negotiate_protocol(own, theirs)) {
+        return refused_protocol(theirs, own);
     }
     if (holder.removed) {
         return Refused{"removed", fmt::format("node {} was removed", holder.node)};

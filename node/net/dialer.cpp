@@ -132,7 +132,6 @@ asio::awaitable<void> Dialer::talk() {
         co_return;
     }
     connection->settle();
-    protocol_ = negotiate_protocol(connections_.own_hello(lane_), *answer);
     open_outbox();  // before up(), because its listeners may send at once
     if (!connections_.up(Side::dialled, connection, *answer)) {
         co_return;
@@ -255,7 +254,7 @@ asio::awaitable<void> Dialer::send_all() {
         }
         auto bytes = std::make_shared<Bytes>();
         for (PeerMessage& message : batch) {
-            auto frame = encode_frame(std::move(message), protocol_);
+            auto frame = encode_frame(std::move(message));
             if (frame) {
                 bytes->append(*frame);
             } else {

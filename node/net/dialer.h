@@ -146,7 +146,6 @@ private:
     boost::asio::steady_timer resume_;  // the pause between two attempts
     std::shared_ptr<Connection> connection_;
     std::shared_ptr<Connection> asking_;
-    std::uint16_t protocol_ = protocol_oldest;  // spoken on this connection
     std::chrono::steady_clock::time_point up_since_;
     Backoff backoff_;
     bool interruptible_ = false;  // in a pause that nudge() may end

@@ -73,7 +73,6 @@ struct PeerOptions {
     Hash ledger;
     consensus::Incarnation incarnation = 1;
     std::vector<PeerNode> nodes;  // all other voters and learners
-    std::uint16_t protocol_max = protocol_newest;
     std::uint16_t block_version_max = 1;
     std::uint16_t rules = 1;  // the newest rules version that this program knows
     std::string program;      // version

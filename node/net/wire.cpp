@@ -16,12 +16,11 @@ using wire::RaftMessageForm;
 
 // --- Frames
 
-// Which frame carries which message, and the first protocol that has it.
-template <typename Carried, FrameType number, std::uint16_t first = 1>
+// Which frame carries which message.
+template <typename Carried, FrameType number>
 struct Frame {
     using Message = Carried;
     static constexpr FrameType type = number;
-    static constexpr std::uint16_t since = first;
 };
 using Frames = std::tuple<
     Frame<consensus::PreVote, FrameType::pre_vote>,
@@ -48,46 +47,42 @@ using Frames = std::tuple<
     Frame<ManifestReply, FrameType::manifest_reply>,
     Frame<FetchChunk, FrameType::fetch_chunk>,
     Frame<Chunk, FrameType::chunk>,
-    Frame<PeerList, FrameType::peer_list, 2>,
-    Frame<ChainSignRequest, FrameType::chain_sign_request, 2>,
-    Frame<ChainSignReply, FrameType::chain_sign_reply, 2>,
-    Frame<RecordsQuery, FrameType::records_query, 3>,
-    Frame<RecordsReply, FrameType::records_reply, 3>,
-    Frame<AllianceQuery, FrameType::alliance_query, 3>,
-    Frame<AllianceReply, FrameType::alliance_reply, 3>,
-    Frame<Ping, FrameType::ping, 3>,
-    Frame<Pong, FrameType::pong, 3>,
-    Frame<SavingsSigned, FrameType::savings_signed, 3>,
-    Frame<consensus::Durable, FrameType::durable, protocol_of_durable>,
-    Frame<Complaint, FrameType::complaint, protocol_of_complaints>,
-    Frame<OverdueCommand, FrameType::overdue_command, protocol_of_complaints>,
-    Frame<TimeQuery, FrameType::time_query, protocol_of_complaints>,
-    Frame<TimeReply, FrameType::time_reply, protocol_of_complaints>>;
+    Frame<PeerList, FrameType::peer_list>,
+    Frame<ChainSignRequest, FrameType::chain_sign_request>,
+    Frame<ChainSignReply, FrameType::chain_sign_reply>,
+    Frame<RecordsQuery, FrameType::records_query>,
+    Frame<RecordsReply, FrameType::records_reply>,
+    Frame<AllianceQuery, FrameType::alliance_query>,
+    Frame<AllianceReply, FrameType::alliance_reply>,
+    Frame<Ping, FrameType::ping>,
+    Frame<Pong, FrameType::pong>,
+    Frame<SavingsSigned, FrameType::savings_signed>,
+    Frame<consensus::Durable, FrameType::durable>,
+    Frame<Complaint, FrameType::complaint>,
+    Frame<OverdueCommand, FrameType::overdue_command>,
+    Frame<TimeQuery, FrameType::time_query>,
+    Frame<TimeReply, FrameType::time_reply>>;
 
 template <typename Visit>
 void for_each_frame(Visit visit) {
     std::apply([&](auto... frame) { (visit(frame), ...); }, Frames{});
 }
 
-struct Carrier {
-    FrameType type{};
-    std::uint16_t since = 0;
-};
 template <typename Message>
-Carrier carrier_of(const Message& /*only its type matters*/) {
-    Carrier carrier;
+FrameType frame_type_of(const Message& /*only its type matters*/) {
+    FrameType type{};
     for_each_frame([&]<typename Each>(Each) {
         if constexpr (std::same_as<typename Each::Message, Message>) {
-            carrier = {.type = Each::type, .since = Each::since};
+            type = Each::type;
         }
     });
-    return carrier;
+    return type;
 }
-Carrier carrier_of(const RaftMessage& raft_message) {
-    return std::visit([](const auto& m) { return carrier_of(m); }, raft_message.message);
+FrameType frame_type_of(const RaftMessage& raft_message) {
+    return std::visit([](const auto& m) { return frame_type_of(m); }, raft_message.message);
 }
-Carrier carrier_of(const PeerMessage& message) {
-    return std::visit([](const auto& m) { return carrier_of(m); }, message);
+FrameType frame_type_of(const PeerMessage& message) {
+    return std::visit([](const auto& m) { return frame_type_of(m); }, message);
 }
 
 Bytes frame_of(FrameType type, ByteView body) {
@@ -122,29 +117,6 @@ wire::Measure measure_of(RaftMessage& raft_message) {
     wire::Measure measure;
     std::visit([&](auto& m) { wire::fields(measure, m, raft_message); }, raft_message.message);
     return measure;
-}
-
-void leave_out_newer(PeerMessage& message, std::uint16_t protocol) {
-    if (auto* reply = std::get_if<CosignReply>(&message); reply != nullptr && protocol < 2) {
-        reply->log_line.clear();
-    }
-    if (auto* reply = std::get_if<ForwardReply>(&message); reply != nullptr && protocol < 3) {
-        reply->refused.clear();
-    }
-    if (auto* reply = std::get_if<ManifestReply>(&message); reply != nullptr && protocol < 3) {
-        reply->newest.clear();
-    }
-    if (auto* savings = std::get_if<SavingsSigned>(&message); savings != nullptr && protocol < 4) {
-        savings->digest_2 = {};
-    }
-    if (auto* forward = std::get_if<Forward>(&message); forward != nullptr && protocol < 5) {
-        forward->awaited = false;
-    }
-    // The peer was downgraded after its request. It asks again.
-    if (auto* chunk = std::get_if<Chunk>(&message);
-        chunk != nullptr && chunk->is_compressed && protocol < protocol_of_compressed_chunks) {
-        *chunk = {.digest = chunk->digest, .number = chunk->number, .bytes = {}, .path = {}};
-    }
 }
 
 std::size_t max_bytes_on(Lane lane) {
@@ -204,7 +176,7 @@ bool is_code(std::string_view text) {
 }  // namespace
 
 Lane lane_of(const PeerMessage& message) {
-    const auto lane = lane_of_type(static_cast<std::uint8_t>(carrier_of(message).type));
+    const auto lane = lane_of_type(static_cast<std::uint8_t>(frame_type_of(message)));
     assert(lane && *lane != Lane::greeting);
     return *lane;
 }
@@ -219,20 +191,21 @@ bool is_listable(const ListedPeer& peer) {
            peer.address.size() <= address_frame_bytes && is_printable(peer.address);
 }
 
-std::uint16_t negotiate_protocol(const Hello& own, const Hello& theirs) {
-    return std::min(own.protocol_max, theirs.protocol_max);
+std::optional<std::uint16_t> negotiate_protocol(const Hello& own, const Hello& theirs) {
+    const std::uint16_t newest = std::min(own.protocol_max, theirs.protocol_max);
+    const std::uint16_t oldest = std::max(own.protocol_min, theirs.protocol_min);
+    return oldest <= newest ? std::optional(newest) : std::nullopt;
 }
 
-std::optional<Bytes> encode_frame(PeerMessage message, std::uint16_t protocol) {
-    leave_out_newer(message, protocol);
-    const Carrier carrier = carrier_of(message);
+std::optional<Bytes> encode_frame(PeerMessage message) {
+    const FrameType type = frame_type_of(message);
     const bool is_plausible = std::visit([](auto& m) { return wire::is_plausible(m); }, message);
     const wire::Measure measure = std::visit([](auto& m) { return measure_of(m); }, message);
-    if (protocol < carrier.since || !is_plausible || !measure.fits() ||
+    if (!is_plausible || !measure.fits() ||
         approximate_size(message) > max_bytes_on(lane_of(message))) {
         return std::nullopt;
     }
-    return frame_of(carrier.type, std::visit([](auto& m) { return body_of(m); }, message));
+    return frame_of(type, std::visit([](auto& m) { return body_of(m); }, message));
 }
 
 Bytes encode_frame(Hello hello) {

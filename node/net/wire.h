@@ -4,18 +4,7 @@
 // consensus layer decides whether terms and indexes are plausible.
 //
 // A later protocol may add frame types, and fields at the end of a body. A connection uses the
-// newest protocol that both sides know:
-//   1  all types below but those that protocol 2 adds
-//   2  adds peer_list, chain_sign_request and chain_sign_reply, CosignReply::log_line, and
-//      Hello::rules in the answer to a Hello
-//   3  adds records_query, records_reply, alliance_query, alliance_reply, ping, pong and
-//      savings_signed, ManifestReply::newest and ForwardReply::refused
-//   4  adds SavingsSigned::digest_2 and signature_2
-//   5  adds durable and Forward::awaited
-//   6  adds nothing, but says that the node skips snapshots of a large state
-//   7  adds Chunk::is_compressed, and says that a large node declines snapshots within a purge
-//   cycle
-//   8  adds complaint, overdue_command, time_query and time_reply
+// newest protocol that both sides know. A release knows the protocol of the release before it.
 
 #pragma once
 
@@ -30,15 +19,9 @@
 
 namespace tanji::node {
 
-inline constexpr std::uint16_t protocol_oldest = 1;
+inline constexpr std::uint16_t protocol_oldest = 8;
 inline constexpr std::uint16_t protocol_newest = 8;
-inline constexpr std::uint16_t protocol_of_alliance_query = 3;
-inline constexpr std::uint16_t protocol_of_ping = 3;
-inline constexpr std::uint16_t protocol_of_durable = 5;
-inline constexpr std::uint16_t protocol_of_skipped_snapshots = 6;
-inline constexpr std::uint16_t protocol_of_purge_cycle = 7;
-inline constexpr std::uint16_t protocol_of_compressed_chunks = 7;
-inline constexpr std::uint16_t protocol_of_complaints = 8;
+inline constexpr std::string_view first_release_of_oldest_protocol = "0.7.0";
 
 // What a connection carries. `greeting` is the handshake at the start of every connection.
 enum class Lane : std::uint8_t { greeting = 0, control = 1, bulk = 2 };
@@ -119,10 +102,10 @@ inline constexpr std::size_t chain_signature_frame_bytes = 64;
 inline constexpr std::size_t successor_file_max = 512U << 10U;
 
 // The first frame that each side of a connection sends. The dialer does not know the other side's
-// protocol yet, so it sends only the fields of protocol 1.
+// protocol yet, so it leaves out `rules`: every release can read that form.
 struct Hello {
     std::uint16_t protocol_min = protocol_oldest;
-    std::uint16_t protocol_max = protocol_oldest;
+    std::uint16_t protocol_max = protocol_newest;
     // What the dialer will send on this connection; the answer repeats it.
     Lane lane = Lane::control;
     Hash ledger;
@@ -139,8 +122,8 @@ struct Hello {
     bool operator==(const Hello&) const = default;
 };
 
-// The newest protocol that both sides know. REQUIRES: their ranges overlap.
-std::uint16_t negotiate_protocol(const Hello& own, const Hello& theirs);
+// The newest protocol that both sides know. Nothing if they have none in common.
+std::optional<std::uint16_t> negotiate_protocol(const Hello& own, const Hello& theirs);
 
 // The last frame that a side sends: why it closes the connection.
 struct Refused {
@@ -165,10 +148,9 @@ std::size_t approximate_size(PeerMessage& message);
 // Whether receivers accept that node in a PeerList: they check its number and its address.
 bool is_listable(const ListedPeer& peer);
 
-// Encodes a whole frame, without the fields that `protocol` does not have. Returns nothing when the
-// message exceeds a limit or `protocol` does not have its type, because every receiver would refuse
-// it.
-std::optional<Bytes> encode_frame(PeerMessage message, std::uint16_t protocol = protocol_newest);
+// Encodes a whole frame. Returns nothing when the message exceeds a limit, because every receiver
+// would refuse it.
+std::optional<Bytes> encode_frame(PeerMessage message);
 Bytes encode_frame(Hello hello);
 Bytes encode_frame(Refused refused);  // texts that are too long are cut off
 

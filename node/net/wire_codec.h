@@ -119,9 +119,8 @@ void CEREAL_LOAD_FUNCTION_NAME(BinaryReader& archive, const List<Count, Element>
     }
 }
 
-// A field that a later protocol added at the end of a body. An empty value is not written, and
-// reading one is an error. So each message has only one encoding, and the older encoding stays
-// valid.
+// An optional field at the end of a body, which is how a protocol can grow. An empty value is not
+// written, and reading one is an error, so each message has only one encoding.
 template <typename Archive, typename Value, typename Field>
 void added_later(Archive& archive, const Value& value, Field&& field) {
     if (value != Value{}) {

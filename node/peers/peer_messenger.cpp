@@ -100,12 +100,6 @@ std::vector<consensus::NodeId> PeerMessenger::others() const {
     return others;
 }
 
-bool PeerMessenger::are_all_older() const {
-    const std::lock_guard lock(mutex_);
-    const auto is_older = [](const auto& each) { return each.second < protocol_of_alliance_query; };
-    return !protocols_.empty() && std::ranges::all_of(protocols_, is_older);
-}
-
 AcceptedPeers PeerMessenger::exchange_peers() {
     const std::lock_guard lock(mutex_);
     const ledger::MembershipHistory& membership_history = newest_memberships();
@@ -233,12 +227,6 @@ void PeerMessenger::send(consensus::NodeId to, PeerMessage message) {
         !may_commit_early(to)) {
         return;
     }
-    const bool is_about_leader = std::holds_alternative<Complaint>(message) ||
-                                 std::holds_alternative<TimeQuery>(message) ||
-                                 std::holds_alternative<OverdueCommand>(message);
-    if (is_about_leader && !knows_protocol(to, protocol_of_complaints)) {
-        return;
-    }
     if (Peers* peers = running_) {
         peers->send(to, std::move(message));
     }
@@ -272,32 +260,17 @@ std::vector<PeerStatus> PeerMessenger::status() const {
     const Peers* peers = running_;
     std::vector<PeerStatus> all = peers != nullptr ? peers->status() : std::vector<PeerStatus>();
     for (PeerStatus& peer : all) {
-        if (peer.inbound_control && knows_protocol(peer.node, protocol_of_ping)) {
+        if (peer.inbound_control) {
             peer.unanswered = answers_.unanswered(peer.node);
         }
     }
     return all;
 }
 
-bool PeerMessenger::knows_protocol(consensus::NodeId node, std::uint16_t wanted) const {
-    const std::lock_guard lock(mutex_);
-    const auto protocol = protocols_.find(node);
-    return protocol != protocols_.end() &&
-           std::min(protocol->second, dependencies_.options.protocol_max) >= wanted;
-}
-
-bool PeerMessenger::has_peer_without(std::uint16_t protocol) const {
-    return std::ranges::any_of(status(), [&](const PeerStatus& peer) {
-        return peer.control.connected && !knows_protocol(peer.node, protocol);
-    });
-}
-
 bool PeerMessenger::may_commit_early(consensus::NodeId node) const {
-    if (!knows_protocol(node, protocol_of_durable)) {
-        return false;
-    }
     const std::lock_guard lock(mutex_);
-    return programs_.at(node) == dependencies_.options.program;
+    const auto program = programs_.find(node);
+    return program != programs_.end() && program->second == dependencies_.options.program;
 }
 
 void PeerMessenger::ping_peers() {
@@ -306,7 +279,7 @@ void PeerMessenger::ping_peers() {
         return;
     }
     for (const PeerStatus& peer : peers->status()) {
-        if (!peer.inbound_control || !knows_protocol(peer.node, protocol_of_ping)) {
+        if (!peer.inbound_control) {
             answers_.forget(peer.node);
             continue;
         }
@@ -332,11 +305,10 @@ void PeerMessenger::stop() {
     admission_.stop();
 }
 
-// `rules` is set only in the answer to a Hello, from protocol 2 on. So this node dialled that
-// connection, can send on it, and the peer understands peer lists.
+// `rules` is set only in the answer to a Hello. So this node dialled that connection, and can send
+// on it.
 void PeerMessenger::greeted(const Hello& answer) {
     const std::lock_guard lock(mutex_);
-    protocols_[answer.node] = answer.protocol_max;
     programs_[answer.node] = answer.program;
     if (answer.rules != 0 && answer.lane == Lane::control) {
         memberships_[answer.node] = answer.membership;

@@ -35,7 +35,7 @@ public:
     // The peer pinged this node. That is a sign of life only while this node cannot send pings
     // itself.
     void on_ping_from(consensus::NodeId peer);
-    // The peer has no connection, or does not know pings.
+    // The peer has no connection.
     void forget(consensus::NodeId peer);
     // How many pings in a row have no answer, including the last one.
     std::uint32_t unanswered(consensus::NodeId peer) const;
@@ -103,17 +103,9 @@ public:
     void set_proven(std::shared_ptr<const ledger::MembershipHistory> membership_history);
     // The nodes that are accepted, without this one.
     std::vector<consensus::NodeId> others() const;
-    // Whether all nodes that answered since the start run a program that cannot tell a new node who
-    // takes part.
-    bool are_all_older() const;
     // Whether there are other nodes to connect to.
     bool has_others() const;
     bool has_started() const { return running_ != nullptr; }
-    // Whether both programs know it. Others get none of its messages.
-    bool knows_protocol(consensus::NodeId node, std::uint16_t wanted) const;
-    // Whether a node that is connected now does not know it. Absent nodes do not count, so the
-    // answer does not depend on when this node started.
-    bool has_peer_without(std::uint16_t protocol) const;
     // Whether that peer gets durability notices. Another version of the program gets none: if it
     // computed other roots, it would cosign them unasked, and could then not be rolled back.
     bool may_commit_early(consensus::NodeId node) const;
@@ -157,7 +149,7 @@ private:
         std::chrono::steady_clock::time_point at;
     };
 
-    mutable std::mutex mutex_;  // protects the next eight members
+    mutable std::mutex mutex_;  // protects the next nine members
     std::shared_ptr<const ledger::MembershipHistory> membership_history_;
     std::shared_ptr<const ledger::MembershipHistory>
         proven_;  // null: the ledger knows the newest one
@@ -167,7 +159,6 @@ private:
     AcceptedPeers remembered_;
     ReportedPeers reported_peers_;
     std::map<consensus::NodeId, std::string> programs_;       // the version in each peer's greeting
-    std::map<consensus::NodeId, std::uint16_t> protocols_;    // the newest that each peer knows
     std::map<consensus::NodeId, std::uint64_t> memberships_;  // the newest that each peer knows
     FailureDetector answers_;
     ForwardedCommands forwarded_;

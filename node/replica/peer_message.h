@@ -39,7 +39,7 @@ struct Forward {
     std::vector<Bytes> commands;
     // The same commands, for the sender to reuse when their block comes. Not sent.
     std::vector<std::shared_ptr<const ledger::ParsedCommand>> parsed = {};
-    bool awaited = false;  // a client waits for a certificate; from protocol 5 on
+    bool awaited = false;  // a client waits for a certificate
 };
 // Why the leader keeps a command out of its blocks. The fields are those of ledger::Error.
 struct RefusedCommand {
@@ -58,8 +58,8 @@ struct ForwardReply {
     // Empty: all are accepted. `refused`: all but those in the list. Otherwise why none is, or why
     // some are not (`not_leader`, `overloaded` …).
     std::string code;
-    consensus::NodeId leader = 0;              // a hint; 0: unknown
-    std::vector<RefusedCommand> refused = {};  // from protocol 3 on
+    consensus::NodeId leader = 0;  // a hint; 0: unknown
+    std::vector<RefusedCommand> refused = {};
 };
 
 // The sender has no leader in that term, or one that makes no progress (leader_watch.h).
@@ -96,7 +96,7 @@ struct CosignReply {
     std::uint64_t round = 0;  // 0: unsolicited, after the leader's durability notice
     std::string code;  // empty: cosigned; otherwise why not (`behind`, `divergent`, `time_ahead` …)
     std::string line;  // the cosignature line with its LF
-    std::string log_line;  // signed with the voter's own log key; empty from older programs
+    std::string log_line;  // signed with the voter's own log key; empty in a refusal
     TreeSize size = 0;
     Hash root;  // for `divergent`: this voter's root
 };
@@ -141,7 +141,7 @@ struct ManifestReply {
     Bytes header;            // header of the block
     std::string note;        // a certificate for a tree that is at least as large
     std::vector<Hash> path;  // proves that the certificate's tree extends the manifest's
-    // The sender's newest certificate, which the present voters made. Empty before protocol 3.
+    // The sender's newest certificate, which the present voters made.
     std::string newest = {};
 };
 struct FetchChunk {
@@ -153,7 +153,7 @@ struct Chunk {
     std::uint32_t number = 0;
     Bytes bytes;                 // empty: the chunk is not here
     std::vector<Hash> path;      // proof up to the root of the chunks
-    bool is_compressed = false;  // `bytes` is a zstd frame; from protocol 7 on
+    bool is_compressed = false;  // `bytes` is a zstd frame
 };
 
 // Asks for the leaves that changed the consortium, from leaf `from` on, in the tree of `size`
@@ -217,7 +217,7 @@ struct SavingsSigned {
     TreeSize size = 0;
     Hash digest;  // SHA-256 of the sums
     Signature signature;
-    // The same for version 2 of the sums. All zero before protocol 4.
+    // The same for version 2 of the sums.
     Hash digest_2 = {};
     Signature signature_2 = {};
 };

@@ -320,7 +320,7 @@ std::shared_ptr<const ledger::View> CurrentView::served() {
     const std::lock_guard lock(mutex_);
     refresh();
     if (masked_ == nullptr) {
-        masked_ = withholds_ ? withholder_.mask(view_) : view_;
+        masked_ = withholder_.mask(view_);
     }
     return masked_;
 }

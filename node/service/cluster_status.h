@@ -31,22 +31,19 @@ namespace tanji::node {
 class CurrentView {
 public:
     using Make = std::function<std::shared_ptr<const ledger::View>()>;
-    explicit CurrentView(Make make, bool withholds = false)
-        : make_(std::move(make)),
-          withholds_(withholds) {}
+    explicit CurrentView(Make make) : make_(std::move(make)) {}
 
     // Call this after every write that readers have to see. Any thread may call.
     void changed() { ++version_; }
     // The view contains at least every change that was reported before the call.
     std::shared_ptr<const ledger::View> get();
-    // The same for the API: with `withholds`, the entries of current orders are masked.
+    // The same for the API: the entries of current orders are masked.
     std::shared_ptr<const ledger::View> served();
 
 private:
     void refresh();
 
     Make make_;
-    const bool withholds_;
     std::atomic<std::uint64_t> version_ = 1;
     std::mutex mutex_;
     std::uint64_t made_at_ = 0;

@@ -77,9 +77,6 @@ Status check_standing(const ledger::Reader& state, const KeyId& id, const ledger
     return {};
 }
 
-// Which keys of an organisation may publish text.
-enum class Publishers : std::uint8_t { all_keys, by_purpose };
-
 // The ledger would refuse any other open command of a till, reader or service key, but publish it.
 Status check_purpose(
     const KeyId& id, const ledger::KeyRow& key, const ledger::ParsedCommand& command
@@ -93,9 +90,7 @@ Status check_purpose(
 }
 
 // The safety guards have refused the command if no member or venue has signed it at all.
-Status check_publishers(
-    const ledger::Reader& state, const ledger::ParsedCommand& command, Publishers publishers
-) {
+Status check_publishers(const ledger::Reader& state, const ledger::ParsedCommand& command) {
     Status standing;
     for (const ledger::EnvelopeSignature& signature : command.envelope.signatures) {
         const auto key = ledger::find_key(state, signature.keyid);
@@ -105,7 +100,7 @@ Status check_publishers(
         const auto owner = Account::parse(key->owner);
         if (owner && !ledger::names_user(state, *owner)) {
             standing = check_standing(state, signature.keyid, *key);
-            if (standing && publishers == Publishers::by_purpose) {
+            if (standing) {
                 standing = check_purpose(signature.keyid, *key, command);
             }
             if (standing) {
@@ -146,17 +141,10 @@ Status check_public_text(const ledger::Reader& state, const ledger::ParsedComman
         return {};  // signed by a node
     }
     // Like the safety guards, this asks rules 1, which seal the least.
-    return ledger::is_sealed(state, command, 1)
-               ? check_public_part(state, command.body)
-               : check_publishers(state, command, Publishers::all_keys);
-}
-
-Status check_strict_text(const ledger::Reader& state, const ledger::ParsedCommand& command) {
-    if (std::holds_alternative<ledger::ChainObserve>(command.body) ||
-        ledger::is_sealed(state, command, 1)) {
-        return {};
+    if (ledger::is_sealed(state, command, 1)) {
+        return check_public_part(state, command.body);
     }
-    TRY(check_publishers(state, command, Publishers::by_purpose));
+    TRY(check_publishers(state, command));
     return std::holds_alternative<ledger::KeyRevoke>(command.body)
                ? check_revocation_reason(state, command.envelope)
                : Status();

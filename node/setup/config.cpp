@@ -2,6 +2,7 @@
 
 #include "node/base/file.h"
 #include "node/characters/characters.h"
+#include "node/retired/retired_keys.h"
 #include "node/setup/config_keys.h"
 #include "node/setup/setup.h"
 
@@ -148,6 +149,21 @@ std::string environment_name(std::string_view key) {
     return name;
 }
 
+// `section.key` for a variable TANJI_<SECTION>_<KEY>. Nothing if there is no such section.
+std::optional<std::string> key_in_section(std::string_view variable) {
+    for (const ConfigKey& key : config_keys()) {
+        const std::string prefix = environment_name(section_of(key.name)) + "_";
+        if (variable.starts_with(prefix)) {
+            std::string rest(variable.substr(prefix.size()));
+            std::ranges::transform(rest, rest.begin(), [](unsigned char letter) {
+                return static_cast<char>(std::tolower(letter));
+            });
+            return fmt::format("{}.{}", section_of(key.name), rest);
+        }
+    }
+    return std::nullopt;
+}
+
 // Kubernetes sets such variables in every container for a service called `tanji-api` or
 // `tanji-log`: TANJI_API_SERVICE_HOST, TANJI_API_SERVICE_PORT_HTTP,
 // TANJI_API_PORT=tcp://10.0.0.1:8460, TANJI_API_PORT_8460_TCP_ADDR. No setting has such a name, so
@@ -181,7 +197,8 @@ public:
             );
         }
         try {
-            const toml::table file = toml::parse(*text, source);
+            toml::table file = toml::parse(*text, source);
+            drop_retired(file);
             walk(file, "", source);
             const auto invisible = characters::first_invisible_outside_comments(*text);
             if (!errors_.empty() && invisible) {
@@ -220,10 +237,11 @@ public:
             const auto key = std::ranges::find_if(config_keys(), [&](const ConfigKey& candidate) {
                 return environment_name(candidate.name) == name;
             });
+            const auto other_key = key_in_section(name);
             if (key != config_keys().end()) {
                 read_single(*key, value, name);
-            } else if (names_a_section(name) && !is_service_variable(name, value)) {
-                fault(name, "no such key");
+            } else if (other_key && !is_service_variable(name, value)) {
+                read_unknown(*other_key, value, name);
             }
         }
     }
@@ -236,7 +254,7 @@ public:
             if (equals == std::string::npos) {
                 fault("--set " + entry, "must be section.key=value");
             } else if (key == nullptr) {
-                fault("--set " + name, "no such key");
+                read_unknown(name, entry.substr(equals + 1), "--set " + name);
             } else {
                 read_single(*key, entry.substr(equals + 1), "--set " + name);
             }
@@ -303,6 +321,7 @@ public:
             );
         }
         loaded.config = std::move(config_);
+        loaded.overruled = std::move(overruled_);
         return loaded;
     }
 
@@ -318,16 +337,27 @@ private:
         });
     }
 
-    static bool names_a_section(std::string_view variable) {
-        return std::ranges::any_of(config_keys(), [&](const ConfigKey& key) {
-            return variable.starts_with(environment_name(section_of(key.name)) + "_");
-        });
-    }
-
     static bool is_loopback(const std::string& listen) {
         const std::string host = listen_address(listen).host;
         const bool is_numeric = host.find_first_not_of("0123456789.") == std::string::npos;
         return host == "localhost" || host == "::1" || (is_numeric && host.starts_with("127."));
+    }
+
+    void drop_retired(toml::table& settings) {
+        for (std::string& key : drop_retired_keys(SettingsKind::node, settings)) {
+            overruled_.insert(std::move(key));
+        }
+    }
+
+    // An environment file and a unit's command line are stored settings too.
+    void read_unknown(const std::string& name, std::string value, const std::string& from) {
+        if (!is_retired_key(SettingsKind::node, name)) {
+            return fault(from, "no such key");
+        }
+        std::erase_if(value, [](char letter) { return letter == '"' || letter == '\''; });
+        toml::table setting = toml::parse(fmt::format("{} = ''", name));
+        *setting.at_path(name).as_string() = std::move(value);
+        drop_retired(setting);
     }
 
     void walk(const toml::table& table, const std::string& prefix, const std::string& source) {
@@ -382,6 +412,7 @@ private:
 
     Config config_;
     std::map<std::string, std::string, std::less<>> from_;  // key → where its value came from
+    std::set<std::string> overruled_;
     std::vector<ConfigError> errors_;
 };
 
@@ -420,6 +451,13 @@ std::string to_text(const std::vector<ConfigError>& errors) {
         text += fmt::format("{}: {}\n", fault.where, fault.message);
     }
     return text;
+}
+
+std::string overruled_warning(const std::set<std::string>& keys) {
+    return fmt::format(
+        "these settings are retired and ignored, because their protection is always on: {}",
+        fmt::join(keys, ", ")
+    );
 }
 
 std::string commented_node_toml(const Config& config) {

@@ -1,6 +1,7 @@
 // A node's configuration, read from `node.toml`. --set overrides the environment, which overrides
 // the file, which overrides the defaults. Unknown keys and invalid values are errors, each reported
-// with its source. Settings that all nodes must share are in the genesis file instead.
+// with its source. Retired keys (node/retired) are ignored in all three places. Settings that all
+// nodes must share are in the genesis file instead.
 
 #pragma once
 
@@ -10,6 +11,7 @@
 #include <array>
 #include <cstdint>
 #include <expected>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -18,8 +20,6 @@
 namespace tanji::node {
 
 inline constexpr int exit_configuration = 78;
-// The `clock.confirm_after_days` of a new node.toml.
-inline constexpr std::int64_t new_confirm_after_days = 45;
 
 // The content of `node.toml`, with the same names: `api.tls.mode` is config.api.tls.mode. Names of
 // durations and sizes end with their unit.
@@ -29,7 +29,6 @@ struct Config {
         std::string name;  // default: the member
         std::string data_dir = "/var/lib/tanji";
         std::string genesis = "/etc/tanji/genesis.json";
-        bool confirm_signers = false;
         std::string confirmed_policy = {};
     } node;
 
@@ -59,9 +58,6 @@ struct Config {
         std::vector<std::string> cors_origins;
         std::string language = "zh-CN";
         std::vector<std::pair<std::string, std::string>> footer;  // text, and its URL or nothing
-        std::string public_text = "anyone";                       // anyone, organisations
-        bool strict_text = false;
-        bool withhold = false;
         std::int64_t threads = 2;
         std::int64_t verify_threads = 0;  // 0: one per core
         std::int64_t submit_timeout_ms = 10'000;
@@ -100,7 +96,7 @@ struct Config {
     } consensus;
 
     struct Clock {
-        std::int64_t confirm_after_days = 0;  // 0: never
+        std::int64_t confirm_after_days = 45;  // 0: never
     } clock;
 
     struct Certify {
@@ -142,12 +138,7 @@ struct Config {
     struct AccessLog {
         std::string file;  // default: <data_dir>/access.log
         std::int64_t keep_days = 190;
-        bool compress = false;
     } access_log;
-
-    struct Metrics {
-        bool enabled = true;
-    } metrics;
 };
 
 // An error in the configuration. `where` is for example `node.toml:3:7`, `TANJI_API_THREADS` or
@@ -157,7 +148,7 @@ struct ConfigError {
     std::string message;
 };
 
-// One setting as `config show --effective` prints it.
+// One setting as `config show` prints it.
 struct Setting {
     std::string key;
     std::string value;  // as TOML
@@ -167,7 +158,12 @@ struct Setting {
 struct LoadedConfig {
     Config config;
     std::vector<Setting> settings;  // every key, in the order of docs/operating/settings.md
+    // Retired keys that ask for something other than what the node does.
+    std::set<std::string> overruled;
 };
+
+// What the operator is told about LoadedConfig::overruled.
+std::string overruled_warning(const std::set<std::string>& keys);
 
 struct ConfigInput {
     std::string text;                           // text of the file

@@ -139,11 +139,6 @@ std::vector<ConfigKey> make_keys() {
          "The data directory. It is bound to one ledger and log key.",
          TextKey{path, AT(node.data_dir)}},
         {"node.genesis", "The ledger's genesis file.", TextKey{path, AT(node.genesis)}},
-        {"node.confirm_signers",
-         "Accept new voters from a snapshot or alliance.json only if a quorum of the known ones "
-         "has "
-         "handed over to them, or node.confirmed_policy names them.",
-         BooleanKey{AT(node.confirm_signers)}},
         {"node.confirmed_policy",
          "The SHA-256 of /log/policy, as two members have confirmed it. Needed only if a hand-over "
          "certificate is missing.",
@@ -201,18 +196,6 @@ std::vector<ConfigKey> make_keys() {
          "Up to 8 tables with a text and an optional url, shown at the bottom of every page: "
          "filing numbers, and where to complain.",
          LinksKey{8, link_text, link_url, AT(api.footer)}},
-        {"api.public_text",
-         "Allows text in the public log from anyone, or only from organisations (members and "
-         "venues). Set it on every node.",
-         EnumKey{{"anyone", "organisations"}, AT(api.public_text)}},
-        {"api.strict_text",
-         "Keeps text out of the public log that only a till's key has signed, or a service key "
-         "outside its types. Set it on every node.",
-         BooleanKey{AT(api.strict_text)}},
-        {"api.withhold",
-         "Masks the entries that a registrar has ordered to be withheld. Set it on every node that "
-         "the public can reach.",
-         BooleanKey{AT(api.withhold)}},
         {"api.threads", "Threads for sockets.", whole(1, 256, AT(api.threads))},
         {"api.verify_threads",
          "Threads that verify signatures. 0: one per core.",
@@ -399,13 +382,6 @@ std::vector<ConfigKey> make_keys() {
         {"access_log.keep_days",
          "Retention of the access log and of users' read history. Chinese law requires six months.",
          whole(1, 36'500, AT(access_log.keep_days))},
-        {"access_log.compress",
-         "Compresses rotated files to <file>.YYYY-MM-DD.zst. A new node.toml sets it.",
-         BooleanKey{AT(access_log.compress)}},
-
-        {"metrics.enabled",
-         "No effect: the operator's page needs the metrics.",
-         BooleanKey{AT(metrics.enabled)}},
     };
 }
 

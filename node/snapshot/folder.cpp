@@ -139,18 +139,6 @@ Result<SnapshotFolder::Piece> read_chunk(
     return SnapshotFolder::Piece{.bytes = std::move(*chunk), .frame = std::move(*frame)};
 }
 
-Status decompress_chunks(const std::string& folder, const SnapshotManifest& manifest) {
-    for (std::uint32_t number = 0; number < manifest.chunks; ++number) {
-        const std::string path = chunk_in(folder, number);
-        if (exists(path + zstd_suffix)) {
-            TRY_ASSIGN(const auto chunk, read_chunk(folder, manifest, number));
-            TRY(write_own(path, chunk.bytes));
-            TRY(remove_folder(path + zstd_suffix));
-        }
-    }
-    return {};
-}
-
 Status load(const std::string& folder, const SnapshotManifest& manifest, ledger::Store& store) {
     ledger::SnapshotLoader loader(store);
     for (std::uint32_t number = 0; number < manifest.chunks; ++number) {
@@ -326,14 +314,6 @@ std::uint64_t SnapshotFolder::bytes_on_disk(BlockIndex block) const {
         bytes += failed ? 0 : size;
     }
     return bytes;
-}
-
-Status SnapshotFolder::decompress() {
-    for (const SnapshotManifest& manifest : kept()) {
-        TRY(decompress_chunks(of(manifest.block), manifest));
-    }
-    const auto fetched = manifest_in(taking());
-    return fetched ? decompress_chunks(taking(), *fetched) : Status{};
 }
 
 std::optional<SnapshotFolder::Fetching> SnapshotFolder::fetching() const {

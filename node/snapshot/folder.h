@@ -74,8 +74,6 @@ public:
         const;
 
     std::uint64_t bytes_on_disk(BlockIndex block) const;
-    // Converts all chunks to storage format 2. An interrupted call leaves every snapshot readable.
-    Status decompress();
 
     // The next functions are about a snapshot that comes from other nodes.
     struct Fetching {

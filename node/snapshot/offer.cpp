@@ -217,10 +217,6 @@ std::string CatchUpOptions::warning() const {
     if (!why.empty() && can_offer) {
         return "new nodes can join only while this node keeps block 1: " + why;
     }
-    if (is_sole_prover) {
-        return "only this node can bring a new one in, or one that lost its state: the others run "
-               "an older program. Upgrade them first, should this node be stopped or replaced";
-    }
     return {};
 }
 

@@ -101,8 +101,6 @@ struct CatchUpOptions {
     bool are_shared = true;        // enough voters have the same snapshots, so it would take one
     // Why it could not prove the membership of that snapshot. Empty: it can.
     std::string chain_fault = {};
-    // No other node can prove the membership to it, although it needs that.
-    bool is_sole_prover = false;
 
     bool is_possible() const { return has_first_block || snapshot_obstacle().empty(); }
     // What an operator should know before nobody can join any more, and afterwards. Empty if all is

@@ -32,11 +32,9 @@ struct SnapshotPoint {
 };
 
 struct PurgeCycle {
-    bool is_large = false;  // storage.purge_cycle_from_mb
-    bool is_alone = false;  // for a while, too few voters have had any of this node's snapshots
-    // False beside an older release, which keeps only its two newest snapshots, and after a
-    // failure.
-    bool may_decline = true;
+    bool is_large = false;    // storage.purge_cycle_from_mb
+    bool is_alone = false;    // for a while, too few voters have had any of this node's snapshots
+    bool may_decline = true;  // false after a failure
 
     // Whether the node writes a snapshot of `state`. `own` includes one that waits or is being
     // written.

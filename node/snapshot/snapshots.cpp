@@ -76,7 +76,7 @@ PurgeCycle Snapshots::cycle() const {
     return {
         .is_large = is_large(),
         .is_alone = !are_shared(),
-        .may_decline = fault().empty() && !dependencies_.has_peer_without_cycle(),
+        .may_decline = fault().empty(),
     };
 }
 
@@ -101,7 +101,7 @@ bool Snapshots::skips_regular(const ledger::Reader& at) const {
         at, ledger::schema::block(head->block - dependencies_.every_blocks)
     );
     return before && schedule().skips(head->block, head->time, before->time) && fault().empty() &&
-           are_shared() && !dependencies_.has_older_peer();
+           are_shared();
 }
 
 bool Snapshots::wants(const ledger::Reader& at, SnapshotOccasion occasion) {
@@ -401,9 +401,8 @@ void Snapshots::answer(consensus::NodeId from, const FetchChunk& wanted) {
         auto piece = folder_.piece(manifest, wanted.number);
         if (piece) {
             // A frame of incompressible bytes is larger than a message may be.
-            chunk.is_compressed = !piece->frame.empty() &&
-                                  piece->frame.size() < piece->bytes.size() &&
-                                  dependencies_.takes_compressed_chunks(from);
+            chunk.is_compressed =
+                !piece->frame.empty() && piece->frame.size() < piece->bytes.size();
             chunk.bytes = std::move(chunk.is_compressed ? piece->frame : piece->bytes);
             chunk.path = std::move(piece->path);
         } else {

@@ -59,11 +59,6 @@ public:
         std::function<void(BlockIndex first)> may_prune;
         // All other nodes that this one accepts.
         std::function<std::vector<consensus::NodeId>()> peers;
-        // Whether a connected node runs a release that skips no snapshots.
-        std::function<bool()> has_older_peer = [] { return false; };
-        // The same for a release that meets every request after an erasure.
-        std::function<bool()> has_peer_without_cycle = [] { return false; };
-        std::function<bool(consensus::NodeId)> takes_compressed_chunks = [](auto) { return true; };
         // Called when that node has proven a membership that is not applied here.
         std::function<void(consensus::NodeId from, const AllianceHistory& history)> learned;
         // Called when this node has written a snapshot, and at the start for the newest one.
@@ -78,9 +73,8 @@ public:
     };
     explicit Snapshots(Dependencies parts);
 
-    // Whether this node writes a snapshot of that state. It skips none beside an older release,
-    // which keeps only its newest two; after it failed to write one; or while too few voters share
-    // one with it.
+    // Whether this node writes a snapshot of that state. It skips none after it failed to write
+    // one, or while too few voters share one with it.
     bool wants(const ledger::Reader& at, SnapshotOccasion occasion);
     // Writes a snapshot of that state. The reader must not outlive its store: stop() releases it.
     void due(std::shared_ptr<const ledger::Reader> at);

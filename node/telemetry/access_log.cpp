@@ -54,9 +54,6 @@ std::string line_of(const AccessEntry& entry) {
         .raw(fmt::format(FMT_COMPILE("{}.{:03}"), us / 1'000, us % 1'000));
     text("address", entry.address);
     text("caller", entry.caller);
-    // Older scripts find what was read and the purpose under these two names.
-    text("command", entry.object);
-    text("code", entry.purpose);
     text("member", entry.member);
     text("token_by", entry.token_by);
     text(entry.is_account ? "account" : "object", entry.object);
@@ -76,6 +73,17 @@ std::string_view field_in(std::string_view line, std::string_view name) {
     return line.substr(0, end);
 }
 
+// What was read. Stored lines may also have it, or only have it, as `command`, which comes first
+// and so survives in more torn lines.
+std::string_view object_in(std::string_view line) {
+    for (const std::string_view name : {"command", "account"}) {
+        if (const std::string_view value = field_in(line, name); !value.empty()) {
+            return value;
+        }
+    }
+    return field_in(line, "object");
+}
+
 constexpr std::string_view entry_start = R"({"ts":)";
 
 // Masks the entry that `line` views in `text`, and returns whether it did. Its length stays.
@@ -85,10 +93,11 @@ bool mask_person(std::string& text, std::string_view line, const AccessLog::IsEr
     std::from_chars(line.data() + time_at, line.data() + line.size(), entry.time);
     entry.caller = field_in(line, "caller");
     entry.member = field_in(line, "member");
-    entry.object = field_in(line, "command");
+    entry.object = object_in(line);
     if (!is_erased(entry)) {
         return false;
     }
+    // Stored lines may repeat the purpose as `code`.
     std::vector<std::string_view> names = {"command", "account", "object", "code", "purpose"};
     if (entry.member.empty()) {  // the person's own read grant
         names.insert(names.end(), {"caller", "address", "request"});
@@ -190,7 +199,6 @@ Day day_of_file(const std::string& file, Day otherwise) {
 struct AccessLog::Inside {
     std::string file;
     std::int64_t keep_days = 0;
-    bool compresses = false;
     int descriptor = -1;
     Day day = -1;  // day of the lines in the file
     std::mutex mutex;
@@ -229,27 +237,21 @@ struct AccessLog::Inside {
         }
     }
 
-    // Without `compresses`, compressed files are the operator's own.
     std::vector<std::string> rotated_files() const {
         std::vector<std::string> found = files_of_days(file);
-        if (compresses) {
-            std::ranges::move(
-                files_of_days(file, compressed_log_suffix), std::back_inserter(found)
-            );
-        }
+        std::ranges::move(files_of_days(file, compressed_log_suffix), std::back_inserter(found));
         return found;
     }
 };
 
 Result<std::unique_ptr<AccessLog>> AccessLog::open(
-    const std::string& file, std::int64_t keep_days, bool compresses
+    const std::string& file, std::int64_t keep_days
 ) {
     std::error_code none;
     fs::remove(temporary_of_log(file), none);  // left by a crash; no erasure would reach it
     auto inside = std::make_unique<Inside>();
     inside->file = file;
     inside->keep_days = keep_days;
-    inside->compresses = compresses;
     inside->day = day_of_file(file, -1);
     if (!inside->open()) {
         const int reason = errno;
@@ -301,9 +303,6 @@ Status AccessLog::erase(const IsErased& is_erased, const Rest& rest) {
 
 Status AccessLog::compress_rotated(const Rest& rest) {
     Status done;
-    if (!inside_->compresses) {
-        return done;
-    }
     for (const std::string& plain : files_of_days(inside_->file)) {
         const Status compressed = rewrite_log_file(
             plain,
@@ -314,19 +313,6 @@ Status AccessLog::compress_rotated(const Rest& rest) {
         done = done ? compressed : done;
     }
     return done;
-}
-
-Result<std::size_t> AccessLog::decompress_rotated(const std::string& file) {
-    const std::string temporary = temporary_of_log(file);
-    const ScratchDirectory left_by_a_crash(temporary);
-    const auto all = files_of_days(file, compressed_log_suffix);
-    for (const std::string& path : all) {
-        const std::string plain = path.substr(0, path.size() - compressed_log_suffix.size());
-        const auto unchanged = [](const std::string&) { return true; };
-        TRY(exists(plain) ? remove_folder(path)
-                          : rewrite_log_file(path, plain, temporary, unchanged));
-    }
-    return all.size();
 }
 
 std::uint64_t AccessLog::dropped() const {

@@ -1,6 +1,6 @@
 // The audit log of reads of non-public data, as JSON Lines with daily rotation and a retention
 // period. Logging is best effort: a line that cannot be written is dropped and counted, because
-// answering requests matters more. Rotated files can be compressed. An erasure redacts a person's
+// answering requests matters more. Rotated files are compressed. An erasure redacts a person's
 // lines in all files.
 
 #pragma once
@@ -39,14 +39,12 @@ struct AccessEntry {
 };
 
 // At the first line of a new day (UTC) the file is renamed to <file>.YYYY-MM-DD, and files older
-// than `keep_days` are deleted. With `compresses`, that includes <file>.YYYY-MM-DD.zst. If a crash
-// leaves both files of a day, the plain one counts. Thread-safe, but erase() and compress_rotated()
-// must not run at the same time.
+// than `keep_days` are deleted, also as <file>.YYYY-MM-DD.zst. If a crash leaves both files of a
+// day, the plain one counts. Thread-safe, but erase() and compress_rotated() must not run at the
+// same time.
 class AccessLog {
 public:
-    static Result<std::unique_ptr<AccessLog>> open(
-        const std::string& file, std::int64_t keep_days, bool compresses = false
-    );
+    static Result<std::unique_ptr<AccessLog>> open(const std::string& file, std::int64_t keep_days);
     ~AccessLog();
 
     void write(const AccessEntry& entry);
@@ -61,11 +59,8 @@ public:
     // and the member that read stay. A file that fails does not keep it from the others.
     Status erase(const IsErased& is_erased, const Rest& rest);
 
-    // With `compresses`, replaces each rotated file by a compressed one. write() does not wait for
-    // it.
+    // Replaces each rotated file by a compressed one. write() does not wait for it.
     Status compress_rotated(const Rest& rest);
-    // Undoes that, and returns the number of files. REQUIRES: the log is not open.
-    static Result<std::size_t> decompress_rotated(const std::string& file);
 
 private:
     struct Inside;

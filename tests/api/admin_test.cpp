@@ -1,8 +1,6 @@
 // The admin listener: status and operator commands.
 #include "tests/api/listener.h"
 
-#include <map>
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -100,30 +98,6 @@ TEST_F(Admin, ThePageHasTheManualOfThisProgram) {
     EXPECT_THAT(client_.get("/manual/operating.md")->body, HasSubstr("# Operating"));
     EXPECT_THAT(client_.get("/manual/storage.md")->body, HasSubstr("## Make room"));
     EXPECT_EQ(client_.get("/manual/api.md")->status, 404);
-}
-
-TEST_F(Admin, EveryReleasedPageNameLeadsToItsContent) {
-    const std::map<std::string, std::string> released{
-        {"alarms", "TanjiNodeDown"},           {"anchors", "## Witnesses"},
-        {"archive", "## Set up the archive"},  {"backup", "## Restore"},
-        {"blockchain", "## Blockchain"},       {"chain-contract", "## Change the contract"},
-        {"container", "## Containers"},        {"deployment", "## HTTPS"},
-        {"disk-space", "## Make room"},        {"files", "## Files"},
-        {"governance", "## Stolen key"},       {"keys", "## Signers"},
-        {"log-events", "node.started"},        {"merchants", "## Vouchers"},
-        {"metrics", "tanji_raft_term"},        {"monitoring", "## Prometheus and Grafana"},
-        {"month", "## Monthly settlement"},    {"nodes", "## Add a node"},
-        {"proxy", "## Behind your own proxy"}, {"recovery", "## The node does not start"},
-        {"restart", "## Stop and restart"},    {"secrets", "## Secrets"},
-        {"settings", "node.member"},           {"shop", "## Offline sales"},
-        {"start", "## Start a node"},          {"status-page", "## The operator's page"},
-        {"stopped-block", "## Crash loops"},   {"storage", "## Old blocks"},
-        {"successor", "## Successor ledger"},  {"tokens", "## Tokens"},
-        {"verifier", "tanji attest"},          {"what-to-do-when", "## Stolen key"},
-    };
-    for (const auto& [name, content] : released) {
-        EXPECT_TRUE(client_.get("/manual/" + name + ".md")->body.contains(content)) << name;
-    }
 }
 
 TEST_F(Admin, AnInvalidBodyDoesNothing) {

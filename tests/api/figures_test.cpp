@@ -200,7 +200,7 @@ TEST_F(FigureRoutes, EarnedNoticesFollowIssueCorrectionAndRevocationByDay) {
     const Response all = get("/v1/notices?include=earned&after=" + start, token_);
     EXPECT_EQ(at(all, "notices/2/recount"), "");
     EXPECT_EQ(at(all, "notices/6/recount"), "true") << "a revocation after a correction";
-    EXPECT_THAT(notices(start, ""), testing::IsEmpty()) << "released callers get no new kind";
+    EXPECT_THAT(notices(start, ""), testing::IsEmpty()) << "only who asks gets this kind";
     EXPECT_EQ(at(get("/v1/notices?include=earned&after=" + start, mall_token_), "notices"), "[]");
     EXPECT_EQ(get("/v1/notices?include=points", token_).status, 400);
 }

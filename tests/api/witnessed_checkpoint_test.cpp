@@ -47,7 +47,7 @@ TEST_F(WitnessedCheckpoint, HasTheLinesThatAReaderDemands) {
     const Response both = get("/log/checkpoint?witnesses=2");
     ASSERT_EQ(both.status, 200) << both.body;
     EXPECT_EQ(judged(both.body), ledger::Finality::certified);
-    // Without the parameter, nothing has changed for older clients.
+    // Without the parameter, witnesses change nothing.
     EXPECT_EQ(get("/log/checkpoint").body, node_.local()->certificate()->note);
     EXPECT_EQ(judged(get("/log/checkpoint").body), ledger::Finality::committed);
     EXPECT_EQ(get("/log/checkpoint?witnesses=0").status, 400);

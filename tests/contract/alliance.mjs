@@ -12,6 +12,15 @@ export const hex = (bytes) => randomBytes(bytes).toString('hex');
 export const sha256 = (...parts) =>
   parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest();
 
+// In China. A batch's period consists of whole days.
+const midnightBefore = (seconds) => seconds - ((seconds + 8 * 3600) % 86_400);
+
+// The version of a body follows from its fields.
+function versionOf(type, body) {
+  if (type === 'activity.attest' && 'method' in body) return 3;
+  return type === 'activity.submit' && !('reduction_ug' in body) ? 2 : 1;
+}
+
 export class Alliance {
   static async start(programs, folder, ...options) {
     const demo = `${folder}/demo`;
@@ -47,7 +56,7 @@ export class Alliance {
   payload(type, body, changes = {}) {
     return JSON.stringify({
       type,
-      v: 1,
+      v: versionOf(type, Object(body)),
       ledger: this.facts.ledger,
       id: hex(16),
       not_after: Date.now() + 600_000,
@@ -154,11 +163,9 @@ export class Alliance {
       programme: 'green-points',
       rank: 'operator',
       region: '440300',
-      period_start: start,
-      period_end: end,
+      period_start: midnightBefore(start),
+      period_end: midnightBefore(end) + 86_399,
       count: 1,
-      inputs: [{ name: 'distance_m', sum: `${metres}` }],
-      reduction_ug: `${metres * 46_700}`,
       records_root: sha256(Buffer.of(0), record).toString('hex'),
       evidence_count: 0,
       evidence_root: sha256('').toString('hex'),
@@ -172,10 +179,11 @@ export class Alliance {
       batch,
       verdict: 'accept',
       except: [],
+      method: 'all',
+      draw: null,
       level: 'limited',
-      sampled: 1,
+      statement: 'SYNTHETIC',
       report: hex(32),
-      reason: null,
     };
   }
 }

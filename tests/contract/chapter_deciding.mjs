@@ -9,7 +9,7 @@ const name = { zh: '合成', en: 'SYNTHETIC' };
 const names = ['ev', 'metro', 'registry', 'shop', 'verico', 'wallet'];
 const terms = { role: 'acquirer', scope: [], rank: null, until: null };
 
-// The alliance has rules 2 from its genesis on, and no release knows rules 99.
+// The alliance has the newest rules from its genesis on, and no release knows rules 99.
 async function askForNewerRules({ refuse }) {
   await refuse('rules.activate', { rules: 2, block: null }, 409, 'rules_not_next');
   await refuse('rules.activate', { rules: 99, block: null }, 409, 'rules_not_known');

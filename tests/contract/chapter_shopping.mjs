@@ -280,11 +280,13 @@ async function moveCredits(stage) {
   });
   const retired = spend(3, {
     purpose: 'voluntary',
-    beneficiary: 'SYNTHETIC',
-    commitment: null,
+    beneficiary: null,
+    commitment: hex(32),
     statement: '',
     inventory: null,
   });
+  const named = { ...retired, beneficiary: 'SYNTHETIC', commitment: null };
+  await stage.refuse('/v1/retirements', 'credit.retire', named, [key], 403, 'forbidden');
   const { id } = await stage.send('/v1/retirements?until=certified', 'credit.retire', retired, [
     key,
   ]);

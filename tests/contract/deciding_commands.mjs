@@ -71,7 +71,7 @@ export function decidingCommands(alliance, governors, prepared) {
     'account.thaw': [{ account, evidence }, wallet],
     'event_key.add': [{ year: 2099, from: null, digest: hex(32) }, ...governors],
     'key.add': [{ member: 'stall', key: newKey('stall') }, spare],
-    'key.revoke': [{ key: spare.id, reason }, spare],
+    'key.revoke': [{ key: spare.id, reason: 'lost' }, spare],
     'member.admit': [
       { member: 'other', name, region, keys: [newKey('other')], roles: [] },
       ...governors,

@@ -96,8 +96,8 @@ async function templates() {
   };
   const retirement = {
     purpose: 'voluntary',
-    beneficiary: 'SYNTHETIC',
-    commitment: null,
+    beneficiary: null,
+    commitment: hex(32),
     statement: '',
     inventory: null,
   };

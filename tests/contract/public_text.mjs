@@ -8,9 +8,8 @@ import { Alliance, Key, hex, sha256, startProgram, stopProgram } from './allianc
 const [programs, folder] = process.argv.slice(2);
 const words = 'any-words';
 const inventedClass = `${words}:${words}@1:440300:2026`;
-const strict = 'api.public_text=organisations';
 // Once this node leads, it waits for a stalled follower instead of stepping down, and so refuses that one its vote.
-const leading = [strict, 'api.strict_text=true', 'consensus.election_ticks=1000', 'consensus.tick_ms=200'];
+const leading = ['consensus.election_ticks=1000', 'consensus.tick_ms=200'];
 const groupType = 'application/vnd.tanji.command-group+json';
 
 async function post(url, body) {
@@ -27,7 +26,7 @@ async function post(url, body) {
 // Runs `story` with an empty demo whose nodes have these settings.
 async function withNodes(rules, settings, story) {
   mkdirSync(`${folder}/${rules}`);
-  const options = ['--empty', '--rules', rules, '--nodes', `${settings.length}`];
+  const options = ['--empty', '--nodes', `${settings.length}`, ...(rules === 'latest' ? [] : ['--rules', rules])];
   const alliance = await Alliance.start(programs, `${folder}/${rules}`, ...options);
   await alliance.stop();
   const nodes = [];
@@ -88,7 +87,7 @@ async function publicLog(url) {
   return (await Promise.all(leaves)).join('\n');
 }
 
-await withNodes('1', [[strict]], async (alliance, urls) => {
+await withNodes('1', [[]], async (alliance, urls) => {
   await personsWords(alliance, urls, '1');
   const log = await publicLog(urls[0]);
   assert.ok(log.includes('credit.cancel') && !log.includes(words), log);
@@ -102,11 +101,14 @@ async function makeFirstNodeLead({ facts: { nodes: [first, second] } }) {
   }
 }
 
-await withNodes('latest', [leading, []], async (alliance, [leader, follower]) => {
+// A settings file may still have the retired keys, which turn nothing off.
+const retired = ['api.public_text=anyone', 'api.strict_text=false'];
+
+await withNodes('latest', [leading, retired], async (alliance, [leader, follower]) => {
   await makeFirstNodeLead(alliance);
   const { key, account, send } = await personsWords(alliance, [leader, follower], 'latest');
   const settings = await Promise.all([leader, follower].map(async (url) => (await (await fetch(`${url}/v1`)).json()).public_text));
-  assert.deepEqual(settings, ['organisations', undefined]);
+  assert.deepEqual(settings, ['organisations', 'organisations']);
 
   const [[type, body]] = attempts(account);
   for (const url of [leader, follower]) {
@@ -130,7 +132,7 @@ await withNodes('latest', [leading, []], async (alliance, [leader, follower]) =>
   const revoked = await memo('shop', words, [added, key]);
   assert.deepEqual([revoked.code, revoked.recorded], ['key_revoked', false]);
 
-  // With api.strict_text, a till's key publishes nothing but its own revocation, in fixed words.
+  // A till's key publishes nothing but its own revocation, in fixed words.
   const [till, tillEntry] = alliance.newKey('shop', ['till'], '0');
   await decide('key.add', { member: 'shop', key: tillEntry });
   for (const [keys, ...command] of [

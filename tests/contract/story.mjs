@@ -89,12 +89,12 @@ async function readSignedSums(stage) {
   await stage.get('/log/savings/2');
 }
 
-// Evidence of a fork cannot be had from an honest node, nor an anchor from one without outsiders. The ledger
-// of this story has rules 2, and so no inventories and no groups: neutral.py reads the first, and kit.sh sends the second.
+// Evidence of a fork cannot be had from an honest node, nor an anchor from one without outsiders. neutral.py reads
+// inventories, and kit.sh sends groups.
 const unseen = new Set([
   ...['getEvidence', 'getAnchor'],
   ...['getInventory', 'coveringRetirements', 'inventoryCode', 'submitGroup'],
-  ...['getDeclaration', 'declarationCode'], // rules 4: tests/end_to_end/declarations
+  ...['getDeclaration', 'declarationCode'], // tests/end_to_end/declarations
 ]);
 
 function checkCoverage(stage) {

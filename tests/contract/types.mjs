@@ -115,12 +115,6 @@ function contentOf({ content = {} }) {
   return json ? typeOf(json.schema) : 'string';
 }
 
-// Programs written against a release name this route by its earlier path parameter.
-const releasedRoute = `  /** @deprecated The same address as \`GET /v1/classes/{credit_class}\`. */
-  'GET /v1/classes/{class}': Omit<Routes['GET /v1/classes/{credit_class}'], 'path'> & {
-    path: { class: Class };
-  };`;
-
 function routeTable() {
   const rows = Object.entries(contract.paths).flatMap(([path, item]) =>
     Object.entries(item).map(([method, operation]) => {
@@ -136,7 +130,7 @@ function routeTable() {
     }),
   );
   return `/** What each route takes and answers. What is not JSON is a string. */
-export interface Routes {\n${rows.join('\n')}\n${releasedRoute}\n}
+export interface Routes {\n${rows.join('\n')}\n}
 export type Route = keyof Routes;
 export type AnswerOf<Name extends Route> = Routes[Name]['answer'];\n`;
 }

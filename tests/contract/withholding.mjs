@@ -9,7 +9,7 @@ import { Alliance, hex, sha256, startProgram, stopProgram } from './alliance.mjs
 import { MarkedLedger, contract, hasMarker, marker, text } from './marked_texts.mjs';
 import { Oracle } from './oracle.mjs';
 
-const alliance = await Alliance.start(process.argv[2], process.cwd(), '--nodes', '1', '--rules', 'latest');
+const alliance = await Alliance.start(process.argv[2], process.cwd(), '--nodes', '1');
 const { url, port } = alliance;
 const ledger = new MarkedLedger(alliance);
 const { entries } = ledger;
@@ -91,26 +91,29 @@ await step('a node that alters an entry neither invents a hit nor hides a copy',
   await tanji(`withhold 999999 ${asRegistrar}`, 3);
 });
 
-await step('a node without the setting changes no answer, but its mirror obeys', async () => {
-  const paths = [...allLeaves().map((leaf) => `/v1/leaves/${leaf}`), `/log/tile/entries/00${entries.offer.leaf >> 8}`];
-  const answers = async () => [await ledger.search(), await Promise.all(paths.map(async (path) => (await ledger.ask(path)).text))];
-  const before = await answers();
-  console.log(`${before[0].length} routes show the marker`);
-  for (const place of ['/v1/accounts/{account}/orders', '/v1/sales', '/v1/clearing/rows', '/log/tile/{tile}', 'the stream of events']) assert.ok(before[0].includes(place), place);
+await step('an order takes the marker off every route, and no mirror gets it', async () => {
+  const before = await ledger.search();
+  console.log(`${before.length} routes show the marker`);
+  for (const place of ['/v1/accounts/{account}/orders', '/v1/sales', '/v1/clearing/rows', '/log/tile/{tile}', 'the stream of events']) assert.ok(before.includes(place), place);
   // The command finds the copies itself, also before a revision.
   const named = leavesExcept('offer', 'gift', 'green');
-  assert.match(await tanji(`withhold ${named.join(' ')} ${asRegistrar}`, 4), /api\.withhold = true/);
-  assert.deepEqual(await answers(), before);
+  assert.match(await tanji(`withhold ${named.join(' ')} ${asRegistrar}`), /withholds these leaves/);
+  assert.deepEqual(await ledger.search(), []);
   await tanji(`mirror ${url} plain`);
   assert.deepEqual(await filesWithMarker('plain'), []);
   await tanji('audit plain');
 });
 
 await alliance.stop();
-const start = ['tanjid', 'start', '-c', 'demo/node-1/node.toml', '--set', 'api.withhold=true', '--set', 'drain.delay_s=0'];
+const settings = 'demo/node-1/node.toml';
+fs.writeFileSync(settings, fs.readFileSync(settings, 'utf8').replace('[api]\n', '[api]\nwithhold = false\n'));
+const start = ['tanjid', 'start', '-c', settings, '--set', 'drain.delay_s=0'];
 const node = await startProgram(start, 'node.log', () => fetch(`${url}/readyz`).then(({ ok }) => ok, () => false));
 
-await step('after a restart with the setting, no route shows the marker', async () => {
+await step('neither a restart nor a retired key brings the marker back', async () => {
+  const warning = /retired and ignored.*: api\.withhold/;
+  assert.match(fs.readFileSync('node.log', 'utf8'), warning);
+  assert.match(await sh(`tanjid config check --file-only -c ${settings}`), warning);
   assert.deepEqual(await ledger.search(), []);
   for (const { leaf } of Object.values(entries)) assert.ok((await expect(200, `/v1/leaves/${leaf}`)).json.withheld_by > leaf);
   const { offer, retirement, sealed, declaration, inventory } = entries;

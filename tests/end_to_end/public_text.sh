@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# With api.public_text = "organisations", no words of a person reach the public log: not in a refused command, not in a
+# No words of a person reach the public log: not in a refused command, not in a
 # group, and not through a follower that lacks the setting. Neither do those of a revoked key or a suspended member.
 # Also the checks of api.footer. tests/gateway/filing.test.mjs has the pages and the wallet.
 #

@@ -42,11 +42,14 @@ protected:
             return signer.newest() != nullptr;
         });
     }
-    static SavingsSigned message_for(const std::string& sums, const SigningKey& key) {
+    SavingsSigned message_for(const std::string& sums, const SigningKey& key) {
+        const std::string sums_2 = member_.newest()->version_2->texts.sums;
         return {
             .size = 3,
             .digest = sha256(sums),
             .signature = key.sign(ledger::savings_message(sums)),
+            .digest_2 = sha256(sums_2),
+            .signature_2 = key.sign(ledger::savings_message(sums_2)),
         };
     }
 
@@ -88,23 +91,18 @@ TEST_F(SavingsSignerTest, OthersShowTheirOwnSumsOnceEnoughMembersHaveSignedTheSa
     EXPECT_EQ(learner_.newest()->texts.sums, sums);
 }
 
-TEST_F(SavingsSignerTest, Version2HasItsOwnQuorumAndOlderProgramsRaiseNoAlarm) {
+TEST_F(SavingsSignerTest, Version2HasItsOwnQuorum) {
     ASSERT_TRUE(has_sums(member_));
     const auto pinned = cosigner_set_of(ledger_.view()->membership_history()).pinned;
     const auto has_quorum_2 = [&] { return has_quorum(*learner_.newest()->version_2, pinned); };
-    SavingsSigned message = message_for(member_.newest()->texts.sums, key_);
-    learner_.heard(1, message);
+    const SavingsSigned message = message_for(member_.newest()->texts.sums, key_);
+    SavingsSigned differing = message;
+    differing.digest_2 = sha256("other sums");
+    learner_.heard(1, differing);
     ASSERT_TRUE(has_sums(learner_));
     EXPECT_FALSE(has_quorum_2());
-    EXPECT_EQ(differing_, 0U);
-
-    message.digest_2 = sha256("other sums");
-    learner_.heard(1, message);
     ASSERT_TRUE(tests::holds_soon([&] { return differing_ == 1; }));
 
-    const SavingsSigned second = message_for(member_.newest()->version_2->texts.sums, key_);
-    message.digest_2 = second.digest;
-    message.signature_2 = second.signature;
     learner_.heard(1, message);
     EXPECT_TRUE(tests::holds_soon(has_quorum_2));
 }

@@ -40,7 +40,7 @@ public:
 
     std::uint64_t delays = 0;  // of the last answer
     std::uint64_t notices = 0;
-    std::set<NodeId> older;  // nodes whose protocol has no durability notices
+    std::set<NodeId> older;  // nodes of another release, which get no durability notices
     bool loses_offers = false;
     bool loses_acknowledgements = false;
 

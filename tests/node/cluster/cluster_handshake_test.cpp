@@ -38,14 +38,26 @@ TEST_F(ClusterHandshake, TheNodeFollowsFromTheKey) {
     EXPECT_EQ(verdict(), "wrong_node");
 }
 
-TEST_F(ClusterHandshake, BothSidesMustSupportACommonProtocol) {
-    theirs.protocol_min = 2;
-    theirs.protocol_max = 3;
-    EXPECT_EQ(verdict(), "version");
-    own.protocol_max = 2;
+TEST_F(ClusterHandshake, BothSidesUseTheNewestCommonProtocol) {
+    theirs.protocol_min = 1;  // as 0.7.0 greets
+    theirs.protocol_max = 8;
     EXPECT_EQ(verdict(), "");
-    own.protocol_min = own.protocol_max = 4;
+    theirs.protocol_max = protocol_newest + 1;
+    EXPECT_EQ(negotiate_protocol(own, theirs), protocol_newest);
+    theirs.protocol_min = protocol_newest + 1;
     EXPECT_EQ(verdict(), "version");
+}
+
+TEST_F(ClusterHandshake, AnOlderPeerIsToldHowToUpgrade) {
+    theirs.protocol_min = 1;
+    theirs.protocol_max = 7;
+    const Refused expected = {
+        .code = "version",
+        .message =
+            "node 2 has protocol 7, but node 1 needs at least 8: upgrade every node to "
+            "0.7.0 first, or stop all nodes and upgrade them together",
+    };
+    EXPECT_EQ(check_hello(theirs, own, holder), expected);
 }
 
 TEST_F(ClusterHandshake, ARemovedNodeIsToldSo) {

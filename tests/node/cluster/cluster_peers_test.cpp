@@ -120,28 +120,11 @@ std::uint16_t rules_of(const Member& member, std::uint64_t other) {
     return newest;
 }
 
-// Bo has an older program. It uses protocol 1 and would close the connection if a message had more
-// fields.
-TEST(ClusterPeers, EachPairUsesTheNewestCommonProtocol) {
+TEST(ClusterPeers, EachLearnsWhichRulesTheOtherKnows) {
     Member ann(MemberOptions{.node = 1, .rules = 2});
-    Member bo(MemberOptions{.node = 2, .protocol = 1});
-    Member cy(MemberOptions{.node = 3, .rules = 3});
-    introduce({&ann, &bo, &cy});
-    ASSERT_TRUE(all_whole({&ann, &bo, &cy}));
-    EXPECT_EQ(rules_of(ann, 2), 0) << "bo cannot say it";
-    EXPECT_EQ(rules_of(ann, 3), 3);
-    EXPECT_EQ(rules_of(bo, 1), 0) << "nobody tells bo";
-    EXPECT_EQ(rules_of(cy, 1), 2);
-    CosignReply reply;
-    reply.line = "line\n";
-    reply.log_line = "log\n";
-    for (Member* to : {&bo, &cy}) {
-        ann.peers->send(to->node(), reply);
-        ASSERT_TRUE(holds_soon([&] { return to->inbox.count() == 1; }));
-    }
-    EXPECT_EQ(cy.inbox.messages()[0].frame, encode_frame(reply));
-    EXPECT_EQ(bo.inbox.messages()[0].frame, encode_frame(reply, 1));
-    EXPECT_NE(encode_frame(reply), encode_frame(reply, 1));
+    Member bo(MemberOptions{.node = 2, .rules = 3});
+    introduce({&ann, &bo});
+    EXPECT_TRUE(holds_soon([&] { return rules_of(ann, 2) == 3 && rules_of(bo, 1) == 2; }));
 }
 
 TEST(ClusterPeers, AnotherLedgerIsRefusedByBoth) {

@@ -38,7 +38,8 @@ std::string u64(std::uint64_t value) {
     return to_hex(bytes);
 }
 
-// Written by hand from docs/consensus.md, "Between members": length, type, and the fields in order.
+// The bytes of protocol 8, which must not change: the release before this one speaks it. Written
+// from docs/consensus.md, "Between members": length, type, and the fields in order.
 std::map<std::string, std::string> golden() {
     const std::string signature = hex_times("5a", 64);
     const std::string clock = "000001a1fb671800";  // 1795219200000
@@ -112,8 +113,8 @@ TEST(ClusterWire, AHelloHasTheBytesOfItsDescription) {
     EXPECT_EQ(
         to_hex(encode_frame(test::sample_hello())),
         "0000006301"
-        "0001"
-        "0001"
+        "0008"
+        "0008"
         "02" +
             hex_times("55", 32) + u64(2) + u64(3) + "0102030405060708" + u64(7) + u64(42) + u64(1) +
             "0001" + "0a74616e6a696420302e31"
@@ -137,16 +138,15 @@ CosignReply reply_with_log_line() {
     };
 }
 
-TEST(ClusterWire, AFieldOfALaterProtocolIsLastAndOnlySentIfSupported) {
+TEST(ClusterWire, AnOptionalFieldIsLastAndHasOneEncoding) {
     const CosignReply reply = reply_with_log_line();
     const std::string body = u64(5) + "00" + "000000056c696e650a" + u64(12) + hex_times("22", 32);
-    EXPECT_EQ(to_hex(*encode_frame(reply, 1)), "0000003b1c" + body);
-    EXPECT_EQ(to_hex(*encode_frame(reply, 2)), "000000431c" + body + "000000046c6f670a");
-    const auto decoded = decode_message(0x1c, body_of(*encode_frame(reply, 2)));
+    EXPECT_EQ(to_hex(frame_of(reply)), "000000431c" + body + "000000046c6f670a");
+    const auto decoded = decode_message(0x1c, body_of(frame_of(reply)));
     ASSERT_TRUE(decoded);
     EXPECT_EQ(std::get<CosignReply>(*decoded).log_line, "log\n");
     EXPECT_FALSE(decode_message(0x1c, *from_hex(body + "00000000"))) << "a second way";
-    EXPECT_FALSE(decode_message(0x1c, body_of(*encode_frame(reply, 2)) + "x"));
+    EXPECT_FALSE(decode_message(0x1c, body_of(frame_of(reply)) + "x"));
     EXPECT_FALSE(
         decode_message(0x1c, *from_hex(body + "00001001" + hex_times("61", line_frame_bytes + 1)))
     );
@@ -154,14 +154,14 @@ TEST(ClusterWire, AFieldOfALaterProtocolIsLastAndOnlySentIfSupported) {
 
 TEST(ClusterWire, AnAnswerToAHelloMayContainTheRulesVersion) {
     Hello hello = test::sample_hello();
-    const Bytes older = encode_frame(hello);
+    const Bytes plain = encode_frame(hello);
     hello.rules = 2;
     const Bytes body = body_of(encode_frame(hello));
-    EXPECT_EQ(to_hex(body), to_hex(body_of(older)) + "0002");
+    EXPECT_EQ(to_hex(body), to_hex(body_of(plain)) + "0002");
     EXPECT_EQ(decode_hello(body), hello);
     EXPECT_FALSE(decode_hello(body.substr(0, body.size() - 1)));
     EXPECT_FALSE(decode_hello(body + '\0'));
-    EXPECT_FALSE(decode_hello(body_of(older) + Bytes(2, '\0'))) << "a second way to say nothing";
+    EXPECT_FALSE(decode_hello(body_of(plain) + Bytes(2, '\0'))) << "a second way to say nothing";
 }
 
 TEST(ClusterWire, DecodingReturnsTheEncodedMessage) {
@@ -203,11 +203,6 @@ TEST(ClusterWire, ABodyWithTheWrongLengthIsRefused) {
     const Bytes hello = body_of(encode_frame(test::sample_hello()));
     EXPECT_FALSE(decode_hello(hello.substr(0, hello.size() - 1)));
     EXPECT_FALSE(decode_hello(hello + '\0'));
-}
-
-TEST(ClusterWire, ComplaintsNeedProtocol8) {
-    EXPECT_FALSE(encode_frame(Complaint{}, 7));
-    EXPECT_FALSE(encode_frame(OverdueCommand{}, 7));
 }
 
 TEST(ClusterWire, AnUnknownTypeIsRefused) {
@@ -310,41 +305,46 @@ TEST(ClusterWire, ReadersEnforceTheLimitsToo) {
     );
 }
 
-// Older programs get the same messages without the fields of protocol 3.
-TEST(ClusterWire, ProtocolThreeSaysWhyACommandComesBackAndWhoVotesNow) {
+// The samples of golden() leave these fields empty.
+TEST(ClusterWire, OptionalFieldsHaveTheBytesOfTheirDescription) {
+    const auto expect_added = [](const PeerMessage& plain, const PeerMessage& full, auto hex) {
+        const Bytes frame = frame_of(full);
+        EXPECT_EQ(to_hex(body_of(frame)), to_hex(body_of(frame_of(plain))) + hex);
+        EXPECT_EQ(frame_of(decode_message(type_of(frame), body_of(frame)).value()), frame);
+    };
+    expect_added(Forward{}, Forward{.commands = {}, .awaited = true}, "01");
+    expect_added(
+        Chunk{}, Chunk{.digest = {}, .bytes = {}, .path = {}, .is_compressed = true}, "01"
+    );
+    ManifestReply offer;
+    offer.newest = "n";
+    expect_added(ManifestReply{}, offer, "000000016e");
+    SavingsSigned sums;
+    sums.digest_2.bytes.fill(1);
+    sums.signature_2.bytes.fill(2);
+    expect_added(SavingsSigned{}, sums, hex_times("01", 32) + hex_times("02", 64));
+}
+
+TEST(ClusterWire, AForwardReplySaysWhyACommandComesBack) {
     ForwardReply reply = {.request = 21, .code = "refused", .leader = 3};
-    const auto plain = encode_frame(reply);
+    const Bytes plain = body_of(frame_of(reply));
     reply.refused.push_back({
         .command_index = 2,
-        .code = "last_governor",
-        .detail = "nobody would be left",
-        .pointer = "/member",
-        .reason = "why",
-        .pattern = "nobody {}",
-        .values = {"would", "be left"},
+        .code = "c",
+        .detail = "d",
+        .pointer = "/",
+        .reason = "r",
+        .pattern = "p",
+        .values = {"v"},
     });
-    const auto said = encode_frame(reply);
-    ASSERT_TRUE(said);
-    const auto heard = decode_message(
-        static_cast<std::uint8_t>(FrameType::forward_reply), said->substr(frame_header_bytes)
-    );
+    const Bytes body = body_of(frame_of(reply));
+    const std::string texts = "00016300016400012f000172000170";
+    EXPECT_EQ(to_hex(body), to_hex(plain) + "0001" + "00000002" + texts + "0001" + "000176");
+    const auto heard = decode_message(static_cast<std::uint8_t>(FrameType::forward_reply), body);
     ASSERT_TRUE(heard);
     EXPECT_EQ(std::get<ForwardReply>(*heard).refused, reply.refused);
-    EXPECT_EQ(encode_frame(reply, 2), plain);
     reply.refused.front().detail = Bytes(refusals_frame_bytes, 'x');
     EXPECT_FALSE(encode_frame(reply));
-
-    ManifestReply offer = {.block = 64, .manifest = "m", .header = "h", .note = "n", .path = {}};
-    const auto without = encode_frame(offer);
-    offer.newest = "newest\n";
-    const auto with = encode_frame(offer);
-    ASSERT_TRUE(with);
-    const auto offered = decode_message(
-        static_cast<std::uint8_t>(FrameType::manifest_reply), with->substr(frame_header_bytes)
-    );
-    ASSERT_TRUE(offered);
-    EXPECT_EQ(std::get<ManifestReply>(*offered).newest, "newest\n");
-    EXPECT_EQ(encode_frame(offer, 2), without);
 }
 
 PeerList peers_listed(std::size_t count) {
@@ -355,71 +355,6 @@ PeerList peers_listed(std::size_t count) {
     return list;
 }
 
-TEST(ClusterWire, APeerListIsNeverWrittenInProtocol1) {
-    EXPECT_TRUE(encode_frame(peers_listed(64), 2));
-    EXPECT_FALSE(encode_frame(peers_listed(64), 1));
-}
-
-TEST(ClusterWire, SignaturesForAChainAreNeverAskedForInProtocol1) {
-    EXPECT_TRUE(encode_frame(ChainSignRequest{}, 2));
-    EXPECT_FALSE(encode_frame(ChainSignRequest{}, 1));
-    EXPECT_FALSE(encode_frame(ChainSignReply{}, 1));
-}
-
-TEST(ClusterWire, NobodyAsksForSignsOfLifeInProtocol2) {
-    EXPECT_TRUE(encode_frame(Ping{}, protocol_of_ping));
-    EXPECT_FALSE(encode_frame(Ping{}, 2));
-    EXPECT_FALSE(encode_frame(Pong{}, 2));
-}
-
-TEST(ClusterWire, SignedSumsAreNeverSentInProtocol2) {
-    EXPECT_TRUE(encode_frame(SavingsSigned{}, 3));
-    EXPECT_FALSE(encode_frame(SavingsSigned{}, 2));
-}
-
-TEST(ClusterWire, OnlyProtocol4CarriesVersion2OfTheSums) {
-    SavingsSigned both;
-    both.digest_2.bytes.fill(1);
-    both.signature_2.bytes.fill(2);
-    EXPECT_EQ(encode_frame(both, 3), encode_frame(SavingsSigned{}, 3));
-    const Bytes body = encode_frame(both, 4)->substr(frame_header_bytes);
-    const auto read = decode_message(static_cast<std::uint8_t>(FrameType::savings_signed), body);
-    ASSERT_TRUE(read);
-    EXPECT_EQ(std::get<SavingsSigned>(*read).digest_2, both.digest_2);
-    EXPECT_EQ(std::get<SavingsSigned>(*read).signature_2, both.signature_2);
-}
-
-TEST(ClusterWire, OnlyProtocol5CarriesDurabilityNoticesAndAwaitedCertificates) {
-    EXPECT_FALSE(encode_frame(test::raft_message(consensus::Durable{}), 4));
-    const Forward awaited = {.request = 0, .commands = {}, .awaited = true};
-    EXPECT_EQ(encode_frame(awaited, 4), encode_frame(Forward{}, 4));
-    const Bytes body = encode_frame(awaited, 5)->substr(frame_header_bytes);
-    const auto read = decode_message(static_cast<std::uint8_t>(FrameType::forward), body);
-    ASSERT_TRUE(read);
-    EXPECT_TRUE(std::get<Forward>(*read).awaited);
-}
-
-TEST(ClusterWire, OnlyProtocol7CarriesCompressedChunks) {
-    const Chunk chunk = {.digest = {}, .bytes = "a frame", .path = {}, .is_compressed = true};
-    EXPECT_EQ(encode_frame(chunk, 6), encode_frame(Chunk{}, 6));
-    const Bytes body = encode_frame(chunk, 7)->substr(frame_header_bytes);
-    const auto read = decode_message(static_cast<std::uint8_t>(FrameType::chunk), body);
-    ASSERT_TRUE(read);
-    EXPECT_TRUE(std::get<Chunk>(*read).is_compressed);
-}
-
-TEST(ClusterWire, NobodyAsksForDecisionsInProtocol2) {
-    EXPECT_TRUE(encode_frame(AllianceQuery{}, protocol_of_alliance_query));
-    EXPECT_FALSE(encode_frame(AllianceQuery{}, 2));
-    EXPECT_FALSE(encode_frame(AllianceReply{}, 2));
-}
-
-TEST(ClusterWire, RecordsAreNeverAskedForInProtocol2) {
-    EXPECT_TRUE(encode_frame(RecordsQuery{}, 3));
-    EXPECT_FALSE(encode_frame(RecordsQuery{}, 2));
-    EXPECT_FALSE(encode_frame(RecordsReply{}, 2));
-}
-
 // What the file of known peers could not hold would cost the node the whole file.
 TEST(ClusterWire, APeerListNamesEachNodeOnceAndNothingThatCannotBeStored) {
     const auto is_sent = [](auto change) {
@@ -428,6 +363,7 @@ TEST(ClusterWire, APeerListNamesEachNodeOnceAndNothingThatCannotBeStored) {
         return encode_frame(list).has_value();
     };
     EXPECT_TRUE(is_sent([](PeerList&) {}));
+    EXPECT_TRUE(encode_frame(peers_listed(64)));
     EXPECT_FALSE(encode_frame(peers_listed(65)));
     EXPECT_FALSE(is_sent([](PeerList& list) { list.peers[1].node = 1; }));
     EXPECT_FALSE(is_sent([](PeerList& list) { list.peers[0].node = 0; }));

@@ -19,7 +19,6 @@ public:
         const ReplacedNodes& alliance,
         std::uint64_t node,
         const ledger::MembershipHistory& membership_history,
-        std::uint16_t protocol = protocol_newest,
         const std::string& program = "test"
     )
         : key_(alliance.key_of(node)),
@@ -31,7 +30,6 @@ public:
                       .self = node,
                       .ledger = alliance.alliance.genesis.ledger,
                       .nodes = {},
-                      .protocol_max = protocol,
                       .program = program,
                       .present =
                           [number = membership_history.newest().membership.number] {
@@ -123,30 +121,14 @@ TEST(PeerMessenger, AnIgnoredVoterIsShutOutWithTheNodesThatOnlyItListed) {
     }));
 }
 
-// The released program hangs up on a type that it does not know.
-TEST(PeerMessenger, ANodeOfProtocol1IsToldNothingAndStaysConnected) {
-    const ReplacedNodes alliance(test::some_port());
-    Speaker metro(alliance, 1, alliance.now);
-    Speaker released(alliance, 6, alliance.genesis, 1);
-    Speaker joining(alliance, 2, alliance.genesis);
-    ASSERT_TRUE(holds_soon([&] { return released.talks_to(1) && joining.talks_to(1); }));
-    ASSERT_TRUE(holds_soon([&] {
-        metro.a_second_passes();
-        released.a_second_passes();
-        return joining.a_second_passes().membership == 2;
-    }));
-    EXPECT_EQ(released.a_second_passes().membership, 1U);
-    EXPECT_TRUE(released.talks_to(1));
-}
-
 TEST(PeerMessenger, OnlyTheSameProgramGetsDurabilityNotices) {
     const ReplacedNodes alliance(test::some_port());
     const Speaker metro(alliance, 1, alliance.now);
     const Speaker same(alliance, 2, alliance.now);
-    const Speaker upgraded(alliance, 5, alliance.now, protocol_newest, "newer");
+    const Speaker upgraded(alliance, 5, alliance.now, "newer");
     const PeerMessenger& messenger = metro.messenger();
     EXPECT_TRUE(holds_soon([&] { return messenger.may_commit_early(2); }));
-    ASSERT_TRUE(holds_soon([&] { return messenger.knows_protocol(5, protocol_newest); }));
+    ASSERT_TRUE(holds_soon([&] { return metro.talks_to(5); }));
     EXPECT_FALSE(messenger.may_commit_early(5));
 }
 
@@ -163,16 +145,6 @@ TEST(PeerMessenger, ANodeThatHangsIsNoLongerConnected) {
     EXPECT_FALSE(metro.link_with(2).hangs());
     metro.ask(10);
     EXPECT_TRUE(metro.link_with(2).hangs());
-}
-
-TEST(PeerMessenger, AReleasedNodeIsNotAskedAndNeverHangs) {
-    const ReplacedNodes alliance(test::some_port());
-    Speaker metro(alliance, 1, alliance.now);
-    const Speaker released(alliance, 2, alliance.now, 2);
-    ASSERT_TRUE(holds_soon([&] { return metro.talks_to(2); }));
-    metro.ask(100);
-    EXPECT_TRUE(metro.talks_to(2));
-    EXPECT_EQ(metro.link_with(2).control.dropped, 0) << "nothing was sent that it would refuse";
 }
 
 }  // namespace

@@ -34,7 +34,7 @@ TEST(LogLines, OfEveryVoterAreInTheCertificate) {
     );
 }
 
-TEST(LogLines, AVoterWithAnOlderProgramCosignsWithoutOne) {
+TEST(LogLines, ACosignatureCountsWithoutOne) {
     Leader metro(3);
     ASSERT_TRUE(metro.open());
     metro.hears(1, metro.whole(1));
@@ -124,7 +124,7 @@ protected:
 TEST_F(OwnLogLine, IsAddedToStoredCertificates) {
     EXPECT_EQ(stored(note({1})), note({4, 1}));
     EXPECT_EQ(stored(note({1, 2, 3})), note({4, 1, 2, 3})) << "more log lines say more";
-    EXPECT_EQ(stored(note({1})), "") << "as a node of an older program tells it";
+    EXPECT_EQ(stored(note({1})), "");
 }
 
 TEST_F(OwnLogLine, IsNotWrittenTwice) {

@@ -40,7 +40,7 @@ struct Leader {
             .line = alliance.line(
                 node, tree.size(), tree.root(), static_cast<std::uint64_t>(now / 1000)
             ),
-            .log_line = {},  // like programs that use protocol 1
+            .log_line = {},
             .size = tree.size(),
             .root = tree.root(),
         };

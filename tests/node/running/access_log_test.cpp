@@ -65,10 +65,7 @@ TEST_F(AccessLogOfANode, SaysWhoReadWhatForWhatAndWhatWasAnswered) {
     EXPECT_EQ(member(line, "member"), R"("metro")");
     EXPECT_EQ(member(line, "account"), R"("metro")");
     EXPECT_EQ(member(line, "purpose"), R"("support")");
-    // What scripts have read so far stays.
     EXPECT_EQ(member(line, "caller"), "\"" + node_.token().substr(4, 8) + "\"");
-    EXPECT_EQ(member(line, "command"), R"("metro")");
-    EXPECT_EQ(member(line, "code"), R"("support")");
 }
 
 // The operator of metro's node can make a token for any member, and use it.

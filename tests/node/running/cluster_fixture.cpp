@@ -111,7 +111,6 @@ Member::Member(MemberOptions options) : options_(std::move(options)) {
     given.self = options_.node;
     given.ledger = filled_hash(options_.ledger);
     given.incarnation = options_.incarnation;
-    given.protocol_max = options_.protocol;
     given.rules = options_.rules;
     given.program = "test 1";
     if (!options_.successor_file.empty()) {

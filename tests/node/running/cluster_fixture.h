@@ -62,7 +62,6 @@ struct MemberOptions {
     consensus::Incarnation incarnation = 1;
     std::uint8_t ledger = 0x77;
     std::uint16_t port = 0;  // 0: any
-    std::uint16_t protocol = protocol_newest;
     std::uint16_t rules = 1;
     std::string successor_file = {};
 };

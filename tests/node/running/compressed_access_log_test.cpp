@@ -1,6 +1,7 @@
 // Rotated access logs that are compressed: retention, erasure and crashes.
 
 #include "node/telemetry/access_log.h"
+#include "node/telemetry/log_files.h"
 #include "tests/node/storage/temporary_directory.h"
 
 #include <filesystem>
@@ -31,8 +32,8 @@ protected:
                            "{{\"ts\":1,\"command\":\"{0}\"}}\n{{\"ts\":2,\"command\":\"{0}", account
                        );
     }
-    std::unique_ptr<AccessLog> open(bool compresses = true) const {
-        return AccessLog::open(folder_ / "log", 190, compresses).value();
+    std::unique_ptr<AccessLog> open() const {
+        return AccessLog::open(folder_ / "log", 190).value();
     }
     std::unique_ptr<AccessLog> compressed() const {
         test::put_content(folder_ / "log.2026-11-19", "");
@@ -42,8 +43,12 @@ protected:
         return log;
     }
     bool decompresses_to(const std::string& lines) const {
-        return AccessLog::decompress_rotated(folder_ / "log") &&
-               test::content_of(folder_ / "log.2026-11-20") == lines;
+        std::string found;
+        const auto take = [&](const std::string& piece) {
+            found += piece;
+            return true;
+        };
+        return read_log_file(folder_ / "log.2026-11-20.zst", take) && found == lines;
     }
     Names names() const {
         Names found;
@@ -56,14 +61,13 @@ protected:
     test::TemporaryDirectory folder_;
 };
 
-TEST_F(CompressedAccessLog, ReplacesRotatedFilesAndRestoresThem) {
+TEST_F(CompressedAccessLog, ReplacesRotatedFiles) {
     compressed();
     EXPECT_EQ(names(), (Names{"log", "log.2026-11-19.zst", "log.2026-11-20.zst"}));
     const std::string path = folder_ / "log.2026-11-20.zst";
     EXPECT_LT(std::filesystem::file_size(path), lines_with("ann").size() / 10);
     EXPECT_EQ(std::filesystem::status(path).permissions(), std::filesystem::perms(0600));
     EXPECT_TRUE(decompresses_to(lines_with("ann")));
-    EXPECT_EQ(names(), (Names{"log", "log.2026-11-19", "log.2026-11-20"}));
 }
 
 TEST_F(CompressedAccessLog, MasksAnErasedPerson) {
@@ -81,7 +85,6 @@ TEST_F(CompressedAccessLog, NamesADamagedFileAndStillMasksTheOthers) {
         ASSERT_FALSE(erased);
         EXPECT_TRUE(erased.error().detail.contains("log.2026-11-19.zst is damaged"));
     }
-    std::filesystem::remove(folder_ / "log.2026-11-19.zst");
     EXPECT_TRUE(decompresses_to(lines_with("***")));
 }
 
@@ -98,20 +101,16 @@ TEST_F(CompressedAccessLog, LosesNothingWhenItIsInterrupted) {
     EXPECT_TRUE(decompresses_to(lines_with("ann")));
 }
 
-TEST_F(CompressedAccessLog, ExpiresOnlyWithTheSetting) {
+TEST_F(CompressedAccessLog, Expires) {
     test::put_content(folder_ / "log.2026-05-01.zst", "old");
-    for (const bool compresses : {false, true}) {
-        std::filesystem::remove(folder_ / "log");
-        const auto log = open(compresses);
-        AccessEntry entry;
-        for (const TimeMs time : {november_21, november_21 + ms_per_day}) {
-            entry.time = time;
-            log->write(entry);
-        }
-        EXPECT_TRUE(log->compress_rotated(goes_on));
-        const Names untouched = {"log", "log.2026-05-01.zst", "log.2026-11-21"};
-        EXPECT_EQ(names(), compresses ? (Names{"log", "log.2026-11-21.zst"}) : untouched);
+    const auto log = open();
+    AccessEntry entry;
+    for (const TimeMs time : {november_21, november_21 + ms_per_day}) {
+        entry.time = time;
+        log->write(entry);
     }
+    EXPECT_TRUE(log->compress_rotated(goes_on));
+    EXPECT_EQ(names(), (Names{"log", "log.2026-11-21.zst"}));
 }
 
 }  // namespace

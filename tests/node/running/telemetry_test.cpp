@@ -239,7 +239,7 @@ TEST(AccessLog, HasOneObjectPerLineAndContinuesAfterARestart) {
     const std::string line =
         R"({"ts":1795219200123,"request":"r-1","route":"submitCommand","method":"POST","status":200,)"
         R"("in":300,"out":900,"ms":2.500,"address":"203.0.113.0/24","caller":"0a1b2c3d",)"
-        R"("command":"d41d8cd98f00b204e9800998ecf8427e","code":"support","member":"metro",)"
+        R"("member":"metro",)"
         R"("account":"d41d8cd98f00b204e9800998ecf8427e","purpose":"support"})"
         "\n";
     EXPECT_EQ(content_of(folder / "access.log"), line + line);
@@ -268,7 +268,7 @@ TEST(AccessLog, ADayThatEndsTwiceLosesNoLine) {
     for (const char* name : {"access.log.2026-11-21", "access.log.2026-11-21.zst"}) {
         const TemporaryDirectory folder;
         test::put_content(folder / name, "before the wrong clock");
-        const auto log = AccessLog::open(folder / "access.log", 190, true).value();
+        const auto log = AccessLog::open(folder / "access.log", 190).value();
         log->write(entry_at(logged_at));
         log->write(entry_at(logged_at + ms_per_day));
         log->write(entry_at(logged_at + 2 * ms_per_day));
@@ -308,6 +308,26 @@ TEST(AccessLog, MasksAnErasedPersonInAllItsFiles) {
         EXPECT_FALSE(after.substr(0, end).contains(text)) << text;
     }
     EXPECT_EQ(after.substr(end), before.substr(end));
+}
+
+TEST(AccessLog, MasksEveryNameUnderWhichALineHasWhatWasRead) {
+    const TemporaryDirectory folder;
+    const auto lines_with = [](std::string_view person) {
+        return fmt::format(
+            R"({{"ts":1,"member":"metro","account":"{0}","purpose":"{0}"}}
+{{"ts":2,"member":"metro","object":"{0}"}}
+{{"ts":3,"command":"{0}","code":"{0}"}}
+{{"ts":4,"command":"{0}","code":"{0}","member":"metro","account":"{0}","purpose":"{0}"}}
+{{"ts":5,"member":"metro","account":"bob"}}
+)",
+            person
+        );
+    };
+    test::put_content(folder / "access.log", lines_with("ann"));
+    const auto log = AccessLog::open(folder / "access.log", 190).value();
+    const auto is_erased = [](const AccessEntry& line) { return line.object == "ann"; };
+    ASSERT_TRUE(log->erase(is_erased, [](std::uint64_t) { return true; }));
+    EXPECT_EQ(content_of(folder / "access.log"), lines_with("***"));
 }
 
 // A full disk or a crash can end a line at any byte.

@@ -46,6 +46,26 @@ TEST(Config, NeedsOnlyTheMember) {
     EXPECT_EQ(config.rate.member, (api::Rate{1200, 600}));
     EXPECT_EQ(config.storage.cache_mb, 512);
     EXPECT_EQ(config.access_log.file, "/var/lib/tanji/access.log");
+    EXPECT_EQ(config.clock.confirm_after_days, 45);
+}
+
+TEST(Config, RetiredKeysOpenAndThoseThatAreOverruledAreNamed) {
+    const auto loaded = read_config(
+        {.text = "[node]\nmember = \"metro\"\nconfirm_signers = true\n"
+                 "[api]\nwithhold = false\n[metrics]\n# enabled = true\n",
+         .source = "node.toml",
+         .environment =
+             {"TANJI_ACCESS_LOG_COMPRESS=false",
+              "TANJI_API_PUBLIC_TEXT=\"organisations\"",
+              "TANJI_METRICS_ENABLED=false"},
+         .sets = {"api.strict_text=false", "metrics.enabled=false", "api.public_text=organisations"}
+        }
+    );
+    ASSERT_TRUE(loaded) << to_text(loaded.error());
+    EXPECT_THAT(
+        loaded->overruled,
+        testing::ElementsAre("access_log.compress", "api.strict_text", "api.withhold")
+    );
 }
 
 // A delay that was chosen holds always. The default holds only if a load balancer looks.
@@ -136,7 +156,8 @@ const std::vector<Row>& rows() {
         {"[storage]\ncache_mb = true", "node.toml:2:12: `storage.cache_mb` must be a whole number"},
         {"[log]\nlevel = \"loud\"",
          "node.toml:2:9: `log.level` must be one of debug, info, warn, error"},
-        {"[metrics]\nenabled = 1", "node.toml:2:11: `metrics.enabled` must be true or false"},
+        {"[consensus]\nhold_time = 1", "node.toml:2:13: `consensus.hold_time` must be true or false"
+        },
         {"[admin]\nlisten = \"127.0.0.1:8460\"",
          "node.toml:2:10: `admin.listen` and `api.listen` must differ"},
         {"[admin]\nlisten = \"0.0.0.0:8462\"",
@@ -201,7 +222,7 @@ TEST(Config, ValuesFromOutsideTheFileHaveAllTypes) {
          .environment =
              {"TANJI_NODE_MEMBER=metro",
               "TANJI_API_TLS_MODE=proxy",
-              "TANJI_METRICS_ENABLED=false",
+              "TANJI_CONSENSUS_HOLD_TIME=true",
               "TANJI_ACCESS_LOG_KEEP_DAYS=7"},
          .sets =
              {"rate.ip=[0,0]",
@@ -211,7 +232,7 @@ TEST(Config, ValuesFromOutsideTheFileHaveAllTypes) {
     );
     EXPECT_EQ(config.node.member, "metro");
     EXPECT_EQ(config.api.tls.mode, "proxy");
-    EXPECT_FALSE(config.metrics.enabled);
+    EXPECT_TRUE(config.consensus.hold_time);
     EXPECT_EQ(config.access_log.keep_days, 7);
     EXPECT_EQ(config.rate.ip, (api::Rate{0, 0}));
     EXPECT_EQ(config.api.cors_origins, (std::vector<std::string>{"https://a.example"}));

@@ -35,11 +35,5 @@ TEST(CatchUpOptions, ASnapshotThatOthersDoNotHaveHelpsNobody) {
     EXPECT_THAT(ways.warning(), HasSubstr("too few voters"));
 }
 
-TEST(CatchUpOptions, TheLastNodeThatCanTellIsNamed) {
-    const CatchUpOptions ways = {.can_offer = true, .is_sole_prover = true};
-    EXPECT_TRUE(ways.is_possible());
-    EXPECT_THAT(ways.warning(), HasSubstr("Upgrade them"));
-}
-
 }  // namespace
 }  // namespace tanji::node

@@ -112,7 +112,7 @@ TEST(PurgeCycle, DailyErasuresCostOneSnapshotAndOnePurgeInFourDays) {
     EXPECT_FALSE(node.cycle.writes(*node.state, {.is_regular = true}, {}));
 }
 
-TEST(PurgeCycle, IsNotInForceForASmallOrLoneNodeOrBesideAnOlderRelease) {
+TEST(PurgeCycle, IsNotInForceForASmallOrLoneNodeOrAfterAFailure) {
     for (const PurgeCycle cycle :
          {PurgeCycle{},
           {.is_large = true, .is_alone = true},
@@ -125,7 +125,7 @@ TEST(PurgeCycle, IsNotInForceForASmallOrLoneNodeOrBesideAnOlderRelease) {
     }
 }
 
-// An older release, to which the node may return, writes no snapshot that is not requested.
+// After it the ledger asks no more, so nothing else would purge the erased data.
 TEST(PurgeCycle, TheLastRequestIsMet) {
     CyclingNode node;
     node.has_erasure = [](BlockIndex day) { return day == 0; };

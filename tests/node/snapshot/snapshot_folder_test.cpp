@@ -174,9 +174,9 @@ TEST_F(Folder, CompressionChangesNothingThatPeersSee) {
     EXPECT_LT(folder_.bytes_on_disk(8), manifest.bytes / 100);
     EXPECT_TRUE(folder_.piece(manifest, 0).value().bytes == chunks[0]);
 
-    ASSERT_TRUE(folder_.decompress());
-    EXPECT_FALSE(fs::exists(chunk_of(8, 1)));
-    EXPECT_EQ(test::content_of(fs::path(chunk_of(8, 1)).replace_extension()), chunks[1]);
+    // A snapshot of storage format 2 has plain chunks.
+    ASSERT_TRUE(fs::remove(chunk_of(8, 0)));
+    test::put_content(fs::path(chunk_of(8, 0)).replace_extension(), chunks[0]);
     EXPECT_TRUE(folder_.piece(manifest, 0).value().bytes == chunks[0]);
     EXPECT_TRUE(folder_.load_stored(manifest, *ledger::make_memory_store()));
 }
@@ -200,8 +200,6 @@ TEST_F(Folder, RefusesAChunkThatIsTruncatedOrInflates) {
         const auto checked = folder_.check(manifest);
         ASSERT_FALSE(checked);
         EXPECT_THAT(checked.error().detail, testing::HasSubstr("chunk-00000000.zst"));
-        EXPECT_FALSE(folder_.decompress());
-        EXPECT_TRUE(fs::exists(chunk_of(8, 0)));
     }
 }
 

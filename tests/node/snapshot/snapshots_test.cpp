@@ -161,12 +161,8 @@ protected:
     std::atomic<BlockIndex> first_ = 0;
 };
 
-TEST_F(LargeSnapshots, AreSkippedAfterARestartUnlessAnOlderReleaseIsConnected) {
-    bool is_connected = true;
-    large_.has_older_peer = [&] { return is_connected; };
+TEST_F(LargeSnapshots, AreSkippedAfterARestart) {
     Snapshots snapshots(large_);
-    EXPECT_TRUE(snapshots.wants(*state_, {.is_regular = true}));
-    is_connected = false;
     EXPECT_FALSE(snapshots.wants(*state_, {.is_regular = true}));
     EXPECT_TRUE(tests::holds_soon([&] { return first_ == 5; }));
     snapshots.stop();
@@ -205,38 +201,32 @@ TEST_F(OwnSnapshots, OneThatWaitsCountsForItsCycleUnlessItFails) {
     });
     std::promise<bool> has_room;
     std::future<bool> room = has_room.get_future();
-    bool has_older_peer = false;
     Snapshots::Dependencies large = parts();
     large.cycle_from_bytes = 0;
     large.has_room = [&](std::uint64_t) { return room.get(); };
-    large.has_peer_without_cycle = [&] { return has_older_peer; };
     Snapshots snapshots(large);
     const auto meets_request = [&] { return snapshots.wants(*state_, {.is_requested = true}); };
     EXPECT_TRUE(meets_request());
     snapshots.due(state_);
     EXPECT_FALSE(meets_request());
-    has_older_peer = true;
-    EXPECT_TRUE(meets_request());
-    has_older_peer = false;
     has_room.set_value(false);
     EXPECT_TRUE(tests::holds_soon(meets_request));
     snapshots.stop();
 }
 
-TEST_F(LargeSnapshots, TravelCompressedExceptToAnOlderRelease) {
-    std::map<consensus::NodeId, Chunk> sent;
-    large_.takes_compressed_chunks = [](consensus::NodeId node) { return node == 2; };
-    large_.send = [&](consensus::NodeId to, PeerMessage message) {
-        sent[to] = std::get<Chunk>(std::move(message));
+TEST_F(LargeSnapshots, TravelCompressed) {
+    Chunk sent;
+    large_.send = [&](consensus::NodeId, PeerMessage message) {
+        sent = std::get<Chunk>(std::move(message));
     };
-    const Hash digest = digest_of(SnapshotFolder(place_ / "snapshots").kept().front());
+    const SnapshotFolder folder(place_ / "snapshots");
+    const auto manifest = folder.kept().front();
     Snapshots snapshots(large_);
-    snapshots.heard(2, FetchChunk{.digest = digest, .number = 0});
-    snapshots.heard(3, FetchChunk{.digest = digest, .number = 0});
+    snapshots.heard(2, FetchChunk{.digest = digest_of(manifest), .number = 0});
     snapshots.stop();
-    EXPECT_TRUE(sent[2].is_compressed);
-    EXPECT_FALSE(sent[3].is_compressed);
-    EXPECT_TRUE(decompress_chunk(sent[2].bytes, ledger::snapshot_chunk_bytes) == sent[3].bytes);
+    EXPECT_TRUE(sent.is_compressed);
+    const Bytes stored = folder.piece(manifest, 0).value().bytes;
+    EXPECT_TRUE(decompress_chunk(sent.bytes, ledger::snapshot_chunk_bytes) == stored);
 }
 
 }  // namespace

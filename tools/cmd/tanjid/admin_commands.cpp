@@ -90,7 +90,7 @@ std::string member_of(const JsonValue& status, const std::string& number) {
     return "unknown";
 }
 
-// Released programs do not say which rules they know.
+// A peer says which rules it knows when it answers this node's greeting.
 std::string rules_of(const JsonValue& node) {
     const auto* rules = node.find("rules_known");
     return rules != nullptr && rules->is_null() ? "not said" : status_cell(rules);
@@ -157,7 +157,7 @@ std::string readiness_of(const JsonValue& status) {
     return text;
 }
 
-// Empty while nobody has erased anything, and for older nodes.
+// Empty while nobody has erased anything.
 std::string erasure_of(const JsonValue& status) {
     const auto* erasure = status.find("erasure");
     const std::string until = erasure == nullptr ? "0" : status_cell(*erasure, "until");

@@ -20,7 +20,6 @@ void add_chain(CLI::App& app, int& status);
 void add_demo(CLI::App& app, int& status, char** arguments);
 void add_backup(CLI::App& app, int& status);
 void add_fsck(CLI::App& app, int& status);
-void add_downgrade(CLI::App& app, int& status);
 void add_records(CLI::App& app, int& status);
 void add_stuck(CLI::App& app, int& status);
 void add_cut(CLI::App& app, int& status);

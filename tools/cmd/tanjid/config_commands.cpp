@@ -4,9 +4,9 @@
 #include "node/identity.h"
 #include "node/permissions/permissions.h"
 #include "node/setup/key_expiry.h"
+#include "node/storage/directory.h"
 #include "tools/cmd/tanjid/commands.h"
 #include "tools/cmd/tanjid/fsck.h"
-#include "tools/cmd/tanjid/stopped_node.h"
 #include "tools/lib/text/edited_text.h"
 
 #include <cerrno>
@@ -31,32 +31,6 @@ struct NewConfigOptions {
     std::string genesis = "/etc/tanji/genesis.json";
     std::string file = "/etc/tanji/node.toml";
 };
-
-struct DowngradeOptions {
-    std::string data_dir = "/var/lib/tanji";
-    std::string release = "0.2.0";
-    std::string access_log;
-};
-
-int run_downgrade(const DowngradeOptions& options) {
-    create_for_owner_of(options.data_dir);
-    const bool is_format_2 = options.release == "0.2.0";
-    const Status stored = is_format_2 ? downgrade_storage(options.data_dir) : Status();
-    const auto logs = stored ? downgrade_access_log(options.data_dir, options.access_log)
-                             : std::unexpected(stored.error());
-    if (!logs) {
-        const bool is_usage = logs.error().code == ErrorCode::bad_request;
-        return log_message(
-            is_usage ? exit_configuration : exit_storage, "downgrade: " + logs.error().detail
-        );
-    }
-    std::cerr << "downgrade: " << *logs
-              << " access logs decompressed. Remove the settings of 0.4.0 from node.toml: [clock], "
-                 "access_log.compress, api.footer, api.public_text and limits.subscribers\n";
-    std::cout << "downgrade: ok  storage format " << (is_format_2 ? 2 : 3)
-              << ". Install the older release before you start the node\n";
-    return 0;
-}
 
 // What this process cannot open of the node's files. systemd itself reads the credentials.
 std::vector<std::string> inaccessible_files(const std::string& settings, const Config& config) {
@@ -95,6 +69,9 @@ int run_config_check(const ConfigSelection& choice, bool file_only) {
     const auto loaded = configured(choice);
     if (!loaded) {
         return loaded.error();
+    }
+    if (!loaded->overruled.empty()) {
+        log_message(0, "warning: " + overruled_warning(loaded->overruled));
     }
     if (file_only) {
         std::cout << choice.file << ": ok\n";
@@ -218,19 +195,11 @@ CLI::Option* add_rules_option(CLI::App& command, std::uint64_t& rules) {
             return word == "latest" ? std::to_string(newest_rules) : word;
         })
         ->check(CLI::Range(std::uint64_t{1}, newest_rules))
-        ->type_name("VERSION")
-        ->capture_default_str();
+        ->group("");
 }
 
 std::string check_identifier(const std::string& value) {
     return identifier_fault(value).english;
-}
-
-void warn_of_default_rules() {
-    std::cerr << "tanjid: warning: this ledger begins with rules " << default_rules
-              << ", whose public log shows the exact grams, kilometres and points of every batch "
-                 "and correction, even of one person's ride. Begin again with --rules latest, or "
-                 "run `tanji rules activate latest` before the first import\n";
 }
 
 void warn_of_inactive_rules(std::uint64_t rules) {
@@ -285,7 +254,6 @@ void add_config(CLI::App& app, int& status) {
     made->callback([&status, shared_options] { status = run_config_new(shared_options->made); });
     auto* show = sub->add_subcommand("show", "show every key, its value and where it comes from");
     add_config_options(*show, options.choice);
-    show->add_flag_callback("--effective", [] {}, "accepted for compatibility; always on");
     show->callback([&status, shared_options] { status = run_config_show(shared_options->choice); });
 }
 
@@ -301,19 +269,6 @@ void add_fsck(CLI::App& app, int& status) {
     sub->callback([&status, shared_options] {
         status = run_fsck(shared_options->data_dir, shared_options->json);
     });
-}
-
-void add_downgrade(CLI::App& app, int& status) {
-    const auto options = std::make_shared<DowngradeOptions>();
-    auto* sub = app.add_subcommand("downgrade", "prepare a stopped node for an older release");
-    add_data_dir(*sub, options->data_dir);
-    sub->add_option("--to", options->release, "the release; 0.2.0 also serves older ones")
-        ->check(CLI::IsMember({"0.2.0", "0.3.0"}))
-        ->capture_default_str();
-    sub->add_option(
-        "--access-log", options->access_log, "the node's access_log.file, if it is set"
-    );
-    sub->callback([&status, options] { status = run_downgrade(*options); });
 }
 
 }  // namespace tanji::node

@@ -37,12 +37,11 @@ void add_data_dir(CLI::App& command, std::string& data_dir);
 // files belong to the owner of the data directory afterwards (node/base/file.h).
 std::expected<LoadedConfig, int> configured(const ConfigSelection& choice);
 
-// Adds --rules, the version with which a ledger begins: a number, or `latest`.
+// Adds the hidden option --rules, with which tests found a ledger on older rules: a number, or
+// `latest`.
 CLI::Option* add_rules_option(CLI::App& command, std::uint64_t& rules);
 // For CLI::Option::check(): why a value cannot become a permanent identifier, or empty.
 std::string check_identifier(const std::string& value);
-// Tells founders who gave no --rules what their ledger publishes.
-void warn_of_default_rules();
 // Says that a ledger with these rules is only for trials, if they are still open.
 void warn_of_inactive_rules(std::uint64_t rules);
 

@@ -155,6 +155,9 @@ int run_start(const ConfigSelection& choice) {
     if (!logger) {
         return log_message(exit_configuration, logger.error().detail);
     }
+    if (const auto& keys = loaded->overruled; !keys.empty()) {
+        (*logger)->log_message(LogLevel::warn, "node", "config.retired", overruled_warning(keys));
+    }
     CrashMarker::install_crash_handler();
     const auto reload = [&](Node& running) {
         read_log_level(choice, **logger, running);

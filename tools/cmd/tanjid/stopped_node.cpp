@@ -2,13 +2,8 @@
 
 #include "ledger/base/json.h"
 #include "ledger/state/rocks/rocks_store.h"
-#include "ledger/state/store/rows.h"
 #include "node/base/file.h"
-#include "node/snapshot/folder.h"
-#include "node/telemetry/access_log.h"
-#include "node/version/version.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace tanji::node {
@@ -53,44 +48,6 @@ Result<StoppedNode> open_stopped_node(const std::string& data_dir, std::string_v
         .log = std::move(log),
         .ledger = std::move(ledger),
     };
-}
-
-Result<std::size_t> downgrade_access_log(const std::string& data_dir, const std::string& file) {
-    TRY_ASSIGN(const auto node, open_stopped_node(data_dir, "downgrade"));
-    if (!file.empty() && !exists(file)) {
-        return refuse(ErrorCode::bad_request, "there is no access log {}", file);
-    }
-    return AccessLog::decompress_rotated(file.empty() ? node.directory.access_log() : file);
-}
-
-Status downgrade_storage(const std::string& data_dir) {
-    TRY_ASSIGN(const auto node, open_stopped_node(data_dir, "downgrade"));
-    const auto head = ledger::load<ledger::Head>(*node.ledger, ledger::schema::head());
-    const std::uint64_t rules = head ? head->rules : 1;
-    if (rules > 3) {
-        return refuse(
-            ErrorCode::bad_request,
-            "the ledger has rules {}, and release 0.2.0 supports only 1 to 3",
-            rules
-        );
-    }
-    SnapshotFolder snapshots(node.directory.snapshots());
-    std::uint64_t needed = 0;
-    for (const ledger::SnapshotManifest& manifest : snapshots.kept()) {
-        needed +=
-            manifest.bytes - std::min(manifest.bytes, snapshots.bytes_on_disk(manifest.block));
-    }
-    if (free_bytes(node.directory).value_or(UINT64_MAX) < needed) {
-        return refuse(
-            ErrorCode::bad_request,
-            "the uncompressed snapshots need {} MB of free space",
-            (needed >> 20U) + 1
-        );
-    }
-    TRY(snapshots.decompress());
-    return write_version_stamp(
-        node.directory, {.program = std::string(program_version()), .storage = 2, .rules = rules}
-    );
 }
 
 }  // namespace tanji::node

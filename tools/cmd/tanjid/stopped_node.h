@@ -25,11 +25,4 @@ struct StoppedNode {
 // stopped node.
 Result<StoppedNode> open_stopped_node(const std::string& data_dir, std::string_view command);
 
-// Converts the directory to storage format 2. Refused with `bad_request` if no release with that
-// format knows the ledger's rules, or if the disk is too small.
-Status downgrade_storage(const std::string& data_dir);
-// Decompresses the rotated files of the node's access log, which is `file` unless that is empty.
-// Returns their number.
-Result<std::size_t> downgrade_access_log(const std::string& data_dir, const std::string& file);
-
 }  // namespace tanji::node
