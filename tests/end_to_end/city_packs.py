@@ -102,7 +102,8 @@ class Consortium:
             tanji(f"found launch --timeout {PATIENCE_S} " + " ".join(f"{each}.approval.json" for each in self.ports))
             for member in self.ports:
                 until(lambda: self.is_ready(member), f"the gateway of {member} is ready")
-            person = {"user": "rider", "over_14": True, "policy": digest("city/gateway/privacy-policy.txt")}
+            person = {"user": "rider", "over_14": True, "id_seen": True,
+                      "policy": digest("city/gateway/privacy-policy.txt")}
             self.account = self.call("city", "/v1/users", person)["account"]
             yield self
         except BaseException:

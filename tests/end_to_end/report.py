@@ -72,6 +72,10 @@ def header_of(leaf):
     return leaf.get("public") or json.loads(leaf["payload"])["body"]
 
 
+def opens_account(leaf):
+    return leaf["type"] == "account.open" and leaf["outcome"] == "applied"
+
+
 def published_grams(leaves):
     """Each public change of grams, with its month and district."""
     places = {}
@@ -300,7 +304,7 @@ class History(City):
 
         for leaf in self.leaves:
             month = month_of(leaf["time"] / 1_000)
-            count("new", month, leaf["type"] == "account.open")
+            count("new", month, opens_account(leaf))
             for move in leaf["effects"].get("points", []):
                 count("awarded" if move["from"] == "awarded" else move["to"], month, move["amount"])
         for batch in self.rows("/v1/activities"):
@@ -328,7 +332,7 @@ class History(City):
                  if len({sale[1] for sale in self.sales if sale[0] == month}) >= K]
         for period in sorted({period for _, period in counts} - {"ever"}):
             report = self.report(period, "clerk")
-            opened = sum(leaf["type"] == "account.open" and str(day_of(leaf["time"] / 1_000)) <= report["to"]
+            opened = sum(opens_account(leaf) and str(day_of(leaf["time"] / 1_000)) <= report["to"]
                          for leaf in self.leaves)
             same(f"accounts of {period}", report["accounts"],
                  {"opened": opened, "new": counts["new", period], "active": len(active[period]) // K * K})
