@@ -8,7 +8,7 @@ set -euo pipefail
 prepare_one_node "$@"
 
 tanjid cluster new --members metro --guests certco --origin log.example/methods --out city --loopback \
-    --port "$port" --rules latest --scheme city-ph --role metro:provider:metro-shenzhen:operator \
+    --port "$port" --scheme city-ph --role metro:provider:metro-shenzhen:operator \
     --role certco:verifier:metro-shenzhen >/dev/null 2>&1
 start_one_node -c city/metro/node.toml --set drain.delay_s=0
 governors=(--key city/metro/metro.key --also-key city/certco/certco.key --yes)

@@ -8,14 +8,13 @@ set -euo pipefail
 prepare_one_node "$@"
 
 tanjid cluster new --members metro --guests certco --origin log.example/gates --out city --loopback --port "$port" \
-    --rules 4 --scheme city-ph --role metro:registrar --role metro:provider:metro-shenzhen:operator \
+    --scheme city-ph --role metro:registrar --role metro:provider:metro-shenzhen:operator \
     --role metro:programme:green-points --role certco:verifier:metro-shenzhen >/dev/null 2>&1
 start_one_node -c city/metro/node.toml --set drain.delay_s=0
 export TANJI_KEY=$work/city/metro/metro.key TANJI_ACCOUNT_SALT=$work/salt.hex
 verifier=city/certco/certco.key
 said 0 publish factors "$packs/factors.json" --also-key $verifier --yes
 said 0 publish methodology "$packs/metro-shenzhen.json" --scheme city-ph --also-key $verifier --yes
-said 0 key draw --key $verifier --yes
 (umask 077 && openssl rand -hex 32 >salt.hex && tanjid token add --member certco --data-dir city/metro/data >token 2>/dev/null)
 printf 'from,to,km\nA,B,10\nA,C,20\n' >metro-distances.csv
 cp "$packs/maps/metro-gates.toml" .

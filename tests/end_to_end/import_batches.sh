@@ -8,14 +8,13 @@ set -euo pipefail
 prepare_one_node "$@"
 
 tanjid cluster new --members metro --guests certco --origin log.example/batches --out city --loopback --port "$port" \
-    --rules 4 --scheme city-ph --role metro:registrar --role metro:operator \
+    --scheme city-ph --role metro:registrar --role metro:operator \
     --role metro:provider:metro-shenzhen:operator --role certco:verifier:metro-shenzhen >/dev/null 2>&1
 start_one_node -c city/metro/node.toml --set drain.delay_s=0
 export TANJI_KEY=$work/city/metro/metro.key TANJI_ACCOUNT_SALT=$work/salt.hex
 (umask 077 && openssl rand -hex 32 >salt.hex)
 said 0 publish factors "$packs/factors.json" --also-key city/certco/certco.key --yes
 said 0 publish methodology "$packs/metro-shenzhen.json" --scheme city-ph --also-key city/certco/certco.key --yes
-said 0 key draw --key city/certco/certco.key --yes
 keys=()
 for key in city/event-*.hex; do keys+=(--event-key "$key"); done
 import() { said "$1" import "${@:2}" --methodology metro-shenzhen@1 --region 440300 "${keys[@]}" --yes; }

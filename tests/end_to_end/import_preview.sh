@@ -8,7 +8,7 @@ set -euo pipefail
 prepare_one_node "$@"
 
 tanjid cluster new --members grid --guests certco --origin log.example/preview --out city --loopback --port "$port" \
-    --rules 5 --scheme city-ph --role grid:registrar --role grid:operator \
+    --scheme city-ph --role grid:registrar --role grid:operator \
     --role grid:provider:household-electricity:operator --role certco:verifier:household-electricity >/dev/null 2>&1
 start_one_node -c city/grid/node.toml --set drain.delay_s=0
 export TANJI_KEY=$work/city/grid/grid.key TANJI_ACCOUNT_SALT=$work/salt.hex

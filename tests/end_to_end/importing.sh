@@ -57,12 +57,13 @@ has 'from .*june.csv, line 5$'
 said 8 import june.csv --map gates.toml --yes
 has '^12 +sent before'
 has '^expected +0 g$'
-has '^conflict +12$'
+has '^sent before +12$'
 
 # A run that was killed before it knew the node's answer sends the same bytes again.
-rm june.csv.tanji/batch-0001.outcome.json
-said 8 import june.csv --map gates.toml --yes
-has 'every record was counted before'
+rm june.csv.tanji/{batch-*.outcome.json,rows.csv}
+find ~ -path '*/sent/*' -name "*-$batch" -delete
+said 0 import june.csv --map gates.toml --yes
+has "batch $batch in leaf"
 [ "$(wc -l <june.csv.tanji/rows.csv)" = 13 ]
 
 # A corrected file: one ride is longer, one is gone, one is new.
@@ -70,10 +71,10 @@ sed 's/^008812\(.*\),[^,]*$/008812\1,2.5/; /^008815/d; $d' june.csv >june-2.csv
 echo "008899,880011220,$day,23:05:00,23:25:00,7" >>june-2.csv
 said 1 import june-2.csv --corrects june.csv --map gates.toml --yes
 has 'once it is issued'
-said 0 attest "$batch" --accept --key "$keys/verico.key" --token-file "$keys/verico.token" --yes
+said 0 attest "$batch" --accept --method all --key "$keys/verico.key" --token-file "$keys/verico.token" --yes
 said 0 import june-2.csv --corrects june.csv --map gates.toml --yes
 has '10 records are the same, 1 changed, 1 are new, 1 are gone'
-has 'counted 2$'
+has '^counted +2$' && has '^of these replacements +1$'
 said 0 import june-2.csv --corrects june-2.csv --map gates.toml --yes
 has '12 records are the same, 0 changed, 0 are new, 0 are gone'
 
@@ -102,6 +103,31 @@ said 8 import early.csv --map gates.toml --yes
 has 'rejected: in_future +early.csv, line 3: it has not ended yet'
 has '^counted +1$'
 
+# `tanji import csv` gave a ride the tag of its operator and of `columns.order`, which for this map is the tag that the
+# ledger has. The map gives no second one, even on a machine that knows nothing of the first import.
+mkdir elsewhere
+for i in 1 2 3; do echo "$(date -d yesterday +%F),700$i,880011220,0$i:05:00,0$i:35:00,5000"; done >rows
+cat >elsewhere/order.toml <<'END'
+operator = "BUS"
+zone = "Asia/Shanghai"
+columns = { account = "card", order = ["day", "txn"], start = ["day", "in"], end = ["day", "out"] }
+inputs.distance_m.column = "m"
+END
+sed 's/order = [^]]*]/number = "txn"/; $a inputs.distance_m.unit = "m"' elsewhere/order.toml >number.toml
+{ echo day,txn,card,in,out,m; head -n 2 rows; } >two.csv
+{ echo day,txn,card,in,out,m; cat rows; } >elsewhere/three.csv
+said 0 import two.csv --map number.toml --methodology metro-shenzhen@1 --yes
+again=(elsewhere/three.csv --map elsewhere/order.toml --methodology metro-shenzhen@1 --yes)
+said 2 import csv "${again[@]}"
+has '^tanji: there is no file csv$'
+XDG_STATE_HOME=$work/elsewhere/state said 0 import "${again[@]}"
+has '^conflict +2$' && has '^counted +1$'
+
+# Nobody can report what is too old.
+sed "s/^20[0-9-]*,/$(date -d '70 days ago' +%F),/" two.csv >old.csv
+said 8 import old.csv --map number.toml --methodology metro-shenzhen@1 --yes
+grep -q 'old.csv,2,period_too_old' old.csv.tanji/rejects.csv
+
 # A charging company reports its sessions in the form of OCPI. They count once.
 governors=(--key "$keys/metro.key")
 for member in ev wallet registry shop; do governors+=(--also-key "$keys/$member.key"); done
@@ -124,7 +150,7 @@ said 0 import "${charging[@]}" --yes "${accounts[@]}"
 has '^map ocpi-cdrs, methodology ev-session-gb@1, region GB$'
 has '^counted +8$'
 said 8 import "${charging[@]}" --yes
-has '^conflict +8$'
+has '^sent before +8$'
 
 # A second company has only its file. Without a node, it sees what the file would give.
 unset TANJI_ACCOUNT_SALT TANJI_EVENT_KEY TANJI_KEY

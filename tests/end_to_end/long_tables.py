@@ -24,20 +24,6 @@ MEGABYTE = 1_000_000
 BROKEN_MB = 100  # what a file may need that cannot be imported
 DONE, USAGE, PARTLY = 0, 2, 8
 
-# The map of release 0.1.0 for the same columns.
-RELEASED_MAP = """
-operator = "HELLO"
-zone = "Asia/Shanghai"
-[columns]
-account = "rider"
-order = "ride"
-start = "start"
-end = "end"
-[inputs.distance_m]
-column = "km"
-times = "1000"
-"""
-
 
 class Run(typing.NamedTuple):
     seconds: float  # of the processor: other programs may run
@@ -65,7 +51,6 @@ class Importer:
             path = folder / f"{name}.hex"
             path.write_text(f"{number:064}\n")
             path.chmod(0o600)
-        (folder / "released.toml").write_text(RELEASED_MAP)
 
     def dry_run(self, *arguments: str) -> Run:
         options = {
@@ -161,7 +146,6 @@ def long_tables(importer: Importer, millions: int) -> None:
         name = f"{rows // MEGABYTE}m.csv"
         make("rides", rows, name)
         importer.count(rows, f"import {name}", 400, name, "--map", "rides")
-        importer.count(rows, f"import csv {name}", 250, "csv", name, "--map", "released.toml")
         subprocess.run(["rm", "-r", "out"], check=True)
     rows = 1_048_575  # and the header
     make("workbook", rows, "full.xlsx")

@@ -1,11 +1,10 @@
 #!/usr/bin/env python3
 """A metro imports and corrects files from December to February, with k = 20. Meanwhile the verifier rejects batches,
-the registrar revokes some, and people have their records erased. Odd seeds play under rules 3. Even seeds play under
-rules 4, where people also spend their points.
+the registrar revokes some, and people have their records erased. People also spend their points.
 
 Property: in the end each person has the points of their last valid rows. A ride may instead keep what was last
 issued for it, or have nothing if nothing was issued, but only if a dry run named its row before the import sent
-anything. So a correction never costs a ride its points. Under rules 4 no ride waits for other people, and an
+anything. So a correction never costs a ride its points. No ride waits for other people, and an
 attestation changes a balance by the difference alone, so spent points are never awarded twice.
 
     no_lost_points.py FOLDER_OF_THE_PROGRAMS [--seed 1] [--seeds 2] [--steps 24] [--verbose]
@@ -35,7 +34,7 @@ POINTS_PER_10_KM = 467  # whole grams, so that no batch rounds
 PRICE = 400
 PEOPLE = [f"88{i:04}" for i in range(50)]
 # Each import says these again for as long as they hold.
-REPEATED_REASONS = ("waiting", "replacement_waiting", "batch_rejected")
+REPEATED_REASONS = ("batch_rejected",)
 
 
 @dataclasses.dataclass(eq=False)
@@ -55,7 +54,7 @@ class Ride:
 class Story:
     def __init__(self, programs, folder, seed, verbose):
         self.city, self.dice, self.verbose = Release(programs, folder), random.Random(seed), verbose
-        self.folder, self.rules = folder, 3 if seed % 2 else 4
+        self.folder = folder
         self.files = {}  # first name: the rides, also removed ones
         self.newest = {}  # first name: the name of its last version
         self.rows = {}  # (name, line): ride
@@ -64,7 +63,7 @@ class Story:
         self.submitted, self.accepted = [], []
         self.accounts = {}
         self.done = collections.Counter()
-        # Under rules 4, by card: the points of issued records, those that were spent, and the expected balance.
+        # By card: the points of issued records, those that were spent, and the expected balance.
         self.worth, self.spent, self.balance = (collections.Counter() for _ in range(3))
         self.unbacked = collections.Counter()  # spent points whose records were taken back
         self.listed, self.later = {}, {}  # by batch: its entry in the list, and what became of each record
@@ -76,7 +75,7 @@ class Story:
         city.clock.shift(first.timestamp() - city.clock.now())
         (self.folder / "node.log").touch()
         city.run("tanjid", "cluster", "new", "--members", "wallet", "--guests", "metro,certco", "--out", "city",
-                 "--origin", "log.example/points", "--loopback", "--port", city.port, "--rules", self.rules,
+                 "--origin", "log.example/points", "--loopback", "--port", city.port,
                  "--scheme", "sz-ph", "--role", "wallet:registrar", "--role", "wallet:programme:green-points",
                  "--role", "metro:provider:metro-shenzhen:operator", "--role", "certco:verifier:metro-shenzhen",
                  "--role", "metro:merchant")
@@ -85,8 +84,6 @@ class Story:
         self.tanji("publish", "factors", packs / "factors.json", *governors)
         self.tanji("publish", "methodology", packs / "metro-shenzhen.json", "--scheme", "sz-ph", *governors)
         self.tanji("publish", "programme", packs / "green-points.json", *governors)
-        if self.rules < 4:
-            self.tanji("key", "draw", *self.key("certco"))
         self.tokens = {member: city.run("tanjid", "token", "add", "--member", member, "--days", 365, "--data-dir",
                                         "city/wallet/data").strip() for member in ("wallet", "metro", "certco")}
         for name, secret in (("salt.hex", self.dice.randbytes(32).hex()), ("certco.token", self.tokens["certco"])):
@@ -107,9 +104,7 @@ class Story:
         return done
 
     def follow_batches(self):
-        """Under rules 4, after each command that can change what records are worth."""
-        if self.rules < 4:
-            return
+        """After each command that can change what records are worth."""
         worth = collections.Counter()
         for listed in self.city.rows("/v1/activities", self.tokens["metro"]):
             batch = listed["id"]
@@ -172,7 +167,7 @@ class Story:
             for row in csv.DictReader(listed.read_text().splitlines() if listed.exists() else []):
                 self.rows[row["file"], int(row["line"])].named = row["reason"]
                 self.done["named: " + row["reason"]] += 1
-                assert self.rules < 4 or not row["reason"].startswith(("waiting", "replacement", "crowd")), row
+                assert not row["reason"].startswith(("waiting", "replacement", "crowd")), row
         status = self.tanji(*words, statuses=(0, 1, 8) if "--corrects" in words else (0, 8)).returncode
         for batch in (each["id"] for each in self.city.rows("/v1/activities") if each["id"] not in self.batches):
             lines = map(json.loads, self.get(f"/v1/activities/{batch}/records", "metro").splitlines())
@@ -234,8 +229,8 @@ class Story:
             if verdict == "later" or batch not in self.submitted:
                 continue
             self.submitted.remove(batch)
-            method = ("--method", "all") if self.rules > 3 else ()
-            self.tanji("attest", batch, f"--{verdict}", *method, *self.key("certco"), "--token-file", "certco.token")
+            self.tanji("attest", batch, f"--{verdict}", "--method", "all", *self.key("certco"),
+                       "--token-file", "certco.token")
             self.follow_batches()
             is_atomic = bool(self.listed.get(batch, {}).get("corrects"))
             self.done[verdict + " a correction" * is_atomic] += 1
@@ -290,9 +285,8 @@ class Story:
     # --- the property ---
 
     def play(self, steps):
-        if self.rules > 3:
-            self.tanji("offer", "publish", "metro.ticket", "--title", "Ticket", "--price", PRICE, "--no-pickup",
-                       *self.key("metro"))
+        self.tanji("offer", "publish", "metro.ticket", "--title", "Ticket", "--price", PRICE, "--no-pickup",
+                   *self.key("metro"))
         self.import_a_day(45)
         for _ in range(steps):
             self.give_verdicts()
@@ -319,10 +313,9 @@ class Story:
                     possible = {each + value for each in possible for value in values}
                     told += [ride] if valid != ride.issued else []
             points = self.points_of(account)
-            if self.rules > 3:
-                if points != self.balance[card]:
-                    yield f"{card} has {points} points, not {self.balance[card]}, after spending {self.spent[card]}"
-                points = self.worth[card]
+            if points != self.balance[card]:
+                yield f"{card} has {points} points, not {self.balance[card]}, after spending {self.spent[card]}"
+            points = self.worth[card]
             self.done["people with exact points" if len(possible) == 1 else "people who were named"] += 1
             if points not in {each * POINTS_PER_10_KM for each in possible}:
                 yield f"{card} has {points} points, not {sorted(each * POINTS_PER_10_KM for each in possible)}: {told}"

@@ -3,7 +3,8 @@
 
 `help` walks all subcommands. `commands` and `imports` run the lines of tests/pinned/NAME.in in English and
 in Chinese, each against its own node. The node opens the ledger of a release under a clock that starts at
-a fixed time, so only new IDs, times of that day and ports have to be masked.
+a fixed time, so only new IDs, times of that day and ports have to be masked. Its governors first vote for
+the newest rules.
 """
 
 import argparse
@@ -27,7 +28,7 @@ from collections.abc import Iterator
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/released"))
-from programs import Release, ask  # noqa: E402
+from programs import Release, ask, signed_by  # noqa: E402
 from story import PATIENCE_S, until  # noqa: E402
 
 PINNED = ROOT / "tests/pinned"
@@ -131,6 +132,10 @@ def open_ledger(terminal: Terminal) -> None:
     release.start("start", "-c", config, *[word for setting in settings for word in ("--set", setting)])
     # The ledger first releases a hold that has expired.
     until(lambda: ask(release.url + "/v1/leaves/138")[0] == 200, "the hold is released")
+    governors = signed_by([f"{member}.key" for member in ("metro", "shop", "wallet", "certco")])
+    while "come first" in (said := terminal.run(["tanji", "rules", "activate", "latest", "--yes", *governors])):
+        assert re.search(r"rules \d+ are in force", said), said
+    assert "are in force" in said, said
 
 
 def script_transcript(terminal: Terminal, script: pathlib.Path) -> Iterator[str]:

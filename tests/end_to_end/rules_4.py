@@ -109,7 +109,7 @@ class City(Release):
                  *(f"{member}:provider:{slug}:operator" for member, slug in reporters.items()),
                  *(f"certco:verifier:{slug}" for slug in reporters.values())]
         self.run("tanjid", "cluster", "new", "--members", ",".join(NODES), "--guests", ",".join(GUESTS), "--out",
-                 "city", "--origin", "log.example/city", "--loopback", "--port", self.port, "--rules", 4,
+                 "city", "--origin", "log.example/city", "--loopback", "--port", self.port,
                  "--scheme", "sz-ph", *(word for role in roles for word in ("--role", role)))
         self.nodes += [start_node(self.programs / "tanjid", f"city/{member}/node.toml", self.folder / "node.log",
                                   cwd=self.folder, env=self.environment) for member in NODES]

@@ -14,17 +14,17 @@ Tag tag_of(int number) {
     return ledger::event_tag("key", "bike.order", std::to_string(number));
 }
 
-// A batch of `count` rides. Ride n has the tag n, and had the tag 1000 + n in release 274a3bb.
+// A batch of `count` rides. Ride n has the tag n, and the earlier tag 1000 + n.
 BatchDraft rides(int count) {
-    Batcher batcher(10'000);
+    std::vector<ImportedRecord> records;
     for (int i = 0; i < count; ++i) {
         ImportedRecord ride;
         ride.year = 2026;
         ride.record.tag = tag_of(i);
         ride.earlier_tags = {tag_of(1'000 + i)};
-        batcher.add(ride);
+        records.push_back(ride);
     }
-    return batcher.finish().front();
+    return draft_of(records);
 }
 
 // A ledger that has counted some tags.
@@ -64,26 +64,29 @@ TEST(EarlierTags, OneQuestionIsEnoughForANewMonth) {
     EXPECT_EQ(ledger.questions, 1);
 }
 
-// Such a ledger says nothing about a batch in which fewer than 20 rides are new.
-TEST(EarlierTags, AnonymityThresholdQueriesTheWholeBatch) {
-    for (const int known : {0, 1, 60, 95, 100}) {
-        BatchDraft draft = rides(100);
-        Ledger ledger;
-        for (int i = 0; i < known; ++i) {
-            ledger.counted.insert(tag_of(1'000 + i));
-        }
-        const auto count = [&, answers = ledger.answers()](const BatchDraft& asked) {
-            EXPECT_EQ(asked.records.size(), 100U);
-            const std::optional<std::uint64_t> conflicts = answers(asked);
-            return *conflicts > 80 && *conflicts < 100 ? std::nullopt : conflicts;
-        };
-        restore_earlier_tags_in_bulk(draft, count);
-        for (int i = 0; i < 100; ++i) {
-            EXPECT_EQ(
-                draft.records[static_cast<std::size_t>(i)].tag, tag_of(i < known ? 1'000 + i : i)
-            );
-        }
-        EXPECT_LT(ledger.questions, 40);
+TEST(EarlierTags, ARideUnderTodaysTagDoesNotHideOneUnderItsEarlierTag) {
+    BatchDraft draft = rides(2);
+    Ledger ledger{.counted = {tag_of(0), tag_of(1'001)}};
+    restore_earlier_tags(draft, ledger.answers());
+    EXPECT_EQ(draft.records[0].tag, tag_of(0));
+    EXPECT_EQ(draft.records[1].tag, tag_of(1'001));
+}
+
+TEST(EarlierTags, EachEarlierTagOfARideIsAskedForInABatchLikeItsOwn) {
+    for (const int counted : {1'000, 2'000}) {
+        std::vector<ImportedRecord> records = rides(1).imported;
+        records[0].earlier_tags.push_back(tag_of(2'000));
+        BatchDraft draft = draft_of(records);
+        draft.region = "440305";
+        draft.reaches = 7;
+        Ledger ledger{.counted = {tag_of(counted)}};
+        restore_earlier_tags(draft, [&](const BatchDraft& asked) {
+            EXPECT_EQ(asked.records.size(), 1U);
+            EXPECT_EQ(asked.region, "440305");
+            EXPECT_EQ(asked.reaches, 7);
+            return ledger.answers()(asked);
+        });
+        EXPECT_EQ(draft.records[0].tag, tag_of(counted));
     }
 }
 

@@ -30,7 +30,7 @@ protected:
         tool.no_input = false;
     }
     Exit import(const std::string& name, const std::string& table, ImportOptions options = {}) {
-        options.format = write(name, table);
+        options.files = {write(name, table)};
         const auto imported = try_call([&] { return import_rides(tool, options); });
         message = imported ? "" : imported.error().message;
         return imported ? Exit::done : imported.error().cause;
@@ -224,7 +224,7 @@ TEST_F(FirstImportTest, AKindWithoutAMethodologyIsNamed) {
         import("june.csv", "发票号码,开票日期\n26442000,2026-06-04 08:00\n", options), Exit::usage
     );
     EXPECT_THAT(message, HasSubstr("seems to have electronic invoices, and nobody has published"));
-    EXPECT_THAT(message, HasSubstr("metro-shenzhen@1 ("));
+    EXPECT_THAT(message, HasSubstr("metro-shenzhen@2 ("));
 }
 
 TEST_F(FirstImportTest, ABusRideIsReadFromItsNames) {
@@ -234,9 +234,14 @@ TEST_F(FirstImportTest, ABusRideIsReadFromItsNames) {
         "卡号,线路,上车时间,下车时间,里程km,交易号\n"
         "880011,M385,2026-06-04 08:00,2026-06-04 08:20,6.2,77\n"
         "880012,M385,2026-06-04 08:10,2026-06-04 08:30,3.1,78\n";
+    EXPECT_EQ(import("june.csv", rides, options), Exit::usage) << "no city is the usual one";
+    EXPECT_THAT(message, testing::ContainsRegex("fit: bus-shenzhen@2 .*; bus-wuhan@1 "));
+    options.methodology = "bus-wuhan@1";
     EXPECT_EQ(import("june.csv", rides, options), Exit::done) << message;
     const std::string map = out.str();
-    EXPECT_THAT(map, HasSubstr("methodology = \"bus-shenzhen@1\""));
+    EXPECT_THAT(map, HasSubstr("methodology = \"bus-wuhan@1\""));
+    EXPECT_THAT(map, HasSubstr("operator = \"\""));
+    EXPECT_THAT(map, Not(HasSubstr("region = \"440300\"")));
     EXPECT_THAT(map, HasSubstr("start = \"上车时间\"  # when it began"));
     EXPECT_THAT(map, HasSubstr("end = \"下车时间\"  # when it ended"));
     EXPECT_THAT(map, HasSubstr("unit = \"km\""));

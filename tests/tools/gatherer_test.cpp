@@ -1,5 +1,5 @@
-// A provider imports every day, and a ledger takes only batches with enough people.
-#include "ledger/carbon/parties/anonymity_set.h"
+// A provider imports every day, and each ride arrives once.
+#include "ledger/base/rules.h"
 #include "ledger/log/command.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
@@ -20,20 +20,19 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::SizeIs;
 
-constexpr std::uint64_t crowd = 4;
 constexpr int offset_minutes = -300;  // of the methodology
 const Day start_of_june = day_from_civil({.year = 2026, .month = 6, .day = 1});
 
 using Tags = std::set<Tag>;
 
-// What a ledger under rules 3 or 4 does with batches.
-struct CrowdLedger {
+// What a ledger does with batches.
+struct BatchLedger {
     Day today = start_of_june;
     Tags counted;
     std::vector<Tags> batches;
     std::map<std::string, std::string> states;
-    std::vector<JsonValue> headers;  // of the batches
-    std::uint64_t min = crowd;
+    std::vector<JsonValue> headers;        // of the batches
+    std::size_t fewest_people = SIZE_MAX;  // in a batch
     int revocations = 0;
     int refused = 0;
     bool has_expired = false;  // the next request
@@ -52,7 +51,7 @@ struct CrowdLedger {
             revocations += request.target.contains("dry_run=true") ? 0 : 1;
             reply.body = R"({"outcome":"applied"})";
         } else if (request.method == "POST") {
-            take(request.body, reply);
+            take(request.body, request.target.contains("dry_run=true"), reply);
         } else if (request.target != "/v1/ledger") {
             const auto batch = states.find(request.target.substr(request.target.rfind('/') + 1));
             reply.status = batch == states.end() ? 404 : 200;
@@ -60,7 +59,7 @@ struct CrowdLedger {
         }
         return reply;
     }
-    void take(const std::string& body, FakeReply& reply) {
+    void take(const std::string& body, bool is_dry_run, FakeReply& reply) {
         if (std::exchange(has_expired, false)) {
             reply.status = 422;
             reply.body = R"({"code":"command_expired"})";
@@ -73,29 +72,30 @@ struct CrowdLedger {
         EXPECT_EQ(command->version, replaces ? 3U : 2U);
         const auto end = static_cast<TimeS>(number_of(command->body, "period_end"));
         EXPECT_TRUE(replaces || today <= local_day(end, offset_minutes) + 31) << "too old";
-        std::map<UserId, Amount> people;
+        std::set<UserId> people;
         Tags tags;
         for (const ledger::Record& record : container->records) {
             if ((replaces || !counted.contains(record.tag)) && tags.insert(record.tag).second) {
-                people[record.account] += record.inputs[0];
+                people.insert(record.account);
             }
         }
-        ledger::AnonymitySet figure;
-        std::ranges::for_each(people, [&](const auto& person) { figure.add(person.second); });
-        if (!figure.is_enough(min)) {
+        if (tags.empty()) {
             ++refused;
             reply.status = 409;
-            reply.body =
-                tags.empty() ? R"({"code":"activity_conflict"})" : R"({"code":"crowd_too_small"})";
+            reply.body = R"({"code":"activity_conflict"})";
             return;
         }
-        counted.insert(tags.begin(), tags.end());
-        states[command->id.hex()] = "submitted";
         reply.body = fmt::format(
             R"({{"outcome":"applied","leaf_index":{},"result":{{"counts":{{"counted":{}}}}}}})",
             batches.size(),
             tags.size()
         );
+        if (is_dry_run) {
+            return;
+        }
+        fewest_people = std::min(fewest_people, people.size());
+        counted.insert(tags.begin(), tags.end());
+        states[command->id.hex()] = "submitted";
         batches.push_back(std::move(tags));
         headers.push_back(command->body);
     }
@@ -113,10 +113,9 @@ protected:
         setup.rules.methodology = setup.methodology.get();
         setup.rules.factors = setup.factors.get();
         setup.rules.region = "US";
-        setup.rules.ledger_rules = 3;
-        setup.facts.emplace();
+        setup.facts.emplace().rules = newest_rules;
         setup.genesis.emplace();
-        setup.genesis->k_anonymity = crowd;
+        setup.genesis->k_anonymity = 4;
         setup.key = SigningKey::generate();
         setup.header.provider = "metro";
         setup.header.scheme = "sz-ph";
@@ -158,15 +157,12 @@ protected:
         Remote remote(tool);
         ASSERT_NO_THROW(remote.get("/v1/ledger"));  // the time
         BatchSender sender(tool, remote, options, setup, path("lists"), path("lists"));
-        RecordPool record_pool(tool, remote, options, setup, sender, path("lists"));
+        RecordPool record_pool(remote, options, setup, sender, path("lists"));
         for (const ImportedRecord& each : rides) {
             record_pool.take(each, false);
         }
         RejectsFile rejects(path("rejects.csv"));
-        record_pool.plan(rejects);
-        err.str("");
-        print_queue_status(tool, record_pool.record_queue());
-        told = err.str();
+        record_pool.plan(rejects, [](const auto&, const auto&) {}, [](const auto&) {});
         record_pool.send();
         rejects.finish();
         const std::string rejected_rows = read(path("rejects.csv"));
@@ -176,9 +172,20 @@ protected:
             rejected.insert(std::stoi(rejected_rows.substr(comma + 1)) - 2);
         }
     }
-    void activate_rules_4() {
-        setup.rules.ledger_rules = setup.facts->rules = 4;
-        ledger.min = 1;
+    // Leaves these rides in the queue, as an import under rules 3 did.
+    void queue(const std::string& file, const std::vector<ImportedRecord>& rides) {
+        std::vector<QueuedRecord> records;
+        for (const ImportedRecord& each : rides) {
+            records.push_back({
+                .record = ledger::to_wire(each.record),
+                .micrograms = each.micrograms,
+                .earlier_tags = each.earlier_tags,
+                .file = path(file),
+                .line = each.row.line,
+                .list = path("lists"),
+            });
+        }
+        QueueFolder(options.waiting_folder, setup).write(records);
     }
     // The region, the last day and the number of records of each batch.
     std::vector<std::string> headers() const {
@@ -216,43 +223,24 @@ protected:
         return tags;
     }
 
-    CrowdLedger ledger;
+    BatchLedger ledger;
     FakeNode node{[this](const FakeRequest& request) { return ledger.answer(request); }};
     ImportSetup setup;
     ImportOptions options;
-    std::string told;
     std::set<int> rejected;  // numbers of rides
 
 private:
     int rides_ = 0;
 };
 
-TEST_F(RecordPoolTest, RidesWaitUntilEnoughPeopleHaveRidden) {
+TEST_F(RecordPoolTest, QueuedRidesGoWithTheNextImport) {
     ledger.today = start_of_june + 1;
-    import("june-1.csv", rides_of(start_of_june, 1, 3, "US-NJ"));
-    EXPECT_THAT(told, HasSubstr("3 rides wait for a crowd: 3 of 4 people. Last day: 1 July."));
-    EXPECT_THAT(ledger.batches, IsEmpty());
-    EXPECT_THAT(waiting(), SizeIs(3));
-    const std::filesystem::path folder = path("waiting");
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
+    queue("june-1.csv", rides_of(start_of_june, 1, 3, "US-NJ"));
+    ASSERT_THAT(waiting(), SizeIs(3));
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(path("waiting"))) {
         using std::filesystem::perms;
         EXPECT_EQ(entry.status().permissions() & perms::others_all, perms::none) << entry;
     }
-
-    ++ledger.today;
-    import("june-2.csv", rides_of(start_of_june + 1, 3, 5, "US-NJ"));
-    EXPECT_EQ(told, "");
-    EXPECT_THAT(ledger.batches, testing::ElementsAre(SizeIs(6)));
-    EXPECT_THAT(waiting(), IsEmpty());
-    // Each row is found again, also that of the earlier file.
-    EXPECT_THAT(read(path("lists/rows.csv")), HasSubstr("june-1.csv"));
-}
-
-TEST_F(RecordPoolTest, Rules4SendTheQueueAndSingleRides) {
-    ledger.today = start_of_june + 1;
-    import("june-1.csv", rides_of(start_of_june, 1, 3, "US-NJ"));
-    ASSERT_THAT(waiting(), SizeIs(3));
-    activate_rules_4();
     options.batch = 2;
     import("other.csv", rides_of(start_of_june, 1, 1, "US-NY"));
     EXPECT_THAT(
@@ -260,10 +248,21 @@ TEST_F(RecordPoolTest, Rules4SendTheQueueAndSingleRides) {
         testing::ElementsAre("US-NJ 2026-06-01 2", "US-NJ 2026-06-01 1", "US-NY 2026-06-01 1")
     );
     EXPECT_THAT(waiting(), IsEmpty());
+    // Each row is found again, also that of the earlier file.
+    EXPECT_THAT(read(path("lists/rows.csv")), HasSubstr("june-1.csv"));
 }
 
-TEST_F(RecordPoolTest, UnderRules4ThePartsOfABusyDayHaveDifferentPeople) {
-    activate_rules_4();
+TEST_F(RecordPoolTest, AQueuedRideIsLookedUpUnderItsEarlierTag) {
+    ledger.today = start_of_june + 1;
+    std::vector<ImportedRecord> rides = rides_of(start_of_june, 1, 2, "US-NJ");
+    rides[0].earlier_tags = {ledger::event_tag("key", "bike.order", "as printed")};
+    ledger.counted = {rides[0].earlier_tags[0]};
+    queue("june-1.csv", rides);
+    import("june-2.csv", {});
+    EXPECT_THAT(ledger.batches, testing::ElementsAre(Tags{rides[1].record.tag}));
+}
+
+TEST_F(RecordPoolTest, ThePartsOfABusyDayHaveDifferentPeople) {
     ledger.today = start_of_june + 2;
     setup.genesis->k_anonymity = 1;
     options.batch = 3;
@@ -277,10 +276,8 @@ TEST_F(RecordPoolTest, UnderRules4ThePartsOfABusyDayHaveDifferentPeople) {
     EXPECT_THAT(ledger.batches, testing::UnorderedElementsAreArray(expected));
 }
 
-TEST_F(RecordPoolTest, UnderRules4NoPartOfADayIsAboutOnePerson) {
-    activate_rules_4();
+TEST_F(RecordPoolTest, NoPartOfADayIsAboutOnePerson) {
     ledger.today = start_of_june + 1;
-    ledger.min = 2;  // so that it refuses such a batch
     options.batch = 20;
     std::vector<ImportedRecord> rides;
     for (int i = 0; i < 120; ++i) {
@@ -288,6 +285,7 @@ TEST_F(RecordPoolTest, UnderRules4NoPartOfADayIsAboutOnePerson) {
     }
     import("june.csv", rides);
     EXPECT_THAT(ledger.batches, SizeIs(6));
+    EXPECT_GT(ledger.fewest_people, 1U);
 }
 
 TEST(ExternalSort, IsEmptyAfterARunOnDisk) {
@@ -321,8 +319,7 @@ TEST(ExternalSort, OrdersTextsWithLongCommonPrefixesAndZeros) {
     }
 }
 
-TEST_F(RecordPoolTest, UnderRules4ABatchEndsInTheMonthOfItsRidesUnlessTheyAreLate) {
-    activate_rules_4();
+TEST_F(RecordPoolTest, ABatchEndsInTheMonthOfItsRidesUnlessTheyAreLate) {
     const Day july = start_of_june + 30;
     ledger.today = july + 4;
     std::vector<ImportedRecord> rides;
@@ -358,7 +355,6 @@ TEST_F(RecordPoolTest, AReplacementThatRules3QueuedBecomesAnAtomicCorrectionAfte
             .list = list,
             .replaces = {{*CommandId::from_hex(old), 2, list}},
         }});
-    activate_rules_4();
     ledger.today += 100;
     import("september.csv", {});
     ASSERT_THAT(ledger.batches, SizeIs(2));
@@ -368,24 +364,12 @@ TEST_F(RecordPoolTest, AReplacementThatRules3QueuedBecomesAnAtomicCorrectionAfte
     EXPECT_THAT(waiting(), IsEmpty());
 }
 
-TEST_F(RecordPoolTest, TimeRunsOutForTheRidesOfThreePeople) {
-    ledger.today = start_of_june + 1;
-    import("june-1.csv", rides_of(start_of_june, 1, 3, "US-NJ"));
-    ledger.today = start_of_june + 27;
-    import("june-27.csv", {});
-    EXPECT_THAT(told, HasSubstr("They are lost after 1 July"));
-    tool.language = "zh";
-    import("june-27.csv", {});
-    EXPECT_THAT(told, HasSubstr("3 条行程等待凑足人数：已有 3 人，需要 4 人。7月1日后将无法计入"));
+TEST_F(RecordPoolTest, QueuedRidesPastTheirDeadlineAreRejectedWithTheirRows) {
+    queue("june-1.csv", rides_of(start_of_june, 1, 3, "US-NJ"));
     ledger.today = start_of_june + 31;
     import("july-2.csv", {});
     EXPECT_THAT(waiting(), IsEmpty());
-    EXPECT_THAT(
-        read(path("rejects.csv")),
-        HasSubstr(
-            "june-1.csv,3,crowd_too_small,\"3 people until the last day, and a batch needs 4\""
-        )
-    );
+    EXPECT_THAT(read(path("rejects.csv")), HasSubstr("june-1.csv,3,period_too_old"));
 }
 
 TEST_F(RecordPoolTest, AFileWithOldAndNewRowsOnlySendsTheNewOnes) {
@@ -395,43 +379,15 @@ TEST_F(RecordPoolTest, AFileWithOldAndNewRowsOnlySendsTheNewOnes) {
     const auto late = rides_of(start_of_june, 60, 61, "US-NJ");
     month.insert(month.end(), late.begin(), late.end());
     import("june.csv", month);
-    EXPECT_THAT(waiting(), SizeIs(2)) << "two people are too few, even after a full batch";
-    EXPECT_EQ(ledger.refused, 0);
+    EXPECT_THAT(headers(), testing::ElementsAre("US-NJ 2026-06-01 50", "US-NJ 2026-06-01 2"));
 
-    // After the verifier has rejected the batch, its rides are sent with the others.
-    ledger.states.begin()->second = "rejected";
-    ledger.counted.clear();
-    import("june.csv", month);
-    EXPECT_THAT(ledger.counted, SizeIs(52));
-    EXPECT_THAT(waiting(), IsEmpty());
-}
-
-// The verifier could not accept a batch of them alone, because grams were issued for them before.
-TEST_F(RecordPoolTest, RidesOfARevokedBatchWaitForMorePeople) {
-    ledger.today = start_of_june + 1;
-    const auto rides = rides_of(start_of_june, 1, 5, "US-NJ");
-    import("june-1.csv", rides);
-    ledger.states.begin()->second = "revoked";
-    ledger.counted.clear();
-    import("june-1.csv", rides);
-    EXPECT_THAT(ledger.counted, IsEmpty());
-    EXPECT_THAT(waiting(), SizeIs(5));
-    import("june-2.csv", rides_of(start_of_june, 11, 14, "US-NJ"));
-    EXPECT_THAT(ledger.counted, SizeIs(9));
-    EXPECT_EQ(ledger.refused, 0);
-}
-
-TEST_F(RecordPoolTest, RidesThatOthersReportedBeforeWaitForMorePeople) {
-    ledger.today = start_of_june + 1;
-    const auto rides = rides_of(start_of_june, 1, 5, "US-NJ");
-    ledger.counted = {rides[0].record.tag, rides[1].record.tag};
-    import("june-1.csv", rides);
-    EXPECT_THAT(waiting(), SizeIs(5));
-    import("june-2.csv", rides_of(start_of_june, 11, 13, "US-NJ"));
-    EXPECT_THAT(waiting(), SizeIs(8)) << "nobody knows whether the five helped";
-    import("june-3.csv", rides_of(start_of_june, 14, 14, "US-NJ"));
-    EXPECT_THAT(waiting(), IsEmpty());
-    EXPECT_THAT(ledger.counted, SizeIs(9));
+    // After the verifier has rejected the batches, or they were revoked, the rides are sent again.
+    for (const char* const state : {"rejected", "revoked"}) {
+        std::ranges::for_each(ledger.states, [&](auto& batch) { batch.second = state; });
+        ledger.counted.clear();
+        import("june.csv", month);
+        EXPECT_THAT(ledger.counted, SizeIs(52)) << state;
+    }
 }
 
 // Not even the secrets of the provider may tell what an erased record said.
@@ -488,7 +444,7 @@ protected:
     int count_ = 10'000;
 };
 
-TEST_P(RandomMonth, EveryRideIsSentOrWaitsOrWasRejected) {
+TEST_P(RandomMonth, EveryRideIsSentOnce) {
     std::vector<ImportedRecord> all;
     std::vector<ImportedRecord> held;  // rows that come late
     const int days = 20 + roll(30);
@@ -505,13 +461,7 @@ TEST_P(RandomMonth, EveryRideIsSentOrWaitsOrWasRejected) {
         }
         std::ranges::shuffle(file, dice);
         import("day.csv", file);
-        const Tags waits = waiting();
-        for (const ImportedRecord& each : all) {
-            const bool is_sent = ledger.counted.contains(each.record.tag);
-            const bool does_wait = waits.contains(each.record.tag);
-            const int number = static_cast<int>(each.row.line) - 2;
-            ASSERT_NE(is_sent, does_wait || (!is_sent && rejected.contains(number))) << number;
-        }
+        ASSERT_THAT(ledger.counted, SizeIs(all.size()));
         ASSERT_EQ(ledger.refused, 0);
     }
 }
@@ -524,13 +474,11 @@ TEST_P(RandomMonth, TheSameBatchesComeFromRowsInAnyOrder) {
     }
     import("june.csv", rides);
     const std::vector<Tags> batches = std::exchange(ledger.batches, {});
-    const Tags waits = waiting();
     ledger.counted.clear();
     options.waiting_folder = path("other");
     std::ranges::shuffle(rides, dice);
     import("june.csv", rides);
     EXPECT_EQ(ledger.batches, batches);
-    EXPECT_EQ(waiting(), waits);
 }
 
 INSTANTIATE_TEST_SUITE_P(Seeds, RandomMonth, testing::Range(1U, 13U));

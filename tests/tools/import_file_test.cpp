@@ -39,7 +39,7 @@ protected:
         std::string map(rides_map);
         map.replace(map.find('%'), 1, golden_file("bike.json"));
         ImportOptions options;
-        options.format = write("rides.csv", table);
+        options.files = {write("rides.csv", table)};
         options.map = write("map.toml", map);
         options.factors = golden_file("factors.json");
         options.account_salt = write("salt.hex", golden("salt.hex"));
@@ -95,13 +95,13 @@ TEST_F(ImportFileTest, SavedMapsCanLieInAnotherFolder) {
     const auto options = options_for(head + "anna,1,2026-06-04 08:00,2026-06-04 08:20,2.4\n");
     std::filesystem::create_directory(path("office"));
     const std::string saved = write("office/may.map.toml", read(options.map));
-    EXPECT_EQ(matching_maps(options.format, path("office")), std::vector{saved});
-    EXPECT_TRUE(matching_maps(options.format, path("")).empty());
+    EXPECT_EQ(matching_maps(options.files.front(), path("office")), std::vector{saved});
+    EXPECT_TRUE(matching_maps(options.files.front(), path("")).empty());
 }
 
 TEST_F(ImportFileTest, ACorrectionNeedsTheSecretsAlsoToBeShown) {
     auto options = options_for(head + "anna,1,2026-06-04 08:00,2026-06-04 08:20,2.4\n");
-    options.corrects = options.format;
+    options.corrects = options.files.front();
     options.account_salt.clear();
     EXPECT_EQ(exit_of(options), Exit::usage);
     EXPECT_THAT(message, HasSubstr("--account-salt"));
@@ -188,9 +188,9 @@ TEST_F(ImportFileTest, MissingFileOrMapGivesAHint) {
     EXPECT_EQ(exit_of(options), Exit::usage);
     EXPECT_THAT(message, HasSubstr("--make-map"));
     EXPECT_THAT(message, HasSubstr("user, order, from, to, km"));
-    options.format = "citybike";
+    options.files = {"june.csv"};
     EXPECT_EQ(exit_of(options), Exit::usage);
-    EXPECT_THAT(message, HasSubstr("did you mean citibike?"));
+    EXPECT_EQ(message, "there is no file june.csv");
 }
 
 TEST_F(ImportFileTest, AProposedMapNamesTheColumnsAndTheirUnits) {
@@ -291,8 +291,7 @@ TEST_F(ImportFileTest, ACorrectedFileShowsWhatChanged) {
     EXPECT_EQ(location_text(known.at(3)), "/data/june, \"new\".csv, line 5");
 
     Remote remote(tool);
-    const LedgerInfo facts;
-    Revocations ledger(tool, remote, facts);
+    Revocations ledger(tool, remote, std::nullopt);
     Correction correction(ledger, false, true);
     ASSERT_NO_THROW(correction.open(list_folder_of(path("june.csv"))));
     EXPECT_EQ(correction.compare(ride(0, 1'000)), Earlier::same);
@@ -301,20 +300,21 @@ TEST_F(ImportFileTest, ACorrectedFileShowsWhatChanged) {
     EXPECT_EQ(correction.compare(ride(9, 1'000)), Earlier::unknown);
     correction.print(tool);
     EXPECT_THAT(err.str(), HasSubstr("2 records are the same, 1 changed, 1 are new, 2 are gone"));
-    EXPECT_THAT(err.str(), HasSubstr("3 records will be revoked (record numbers: 1,3-4)"));
+    EXPECT_THAT(err.str(), HasSubstr("1 records will be replaced when the verifier accepts"));
+    EXPECT_THAT(err.str(), HasSubstr("2 records will be revoked (record numbers: 3-4)"));
 
     Correction late(ledger, false, true);
     ASSERT_NO_THROW(late.open(list_folder_of(path("june.csv"))));
     late.retain_older_than(ride(1, 1'001).record.start + 1);
     EXPECT_EQ(late.compare(ride(0, 1'000)), Earlier::same);
-    EXPECT_EQ(late.compare(ride(1, 1'001)), Earlier::left_out) << "nothing could take its place";
-    EXPECT_EQ(late.left_out(), 1U);
+    EXPECT_EQ(late.compare(ride(1, 1'001)), Earlier::different) << "replacements have no deadline";
+    EXPECT_EQ(late.left_out(), 0U);
     EXPECT_EQ(count_of(late.irreversible()), 0U) << "the rows that are gone can be sent again";
     late.retain_older_than(ride(4, 1'000).record.start + 1);
     EXPECT_EQ(count_of(late.irreversible()), 3U) << "now they are too old";
     EXPECT_EQ(count_of(correction.irreversible()), 0U);
     correction.retain_older_than(0, ride(9, 1'000).record.start + 86'400);
-    EXPECT_EQ(count_of(correction.irreversible()), 2U) << "they are of last year";
+    EXPECT_EQ(count_of(correction.irreversible()), 2U) << "they lie behind the history horizon";
 
     ASSERT_NO_THROW(drop_rows(folder, {{batch, {1, 3, 4}}}));
     EXPECT_EQ(rows_of_batch(batch.hex()).size(), 2U);
@@ -405,8 +405,7 @@ TEST_F(ImportFileTest, DaysOfAMeterAreComparedOneByOne) {
     }
     ASSERT_NO_THROW(append_rows(folder, batch, rows));
     Remote remote(tool);
-    const LedgerInfo facts;
-    Revocations ledger(tool, remote, facts);
+    Revocations ledger(tool, remote, std::nullopt);
     Correction correction(ledger, true, true);
     ASSERT_NO_THROW(correction.open(folder));
     EXPECT_EQ(correction.compare(day(0, 1'000)), Earlier::same);
@@ -414,6 +413,15 @@ TEST_F(ImportFileTest, DaysOfAMeterAreComparedOneByOne) {
     EXPECT_EQ(correction.compare(day(2, 1'000)), Earlier::same);
     EXPECT_EQ(correction.compare(day(3, 1'000)), Earlier::unknown);
     EXPECT_EQ(correction.changed(), 1U);
+
+    // A day with another end is no replacement, so it needs a batch within the deadline.
+    ImportedRecord longer = day(1, 900);
+    ++longer.record.end;
+    Correction late(ledger, true, true);
+    ASSERT_NO_THROW(late.open(folder));
+    late.retain_older_than(longer.record.start + 1);
+    EXPECT_EQ(late.compare(longer), Earlier::left_out) << "nothing could take its place";
+    EXPECT_EQ(late.left_out(), 1U);
 }
 
 // A correction can be corrected by its own name.

@@ -85,13 +85,13 @@ class ImportControllerTest : public DeskTest {
 protected:
     ImportControllerTest() {
         tool.node = node_.url();
-        options.format = write(
+        options.files = {write(
             "june.csv",
             "用户,订单号,骑行开始时间,骑行结束时间,里程(公里)\n"
             "u1,77001,2026-06-04 08:00,2026-06-04 08:20,2.4\n"
             "u2,77002,2026-06-04 08:10,2026-06-04 08:30,3.4\n"
             "u2,77003,2026-06-04 08:50,2026-06-04 08:30,3.4\n"
-        );
+        )};
         std::filesystem::create_directory(path("uploads"));
     }
     std::string ask(const std::string& question, const std::string& body) {
@@ -136,7 +136,7 @@ TEST_F(ImportControllerTest, ADroppedFileIsReadAlsoIfItIsCalledLikeThatOfTheComm
 }
 
 TEST_F(ImportControllerTest, InvalidFileGetsABilingualError) {
-    options.format = write("empty.csv", "");
+    options.files = {write("empty.csv", "")};
     const std::string error = ask("look", R"({"file":"empty.csv"})");
     EXPECT_THAT(error, HasSubstr("the file is empty"));
     EXPECT_THAT(error, HasSubstr("empty.csv：文件是空的"));

@@ -1,5 +1,5 @@
 #include "tests/tools/desk_fixture.h"
-#include "tools/cmd/tanji/import/import_options.h"
+#include "tests/tools/imported_records.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/rides/distance.h"
 #include "tools/lib/rides/record_maker.h"
@@ -103,7 +103,7 @@ class ImportTest : public DeskTest {
 protected:
     ImportOptions citibike() const {
         ImportOptions options;
-        options.format = "citibike";
+        options.map = "citibike";
         options.files = {golden_file("citibike.csv")};
         options.methodology = golden_file("bike.json");
         options.factors = golden_file("factors.json");
@@ -114,10 +114,23 @@ protected:
         options.dry_run = true;
         return options;
     }
-    std::string records() const {
-        return read(path("out/batch-0001.records.ndjson")) +
-               read(path("out/batch-0002.records.ndjson"));
+    // Without their salts, which are drawn when a batch is signed.
+    std::vector<std::string> records(const ImportOptions& options) {
+        std::vector<std::string> texts;
+        for (const ImportedRecord& each : imported_records(tool, options)) {
+            texts.push_back(without_salt(ledger::to_text(each.record)));
+        }
+        return texts;
     }
+    static std::string without_salt(const std::string& record) {
+        return record.substr(0, record.find(",\"salt\""));
+    }
+    Exit exit_of(const ImportOptions& options) {
+        const auto imported = try_call([&] { return import_rides(tool, options); });
+        message = imported ? "" : imported.error().message;
+        return imported ? Exit::done : imported.error().cause;
+    }
+    std::string message;
 };
 
 // The lines of a text up to their n-th comma.
@@ -131,23 +144,31 @@ std::string first_fields(const std::string& text, int fields) {
     return kept;
 }
 
-TEST_F(ImportTest, TwentyRowsGiveTheRecordsAndRejectsOfTheGoldenFiles) {
-    const auto imported = try_call([&] { return import_rides(tool, citibike()); });
-    ASSERT_TRUE(imported) << imported.error().message;
-    // The file prints one start with seconds. That ride has the tag of its minute now.
-    std::string expected = golden("citibike.records.ndjson");
-    const std::size_t with_seconds = expected.find("{\"record\":1,\"account\":\"ad1e3172");
-    expected.replace(
-        with_seconds,
-        expected.find('\n', with_seconds) + 1 - with_seconds,
-        golden("citibike.seconds.ndjson")
-    );
-    EXPECT_EQ(records(), expected);
+// The golden records are those that `tanji import citibike` sent.
+TEST_F(ImportTest, TwentyRowsGiveTheAccountsAndTagsThatLedgersHave) {
+    // The file prints one start with seconds. That ride also has the tag of its minute.
+    std::vector<std::string> made = records(citibike());
+    const auto minute = std::ranges::find(made, without_salt(golden("citibike.seconds.ndjson")));
+    ASSERT_NE(minute, made.end());
+    ImportedRecord printed =
+        imported_records(tool, citibike()).at(static_cast<std::size_t>(minute - made.begin()));
+    printed.record.tag = printed.earlier_tags.at(0);
+    *minute = without_salt(ledger::to_text(printed.record));
+    std::vector<std::string> expected;
+    std::istringstream lines(golden("citibike.records.ndjson"));
+    for (std::string line; std::getline(lines, line);) {
+        expected.push_back(without_salt(line));
+    }
+    EXPECT_THAT(made, testing::IsSupersetOf(expected));
+    EXPECT_EQ(made.size(), expected.size() + 1) << "with the ride over New Year";
+}
+
+TEST_F(ImportTest, TwentyRowsGiveTheRejectsOfTheGoldenFile) {
+    EXPECT_EQ(exit_of(citibike()), Exit::partly) << message;
     const std::string rejects = read(path("out/rejects.csv"));
     EXPECT_EQ(first_fields(rejects, 3), first_fields(golden("citibike.rejects.csv"), 3));
     EXPECT_THAT(rejects, HasSubstr("there is no day 2/30/2016 10:00"));
     EXPECT_THAT(rejects, HasSubstr("there was no 02:30 that night"));
-    EXPECT_THAT(err.str(), HasSubstr("7 records of 2016, 5 accounts, 1 repeated"));
 }
 
 TEST_F(ImportTest, TheMethodologyCanNameItsNumberAsItLikes) {
@@ -158,20 +179,7 @@ TEST_F(ImportTest, TheMethodologyCanNameItsNumberAsItLikes) {
     }
     ImportOptions options = citibike();
     options.methodology = write("ride.json", text);
-    const auto imported = try_call([&] { return import_rides(tool, options); });
-    ASSERT_TRUE(imported) << imported.error().message;
-
-    options.files.clear();
-    options.format = write(
-        "ride.csv",
-        "bikeid,starttime,stoptime,start station id,start station latitude,start station longitude,"
-        "end station id,end station latitude,end station longitude\n"
-        "901,2026-06-01 08:02:52,2026-06-01 08:09:37,11,40.7301,-74.0402,12,40.7352,-74.0513\n"
-    );
-    options.map = "citibike";
-    options.out.clear();
-    const auto mapped = try_call([&] { return import_rides(tool, options); });
-    EXPECT_TRUE(mapped) << mapped.error().message;
+    EXPECT_EQ(records(options), records(citibike()));
 }
 
 TEST_F(ImportTest, OneRideInManyPrintsIsOneEvent) {
@@ -196,9 +204,12 @@ TEST_F(ImportTest, OneRideInManyPrintsIsOneEvent) {
             write(fmt::format("ride-{}.csv", options.files.size()), ride + places)
         );
     }
-    const auto imported = try_call([&] { return import_rides(tool, options); });
-    ASSERT_TRUE(imported) << imported.error().message;
-    EXPECT_THAT(err.str(), HasSubstr("6 records of 2026, 1 accounts, 5 repeated here"));
+    const std::vector<ImportedRecord> made = imported_records(tool, options);
+    ASSERT_EQ(made.size(), 6U);
+    for (const ImportedRecord& each : made) {
+        EXPECT_EQ(each.record.tag, made.front().record.tag);
+        EXPECT_EQ(each.record.account, made.front().record.account);
+    }
 }
 
 // Makes records of rides in metres.
@@ -225,11 +236,7 @@ protected:
     SourceRow row;
 };
 
-TEST_F(RecordTest, ARideOverNewYearNeedsALedgerThatTakesIt) {
-    const auto refused = RecordMaker(rules).make(row, 0);
-    ASSERT_TRUE(std::holds_alternative<RejectedRow>(refused));
-    EXPECT_EQ(std::get<RejectedRow>(refused).reason, "crosses_year");
-    rules.ledger_rules = 3;
+TEST_F(RecordTest, ARideOverNewYearCountsInTheOldYearButAnIntervalDoesNot) {
     const auto made = RecordMaker(rules).make(row, 0);
     ASSERT_TRUE(std::holds_alternative<ImportedRecord>(made));
     EXPECT_EQ(std::get<ImportedRecord>(made).year, 2016);
@@ -265,49 +272,39 @@ TEST_F(RecordTest, ARideBeforeItsMethodologyIsToldTheFirstDay) {
     EXPECT_EQ(early.detail.english, later.ref + " holds only from 2017-01-02 on");
 }
 
-TEST_F(RecordTest, ASaltIsDerivedOnlyWhereRecordsAreNeverErased) {
-    row.start = midnight + 60;
-    rules.ledger_rules = 2;
-    const auto salt = [&] {
-        return std::get<ImportedRecord>(RecordMaker(rules).make(row, 0)).record.salt;
-    };
-    EXPECT_NE(salt(), Salt{});
-    EXPECT_EQ(salt(), salt());
-    rules.ledger_rules = 3;
-    EXPECT_EQ(salt(), Salt{}) << "the batch gets random ones when it is signed";
-}
-
-TEST_F(ImportTest, TheSameFileGivesTheSameBytesAgain) {
-    ASSERT_NO_THROW(import_rides(tool, citibike()));
-    const std::string first = records();
-    ASSERT_NO_THROW(import_rides(tool, citibike()));
-    EXPECT_EQ(records(), first);
-}
-
 TEST_F(ImportTest, AnotherProviderHasOtherAccountsAndTheSameTags) {
-    ASSERT_NO_THROW(import_rides(tool, citibike()));
-    const std::string mine = records().substr(0, 300);
+    const ledger::Record mine = imported_records(tool, citibike()).at(0).record;
     ImportOptions other = citibike();
     other.account_salt = write("other.hex", std::string(64, '7'));
-    ASSERT_NO_THROW(import_rides(tool, other));
-    const std::string theirs = records().substr(0, 300);
-    const std::string tag = "84da45e4cfc3627451bcf3d2242436465e57ba43047a372b95ef8d5490146623";
-    EXPECT_THAT(mine, HasSubstr(tag));
-    EXPECT_THAT(theirs, HasSubstr(tag));
-    EXPECT_NE(mine.substr(0, 60), theirs.substr(0, 60));
+    const ledger::Record theirs = imported_records(tool, other).at(0).record;
+    EXPECT_EQ(mine.tag, theirs.tag);
+    EXPECT_NE(mine.account, theirs.account);
 }
 
-TEST_F(ImportTest, ForeignRidesAreRefusedWithoutDemoAndShiftedWithIt) {
+TEST_F(ImportTest, OnlyADemoShiftsRides) {
     ImportOptions options = citibike();
     options.shift_days = 7;
-    const auto refused = try_call([&] { return import_rides(tool, options); });
-    ASSERT_FALSE(refused);
-    EXPECT_EQ(refused.error().cause, Exit::usage);
-    EXPECT_THAT(refused.error().message, HasSubstr("--demo"));
+    EXPECT_EQ(exit_of(options), Exit::usage);
+    EXPECT_THAT(message, HasSubstr("--demo"));
     options.demo = true;
-    ASSERT_NO_THROW(import_rides(tool, options));
-    EXPECT_THAT(records(), HasSubstr(fmt::format("\"start\":{}", 1'459'484'160 + 7 * 86'400)));
+    EXPECT_EQ(exit_of(options), Exit::partly) << message;
+    EXPECT_THAT(out.str(), HasSubstr("2016-04-08 00:16"));
     EXPECT_THAT(err.str(), HasSubstr("DEMO"));
+}
+
+TEST_F(ImportTest, AReadyMapGivesItsRegionAndOperatorToNoOtherCity) {
+    const std::string packs = std::string(tests::data_folder) + "/../packs/";
+    ImportOptions options = citibike();
+    options.files = {std::string(tests::data_folder) + "/tools/maps/metro-gates/gates.csv"};
+    options.map.clear();
+    options.region.clear();
+    options.methodology = packs + "metro-wuhan.json";
+    options.factors = packs + "factors-wuhan.json";
+    EXPECT_EQ(exit_of(options), Exit::usage);
+    EXPECT_EQ(message, "metro-gates: say who runs this service: --operator NAME");
+    options.operator_name = "WHRT";
+    exit_of(options);
+    EXPECT_THAT(err.str(), HasSubstr("methodology metro-wuhan@1, region 420100"));
 }
 
 TEST_F(ImportTest, ASecretThatOthersMayReadIsRefused) {
@@ -324,20 +321,18 @@ TEST_F(ImportTest, ASecretThatOthersMayReadIsRefused) {
 
 TEST_F(ImportTest, AMissingMethodologyIsWrongUsage) {
     ImportOptions options = citibike();
+    options.map = "cec-charging";
     options.methodology.clear();
-    const auto refused = try_call([&] { return import_rides(tool, options); });
-    ASSERT_FALSE(refused);
-    EXPECT_EQ(refused.error().cause, Exit::usage);
-    EXPECT_THAT(refused.error().message, HasSubstr("--methodology"));
+    EXPECT_EQ(exit_of(options), Exit::usage);
+    EXPECT_THAT(message, HasSubstr("--methodology"));
 }
 
-TEST_F(ImportTest, AnUnknownFormatSuggestsTheNearest) {
+TEST_F(ImportTest, AWordBeforeTheFileEndsTheImportBeforeItWrites) {
     ImportOptions options = citibike();
-    options.format = "citybike";
-    const auto refused = try_call([&] { return import_rides(tool, options); });
-    ASSERT_FALSE(refused);
-    EXPECT_EQ(refused.error().cause, Exit::usage);
-    EXPECT_THAT(refused.error().message, HasSubstr("did you mean citibike?"));
+    options.files.insert(options.files.begin(), "csv");
+    EXPECT_EQ(exit_of(options), Exit::usage);
+    EXPECT_EQ(message, "there is no file csv");
+    EXPECT_FALSE(std::filesystem::exists(options.out));
 }
 
 TEST(Shift, TheLastActivityEndsYesterday) {
@@ -367,8 +362,7 @@ protected:
     table::Result<RowReaderPtr> open(
         const std::string& table, std::string_view map_text = ride_map
     ) {
-        const auto map =
-            read_map(map_text, methodology({"distance_m"}), MapRules::released, "", ignored);
+        const auto map = read_map(map_text, methodology({"distance_m"}), "");
         return map ? read_mapped(write("table", table), *map, {}) : std::unexpected(map.error());
     }
     std::vector<ReadRow> rows(const std::string& table, std::string_view map = ride_map) {
@@ -394,7 +388,6 @@ protected:
         }
         return measured;
     }
-    std::vector<Message> ignored;
 };
 
 TEST_F(MappedImport, AMapTurnsColumnsIntoBaseUnits) {
@@ -410,8 +403,8 @@ TEST_F(MappedImport, AMapTurnsColumnsIntoBaseUnits) {
     ASSERT_EQ(read.size(), 6U);
     const auto& ride = std::get<SourceRow>(read[0]);
     EXPECT_EQ(ride.inputs, std::vector<Amount>{8'570});
-    EXPECT_EQ(ride.event, "metro/g7/2026-11-20 08:20:00");
-    EXPECT_THAT(ride.earlier_events, testing::Each(ride.event));
+    EXPECT_EQ(ride.event, "metro/2026-11-20/g7/2026-11-20 08:20:00");
+    EXPECT_THAT(ride.earlier_events, testing::Contains("metro/g7/2026-11-20 08:20:00"));
     EXPECT_EQ(ride.end - ride.start, 1'200);
     EXPECT_EQ(std::get<RejectedRow>(read[1]).reason, "time_invalid");
     EXPECT_EQ(std::get<RejectedRow>(read[2]).reason, "input_malformed");
@@ -426,13 +419,12 @@ TEST_F(MappedImport, AMapWithoutAColumnIsRefusedBeforeAnyRow) {
     EXPECT_THAT(reader.error().english, HasSubstr("no column km"));
     EXPECT_FALSE(open("card;gate;in;out;km\n", "operator = "));
     const auto more = methodology({"distance_m", "orders"});
-    EXPECT_FALSE(read_map(ride_map, more, MapRules::released, "", ignored));
+    EXPECT_FALSE(read_map(ride_map, more, ""));
 }
 
 constexpr std::string_view number_map = R"(
 operator = "metro"
 zone = "Asia/Shanghai"
-seperator = ";"
 [columns]
 account = "card"
 order = "ride"
@@ -443,13 +435,13 @@ column = "km"
 times = 1000
 )";
 
-TEST_F(MappedImport, ANumberInTheMapIsANumberAndASlipIsNamed) {
-    const auto read =
-        rows("card,ride,in,out,km\nc1,r1,2026/6/4 8:00,2026/6/4 8:20,2.4\n", number_map);
-    EXPECT_EQ(std::get<SourceRow>(read.at(0)).inputs, std::vector<Amount>{2'400});
-    ASSERT_EQ(ignored.size(), 1U);
-    EXPECT_THAT(ignored[0].english, HasSubstr("line 4: seperator"));
-    EXPECT_THAT(ignored[0].english, HasSubstr("did you mean separator?"));
+TEST_F(MappedImport, AMapWithOrderMultipliesByANumberOrNotAtAll) {
+    const std::string table = "card,ride,in,out,km\nc1,r1,2026/6/4 8:00,2026/6/4 8:20,2.4\n";
+    EXPECT_EQ(
+        std::get<SourceRow>(rows(table, number_map).at(0)).inputs, std::vector<Amount>{2'400}
+    );
+    const std::string_view plain = number_map.substr(0, number_map.find("times"));
+    EXPECT_EQ(std::get<SourceRow>(rows(table, plain).at(0)).inputs, std::vector<Amount>{2});
 }
 
 TEST_F(MappedImport, ThePrintOfATimeMakesNoOtherEvent) {

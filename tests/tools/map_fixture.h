@@ -30,7 +30,7 @@ inline ledger::Methodology methodology_of(
 class TableMapTest : public DeskTest {
 protected:
     table::Result<TableMapPtr> map(const std::string& text) {
-        return read_map(text, methodology, MapRules::current, path(""), slips);
+        return read_map(text, methodology, path(""));
     }
     std::string refusal(const std::string& text) {
         const auto read = map(text);
@@ -59,7 +59,6 @@ protected:
     ledger::Methodology methodology = methodology_of("metro.exit", {{"distance_m", "m"}});
     ReadOptions options;
     std::string found;
-    std::vector<Message> slips;
 };
 
 // The record of a row that must have one.

@@ -28,7 +28,7 @@ protected:
         out.str("");
         err.str("");
         ImportOptions copy = options;
-        copy.format = write(name, table);
+        copy.files = {write(name, table)};
         const auto imported = try_call([&] { return import_rides(tool, copy); });
         return out.str() + err.str() + (imported ? "" : imported.error().message);
     }
@@ -228,9 +228,9 @@ TEST_F(ProviderFilesTest, ChargingIsNotTakenToBeBritishWithoutANode) {
     const std::string session =
         "用户,订单号,充电开始时间,充电结束时间,充电电量(kWh)\n"
         "u1,R1,2026-06-04 08:00,2026-06-04 09:00,15.1\n";
-    EXPECT_THAT(proposed("", session), HasSubstr("\"ev-session-gb@1\"  # ?"));
+    EXPECT_EQ(proposed("", session), "") << "the user chooses";
     // 100 km at 161.215 g, less 15.1 kWh at 404.2 g.
-    EXPECT_THAT(answered("", "2\n深圳\nP\n1", session), ContainsRegex("expected +10\u202F018 g"));
+    EXPECT_THAT(answered("", "1\n深圳\nP\n1", session), ContainsRegex("expected +10\u202F018 g"));
 }
 
 TEST_F(ProviderFilesTest, TheTerminalTakesAnUnnamedIndexAndAsksAboutCommas) {

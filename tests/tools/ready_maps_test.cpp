@@ -95,16 +95,9 @@ MapAnswers answers_for(const std::string& map, const std::string& folder) {
 }
 
 std::string rows_with(const std::string& map_text, const fs::path& sample) {
-    std::vector<Message> slips;
     const std::string folder = sample.parent_path().string();
-    const auto map = read_map(
-        map_text,
-        methodology_for(map_text),
-        MapRules::current,
-        folder,
-        slips,
-        answers_for(map_text, folder)
-    );
+    const auto map =
+        read_map(map_text, methodology_for(map_text), folder, answers_for(map_text, folder));
     if (!map) {
         return map.error().english;
     }
@@ -175,9 +168,8 @@ TEST(CustomMaps, EachReadsTheSampleBesideIt) {
 }
 
 TEST(BuiltinMaps, WhatOnlyTheUserKnowsIsAsked) {
-    std::vector<Message> slips;
     const std::string text = bytes_in(ready_packs / "maps/meter-daily.toml");
-    const auto read = read_map(text, methodology_for(text), MapRules::current, "", slips);
+    const auto read = read_map(text, methodology_for(text), "");
     ASSERT_FALSE(read);
     EXPECT_NE(read.error().english.find("--zone"), std::string::npos) << read.error().english;
 }
@@ -219,11 +211,8 @@ TEST(BuiltinMaps, ACopyCanLeaveRowsOutAndHasOneEnd) {
 
 TEST(BuiltinMaps, EachDocumentsPurposeAndSource) {
     for (const fs::path& map : shipped_maps()) {
-        std::vector<Message> slips;
         const std::string text = bytes_in(map);
-        const auto read = read_map(
-            text, methodology_for(text), MapRules::current, "", slips, answers_for(text, "")
-        );
+        const auto read = read_map(text, methodology_for(text), "", answers_for(text, ""));
         ASSERT_TRUE(read) << map << read.error().english;
         EXPECT_FALSE((*read)->title.empty()) << map;
         EXPECT_FALSE((*read)->source.empty()) << map;

@@ -69,7 +69,7 @@ protected:
         for (int i = 1; i <= rows; ++i) {
             table += row(i, std::to_string(77'000 + i + order_shift));
         }
-        options.format = write(file, table);
+        options.files = {write(file, table)};
         options.map = write(
             "rides.toml",
             fmt::format(

@@ -40,7 +40,7 @@ protected:
     }
     FakeReply answer(const FakeRequest& request) {
         if (request.target == "/v1/ledger") {
-            return {.body = R"({"ledger":")" + std::string(64, 'a') + R"(","rules":3})"};
+            return {.body = R"({"ledger":")" + std::string(64, 'a') + R"(","rules":6})"};
         }
         if (request.method == "GET") {
             const auto found = batches.find(request.target.substr(request.target.rfind('/') + 1));

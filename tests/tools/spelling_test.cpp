@@ -1,6 +1,6 @@
 // The same rides in random spellings give the same records.
 #include "tests/tools/desk_fixture.h"
-#include "tools/cmd/tanji/import/import_options.h"
+#include "tests/tools/imported_records.h"
 
 #include <algorithm>
 #include <random>
@@ -118,10 +118,9 @@ private:
 
 class SpellingTest : public DeskTest {
 protected:
-    // Tag, account, times and metres of all records, without the salt that depends on the line.
+    // Tag, account, times and metres of all records.
     std::multiset<std::string> import(const std::vector<std::string>& files) {
         ImportOptions options;
-        options.format = "csv";
         options.files = files;
         options.map = write("map.toml", spelled_map);
         options.methodology = golden_file("bike.json");
@@ -129,18 +128,11 @@ protected:
         options.region = "US";
         options.account_salt = write("salt.hex", golden("salt.hex"));
         options.event_keys = {write("event.hex", golden("event.hex"))};
-        options.out = path("out");
         options.dry_run = true;
-        const auto imported = try_call([&] { return import_rides(tool, options); });
-        EXPECT_TRUE(imported) << (imported ? "" : imported.error().message);
         std::multiset<std::string> records;
-        std::istringstream lines(read(path("out/batch-0001.records.ndjson")));
-        for (std::string line; std::getline(lines, line);) {
-            const std::size_t salt = line.find("\"salt\"");
-            EXPECT_NE(salt, std::string::npos);
-            records.insert(line.erase(salt, 41));
+        for (const ImportedRecord& each : imported_records(tool, options)) {
+            records.insert(ledger::to_text(each.record));
         }
-        std::filesystem::remove_all(path("out"));
         return records;
     }
 };

@@ -416,41 +416,21 @@ TEST_F(TableMapTest, EverySlipIsAnErrorWithItsLine) {
     EXPECT_THAT(refusal(metro + "times = 3\n"), HasSubstr("line 12: inputs.distance_m.times"));
     EXPECT_THAT(refusal("seperator = \";\"\n" + metro), HasSubstr("line 1: seperator"));
     EXPECT_THAT(refusal("lasts = 30\n" + metro), HasSubstr("lasts must be a text"));
+    EXPECT_THAT(refusal("repeated_hour = \"1st\"\n" + metro), HasSubstr("repeated_hour must be"));
     std::string unit = metro;
     unit.replace(unit.find("公里"), 6, "Wh");
     EXPECT_THAT(refusal(unit), HasSubstr("Wh is not one of m, km, cm, mi"));
 }
 
-TEST_F(TableMapTest, AnOldMapIsReadInSpiteOfAWrongWord) {
-    const std::string text = "repeated_hour = \"1st\"\n" + metro;
-    EXPECT_TRUE(read_map(text, methodology, MapRules::released, "", slips));
-    EXPECT_THAT(
-        slips,
-        ElementsAre(testing::Field(
-            &Message::english, HasSubstr("repeated_hour must be \"first\" or \"second\"")
-        ))
-    );
-    EXPECT_THAT(refusal(text), HasSubstr("repeated_hour must be"));
-}
-
-TEST_F(TableMapTest, AMapOfTheFirstReleaseNamesItsEventsAsBefore) {
+TEST_F(TableMapTest, AMapWithOrderAlsoGivesTheTagThatALedgerMayHave) {
     std::string old = metro;
     old.replace(old.find("number"), 6, "order");
-    const auto read = read_map(old, methodology, MapRules::released, "", slips);
-    ASSERT_TRUE(read) << read.error().english;
-    const auto reader = read_mapped(
-        write("t.csv", "card,txn,day,in,out,km\nc1,77,2026-06-04,8:00,8:20,2\n"), *read, {}
-    );
-    ReadRow row;
-    ASSERT_TRUE((*reader)->next(row));
-    EXPECT_EQ(record(row).event, "SZMC/77");
-    const auto nobody = read_mapped(
-        write("n.csv", "card,txn,day,in,out,km\nNone,77,2026-06-04,8:00,8:20,2\n"), *read, {}
-    );
-    ASSERT_TRUE((*nobody)->next(row));
-    EXPECT_EQ(record(row).subject, "None");
+    const SourceRow ride =
+        record(rows(old, "card,txn,day,in,out,km\nc1,77,2026-06-04,8:00,8:20,2\n").at(0));
+    EXPECT_EQ(ride.event, "SZMC/2026-06-04/77");
+    EXPECT_THAT(ride.earlier_events, testing::Contains("SZMC/77"));
 
-    // So are accounts.
+    // Its accounts are named as they are printed.
     const std::string printed =
         "card,txn,day,in,out,km\n 8 800 112 200 ,77,2026-06-04,8:00,8:20,2\n";
     EXPECT_EQ(record(rows(old, printed).at(0)).subject, "8 800 112 200");

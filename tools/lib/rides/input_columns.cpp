@@ -67,7 +67,7 @@ void InputColumns::settle(bool has_commas) {
     // Files do not give thousandths of a metre: 1.480 m is probably more than a thousand. A column
     // of kilograms beside it may well have three decimals.
     const bool is_whole =
-        map_.asks && has_number() && std::ranges::all_of(map_.inputs, [](const auto& source) {
+        has_number() && std::ranges::all_of(map_.inputs, [](const auto& source) {
             const auto* const number = std::get_if<NumberInColumns>(&source);
             return number == nullptr || (number->unit_column.empty() && number->power.empty() &&
                                          number->unit.times == number->unit.per);
@@ -183,7 +183,7 @@ Ratio InputColumns::unit_of(
 }
 
 std::string_view InputColumns::strip_unit(std::string_view cell) const {
-    const std::string_view unit = map_.asks ? unit_behind(cell) : "";
+    const std::string_view unit = unit_behind(cell);
     return unit.empty() ? cell : std::string_view(cell.begin(), unit.begin());
 }
 

@@ -92,7 +92,8 @@ NumberInColumns read_number(
     if (!number.unit_column.empty()) {
         return number;
     }
-    if (unit.empty() && !described.has("times") && map.asks) {
+    // In a map with `columns.order`, a number without either has the unit of the methodology.
+    if (unit.empty() && !described.has("times") && !map.accounts_as_printed) {
         described.lack("unit", "inputs.{} must say its unit: {}", input.name, units_for(wanted));
     }
     if (unit.empty()) {
@@ -361,9 +362,7 @@ std::vector<InputSource> read_inputs(
         sources.push_back(read_input(described, input, map, folder));
         described.finish();
     }
-    if (map.asks) {
-        inputs.finish();
-    }
+    inputs.finish();
     return sources;
 }
 

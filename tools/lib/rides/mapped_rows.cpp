@@ -344,7 +344,7 @@ const TableMapPtr& fitting_map(const table::Table& table, const TableMapPtr& map
 }
 
 void end_on_last_day(const TableMap& map, SourceRow& row) {
-    if (map.asks && is_midnight_at(row.start, map.utc_offset_minutes) &&
+    if (is_midnight_at(row.start, map.utc_offset_minutes) &&
         is_midnight_at(row.end, map.utc_offset_minutes)) {
         --row.end;
     }
@@ -385,7 +385,7 @@ void MappedRows::read_inputs(
 ) const {
     const TimeS lasts = made.end - made.start;
     made.inputs = columns_.amounts.read(row, lasts, entry);
-    if (map_->asks && map_->way) {
+    if (map_->way) {
         made.doubt = speed_warning(map_->kind, made.inputs[*map_->way], lasts);
     }
 }

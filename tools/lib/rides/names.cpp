@@ -121,7 +121,7 @@ Names::Names(const table::Table& table, const TableMap& map)
       evidence_(place_of(table, map.evidence)),
       start_(place_of(table, first_of(map.start))),
       end_(place_of(table, first_of(map.end))),
-      guessed_encoding_(map.asks ? table.guessed_encoding() : "") {
+      guessed_encoding_(table.guessed_encoding()) {
     for (const KeyColumn& key : map.keys) {
         keys_.push_back(place_of(table, key.column));
     }
@@ -188,7 +188,7 @@ void Names::settle() {
     // Only the user knows whether a card ends with a zero.
     for (const Cells* const cells : {&account_, &operator_, &number_}) {
         for (const Cell& cell : *cells) {
-            if (map_.asks && cell.digits == 0 && cell.cut.are_truncated()) {
+            if (cell.digits == 0 && cell.cut.are_truncated()) {
                 table::read_error(
                     "{} in line {} seems to have lost its last digits, like other long numbers of "
                     "the column {}: a spreadsheet keeps the first 15 and writes zeros for the "
@@ -201,7 +201,7 @@ void Names::settle() {
                     cell.cut.min_digits()
                 );
             }
-            if (map_.asks && cell.digits == 0 && cell.rounded.are_rounded()) {
+            if (cell.digits == 0 && cell.rounded.are_rounded()) {
                 table::read_error(
                     "{} in line {} seems to be rounded, like all long numbers of the column {}: a "
                     "program kept them as decimals, and close ones became equal. Export the column "
@@ -228,7 +228,7 @@ Message Names::words() const {
     }
     for (const Cells* const cells : {&account_, &number_}) {
         for (const Cell& cell : *cells) {
-            if (map_.asks && cell.digits == 0 && cell.shown_digits > 0) {
+            if (cell.digits == 0 && cell.shown_digits > 0) {
                 words += tr(
                     ", with {} without the zeros that the sheet shows in front: digits.\"{}\" = {} "
                     "in the map keeps them",
@@ -243,7 +243,7 @@ Message Names::words() const {
 }
 
 Message Names::format_warning() const {
-    if (!map_.asks || account_.empty() || account_[0].digits > 0 || !account_[0].looks_different) {
+    if (account_.empty() || account_[0].digits > 0 || !account_[0].looks_different) {
         return {};
     }
     return tr(
@@ -259,7 +259,7 @@ std::string Names::name(const Cell& cell, const Row& row) const {
         reject(row, "malformed", "{}", read.error());
     }
     std::string name = *std::move(read);
-    if (map_.asks && std::ranges::any_of(name, [](char c) { return c >= 0 && c < ' '; })) {
+    if (std::ranges::any_of(name, [](char c) { return c >= 0 && c < ' '; })) {
         reject(
             row, "malformed", "{}: {} has a line break or an invisible character", cell.column, name
         );
@@ -267,15 +267,15 @@ std::string Names::name(const Cell& cell, const Row& row) const {
     if (name.empty()) {
         reject(row, "malformed", "the row has no {}", cell.column);
     }
-    if (map_.asks && table::is_uninformative(name)) {
+    if (table::is_uninformative(name)) {
         reject(
             row, "malformed", "the row has no {}: {} stands for an empty cell", cell.column, name
         );
     }
     // 0 can be the number of a row, but not that of a person.
     constexpr std::size_t long_number = 8;
-    if (map_.asks && (&cell == account_.data() || name.size() >= long_number) &&
-        table::is_placeholder(name) && std::ranges::count(map_.not_placeholders, name) == 0) {
+    if ((&cell == account_.data() || name.size() >= long_number) && table::is_placeholder(name) &&
+        std::ranges::count(map_.not_placeholders, name) == 0) {
         reject(
             row,
             "placeholder",
@@ -297,7 +297,7 @@ std::string Names::account(const Row& row) const {
     }
     const Cell& cell = account_.front();
     std::string account = name(cell, row);
-    if (map_.asks && table::is_total_label(account)) {
+    if (table::is_total_label(account)) {
         reject(
             row,
             "malformed",
@@ -333,14 +333,13 @@ void Names::describe(const Row& row, SourceRow& made) const {
     }
     const EventFacts facts{
         .operator_name = operated,
-        .number = map_.meter_number + number(number_.empty() ? order_ : number_, row, made),
+        .number = map_.meter_number + number(number_, row, made),
         .start = made.start,
         .end = made.end,
         .utc_offset_minutes = map_.utc_offset_minutes,
     };
     made.operator_name = operated;
-    made.event = number_.empty() && map_.meter_number.empty() ? operated + '/' + facts.number
-                                                              : event_text(map_.kind, facts);
+    made.event = event_text(map_.kind, facts);
     if (!order_.empty()) {
         std::string printed = operated;
         for (const Cell& part : order_) {

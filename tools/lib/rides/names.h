@@ -1,8 +1,7 @@
 // Reads the identifiers in a row: the user, the event, the region and the methodology's keys.
-// Accounts and deduplication tags are derived from them, so it normalises them and, if
-// TableMap::asks, refuses those that seem truncated or rounded, or that a guessed encoding could
-// change. It also resolves place names to Chinese administrative division codes and regional power
-// grids.
+// Accounts and deduplication tags are derived from them, so it normalises them and refuses those
+// that seem truncated or rounded, or that a guessed encoding could change. It also resolves place
+// names to Chinese administrative division codes and regional power grids.
 
 #pragma once
 

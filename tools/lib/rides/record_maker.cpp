@@ -1,7 +1,6 @@
 #include "tools/lib/rides/record_maker.h"
 
 #include "ledger/base/crypto.h"
-#include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_records.h"
 #include "ledger/carbon/methodology/cap.h"
 #include "ledger/log/merkle.h"
@@ -21,10 +20,6 @@ constexpr std::size_t evidence_bytes_max = 64UZ * 1024 * 1024;
 template <typename Fixed>
 Fixed derive(ByteView key, std::string_view message) {
     return *Fixed::from(hmac_sha256(key, message).view().substr(0, Fixed::length));
-}
-
-Salt record_salt(ByteView account_salt, const Tag& tag, std::uint64_t line) {
-    return derive<Salt>(account_salt, fmt::format("tanji/import-salt@v1\n{}\n{}", tag.hex(), line));
 }
 
 // The text of a tag: without surrounding blanks, ASCII letters in upper case.
@@ -151,9 +146,7 @@ std::variant<ImportedRecord, RejectedRow> RecordMaker::make(
     const Date counted = civil_from_day(last_day);
     made.year = counted.year;
     const bool ends_later = last_day != local_day(record.end, methodology.utc_offset_minutes);
-    const bool may_end_later =
-        take_rides_over_new_year(rules_.ledger_rules) && !methodology.by_interval;
-    if (ends_later && !may_end_later) {
+    if (ends_later && methodology.by_interval) {
         return reject(
             "crosses_year", tr("a batch may not cross a local year, nor may its records")
         );
@@ -199,9 +192,6 @@ std::variant<ImportedRecord, RejectedRow> RecordMaker::make(
             return reject("evidence_missing", tr("cannot read the evidence {}", row.evidence));
         }
         record.evidence = *digest;
-    }
-    if (!erase_on_request(rules_.ledger_rules)) {
-        record.salt = record_salt(rules_.account_salt, record.tag, row.line);
     }
     if (auto refused = evaluate(made);
         refused && !(rules_.keeps_uncovered && refused->reason == "factor_missing")) {
@@ -263,42 +253,23 @@ Int128 ExpectedGrams::points(const ledger::Programme& programme) const {
     return points;
 }
 
-std::optional<BatchDraft> Batcher::add(const ImportedRecord& imported) {
-    BatchDraft& draft = open_[imported.year];
-    if (draft.records.empty()) {
-        const std::size_t room = std::min<std::size_t>(max_, ledger::batch_records_max);
-        draft.records.reserve(room);
-        draft.imported.reserve(room);
+BatchDraft draft_of(std::vector<ImportedRecord> records) {
+    BatchDraft draft;
+    draft.records.reserve(records.size());
+    for (const ImportedRecord& imported : records) {
+        draft.year = imported.year;
+        draft.repeated += imported.repeated ? 1 : 0;
+        draft.expected.add(imported);
+        for (const Tag& tag : imported.earlier_tags) {
+            ImportedRecord earlier = imported;
+            earlier.record.tag = tag;
+            earlier.earlier_tags.clear();
+            draft.earlier.push_back({draft.records.size(), std::move(earlier)});
+        }
+        draft.records.push_back(imported.record);
     }
-    draft.year = imported.year;
-    if (imported.required) {
-        draft.reduction_ug += imported.micrograms;
-    }
-    draft.repeated += imported.repeated ? 1 : 0;
-    draft.expected.add(imported);
-    draft.records.push_back(imported.record);
-    draft.imported.push_back(imported);
-    for (const Tag& tag : imported.earlier_tags) {
-        ImportedRecord earlier = imported;
-        earlier.record.tag = tag;
-        earlier.earlier_tags.clear();
-        draft.earlier.push_back({draft.records.size() - 1, std::move(earlier)});
-    }
-    if (draft.records.size() < max_) {
-        return std::nullopt;
-    }
-    BatchDraft full = std::move(draft);
-    open_.erase(full.year);
-    return full;
-}
-
-std::vector<BatchDraft> Batcher::finish() {
-    std::vector<BatchDraft> drafts;
-    for (auto& [year, draft] : open_) {
-        drafts.push_back(std::move(draft));
-    }
-    open_.clear();
-    return drafts;
+    draft.imported = std::move(records);
+    return draft;
 }
 
 ledger::BatchHeader header_of(
@@ -311,37 +282,27 @@ ledger::BatchHeader header_of(
     header.region = draft.region.empty() ? rules.region : draft.region;
     header.period_start = draft.records.at(0).start;
     header.count = static_cast<std::uint32_t>(draft.records.size());
-    for (const ledger::Input& input : rules.methodology->inputs) {
-        header.inputs.push_back({input.name, 0});
-    }
-    header.reduction_ug = draft.reduction_ug;
     header.records_root = ledger::records_root(draft.records);
     std::vector<Hash> evidence;
     for (const ledger::Record& record : draft.records) {
         header.period_start = std::min(header.period_start, record.start);
         header.period_end = std::max(header.period_end, record.end);
-        for (std::size_t i = 0; i < record.inputs.size(); ++i) {
-            header.inputs[i].sum += record.inputs[i];
-        }
         if (record.evidence != Hash{}) {
             evidence.push_back(ledger::leaf_hash(record.evidence.view()));
         }
     }
-    if (enforce_k_anonymity(rules.ledger_rules)) {  // version 2: whole days and no sums
-        const ledger::WholeDays days = ledger::whole_days(
-            header.period_start,
-            std::max(header.period_end, draft.reaches),
-            rules.methodology->utc_offset_minutes
-        );
-        header.period_start = days.start;
-        header.period_end = days.end;
-        header.inputs.clear();
-        header.reduction_ug = 0;
-    }
+    // The header is public, so it has whole days and no sums.
+    const ledger::WholeDays days = ledger::whole_days(
+        header.period_start,
+        std::max(header.period_end, draft.reaches),
+        rules.methodology->utc_offset_minutes
+    );
+    header.period_start = days.start;
+    header.period_end = days.end;
     if (draft.corrects()) {
         header.corrects = draft.corrects();
         header.replaces = true;
-    } else if (draft.follows && correct_atomically(rules.ledger_rules)) {
+    } else if (draft.follows) {
         header.corrects = draft.follows;
     }
     header.evidence_count = evidence.size();

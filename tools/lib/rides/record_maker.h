@@ -89,7 +89,7 @@ struct ImportRules {
     // By the local year in which a record begins (0: any year), and by the time from which they
     // count. An empty key is one that is not known here.
     std::map<int, std::map<TimeS, std::string>> event_keys;
-    std::uint64_t ledger_rules = 0;  // those in force; 0: not known
+    std::uint64_t ledger_rules = 0;  // unused
     std::int64_t shift_days = 0;     // added to all times, but not to the text of tags
     TimeS latest_end = 0;            // later records lie in the future; 0: the time is unknown
     TimeMs horizon = 0;     // the latest time that the history horizon reaches during the import
@@ -117,14 +117,13 @@ struct ImportedRecord {
     bool repeated = false;  // an earlier record of this import has the same event
     // The tags that earlier imports may have given this event.
     std::vector<Tag> earlier_tags = {};
-    // From rules 4 on: the batch whose record of this event it replaces at the attestation.
+    // The batch whose record of this event it replaces at the attestation.
     std::optional<CommandId> corrects = {};
 };
 
-// Turns rows into records. Use one object per import, because it remembers the tags. Until rules 2,
-// the salt of a record is derived from the account salt, the tag and the line, so that the same
-// file gives the same bytes again. From rules 3 on the salt is empty, and BatchSender draws one:
-// with a derived one, the provider could test what an erased record said.
+// Turns rows into records. Use one object per import, because it remembers the tags. The salt of a
+// record is empty until draw_salts(): with a derived one, the provider could test what an erased
+// record said.
 class RecordMaker {
 public:
     explicit RecordMaker(const ImportRules& rules);
@@ -173,7 +172,7 @@ struct EarlierRecord {
     ImportedRecord imported;
 };
 
-// The records of an unfinished batch, all of one local year, in the order of the file.
+// The records of an unfinished batch, all of one local year.
 struct BatchDraft {
     int year = 0;
     std::string region;  // empty: that of the import
@@ -181,7 +180,6 @@ struct BatchDraft {
     std::vector<ledger::Record> records;
     std::vector<ImportedRecord> imported;  // the records as they were added
     std::vector<EarlierRecord> earlier;
-    Int128 reduction_ug = 0;
     std::uint64_t repeated = 0;
     ExpectedGrams expected;
     // The batch from which records were revoked for these. The ledger offsets its spent points.
@@ -193,19 +191,8 @@ struct BatchDraft {
     }
 };
 
-// Collects records into batches, one for each local year. add() returns a batch when it has `max`
-// records. finish() returns the remaining ones, the oldest year first.
-class Batcher {
-public:
-    explicit Batcher(std::size_t max) : max_(max) {}
-
-    std::optional<BatchDraft> add(const ImportedRecord& imported);
-    std::vector<BatchDraft> finish();
-
-private:
-    std::size_t max_;
-    std::map<int, BatchDraft> open_;
-};
+// REQUIRES: the records are of one local year.
+BatchDraft draft_of(std::vector<ImportedRecord> records);
 
 // Completes a header that has what does not follow from the records: provider, scheme, programme,
 // rank and the corrected batch.

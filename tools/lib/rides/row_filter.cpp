@@ -85,8 +85,7 @@ RowSelector::RowSelector(
         credited_ = table::find_column(columns, map.takes_back->column);
         id_ = table::find_column(columns, map.takes_back->of);
     }
-    for (std::size_t column_index = 0; map.asks && !status_ && column_index < columns.size();
-         ++column_index) {
+    for (std::size_t column_index = 0; !status_ && column_index < columns.size(); ++column_index) {
         if (is_status_column(columns[column_index]) &&
             !std::ranges::count(filters_, ColumnIndex(column_index), &Filter::column_index)) {
             status_ = column_index;
@@ -111,9 +110,7 @@ RowSelector::Filters RowSelector::filters_of(
 ) const {
     Filters filters;
     for (RowFilter rule : rules) {
-        if (map_.asks) {
-            std::ranges::transform(rule.words, rule.words.begin(), table::folded);
-        }
+        std::ranges::transform(rule.words, rule.words.begin(), table::folded);
         filters.push_back({table::find_column(table.columns(), rule.column), rule});
     }
     return filters;
@@ -286,7 +283,7 @@ void RowSelector::check_credit(const Row& row) const {
 const RowSelector::Filter* RowSelector::failed(const Filters& filters, const Row& row) const {
     const auto found = std::ranges::find_if(filters, [&](const Filter& filter) {
         const std::string_view written = cell(filter.column_index, row);
-        const std::string text = map_.asks ? table::folded(written) : std::string(written);
+        const std::string text = table::folded(written);
         return filter.rule.leaves_out ==
                std::ranges::any_of(filter.rule.words, [&](const auto& word) {
                    return filter.rule.is_part ? text.contains(word) : text == word;

@@ -30,18 +30,15 @@ public:
     MapReader(
         MapSection top,
         const ledger::Methodology& methodology,
-        MapRules rules,
         std::string_view folder,
         const MapAnswers& answers
     )
         : top_(std::move(top)),
           methodology_(methodology),
-          rules_(rules),
           folder_(folder),
           answers_(answers) {}
 
     TableMap read() {
-        map_.asks = rules_ == MapRules::current;
         map_.kind = methodology_.kind;
         map_.utc_offset_minutes = methodology_.utc_offset_minutes;
         map_.title = top_.text("title");
@@ -102,7 +99,7 @@ private:
             top_.slip("repeated_hour", "repeated_hour must be \"first\" or \"second\"");
         }
         const std::string hour = answers_.repeated_hour.empty() ? in_map : answers_.repeated_hour;
-        if (!hour.empty() || rules_ == MapRules::released) {
+        if (!hour.empty()) {
             map_.second_of_repeated_hour = hour == "second";
         }
         map_.lasts_s = top_.seconds("lasts", 0);
@@ -234,15 +231,14 @@ private:
         map_.day_starts_s = 3'600 * time->hour + 60 * time->minute + time->second;
     }
 
-    // An event has the parts that its kind asks for. Maps of release 274a3bb named them freely.
+    // An event has the parts that its kind asks for.
     void name_events() {
-        if (map_.number.empty() && rules_ == MapRules::current) {
+        if (map_.number.empty()) {
             map_.number = map_.order;
         }
         const bool has_name = !map_.operator_name.empty() || !map_.operator_columns.empty();
-        const bool needs_name = rules_ == MapRules::released || has_operator(map_.kind);
-        const bool has_number =
-            !map_.number.empty() || !map_.order.empty() || !map_.meter_number.empty();
+        const bool needs_name = has_operator(map_.kind);
+        const bool has_number = !map_.number.empty() || !map_.meter_number.empty();
         const std::string_view lacks = !has_number               ? "columns.number"
                                        : needs_name && !has_name ? "operator"
                                                                  : "";
@@ -319,7 +315,6 @@ private:
 
     MapSection top_;
     const ledger::Methodology& methodology_;
-    MapRules rules_;
     std::string_view folder_;
     const MapAnswers& answers_;
     TableMap map_;
@@ -401,9 +396,7 @@ const Measure* find_measure(std::string_view name) {
 table::Result<TableMapPtr> read_map(
     std::string_view text,
     const ledger::Methodology& methodology,
-    MapRules rules,
     std::string_view folder,
-    std::vector<Message>& slips,
     const MapAnswers& answers
 ) {
     try {
@@ -413,16 +406,15 @@ table::Result<TableMapPtr> read_map(
         std::vector<Message> found;
         const std::vector<MapSection::Toml> maps = parse_map(text);
         for (const MapSection::Toml& top : std::views::reverse(maps)) {
-            MapReader reader(MapSection(top, found), methodology, rules, folder, answers);
+            MapReader reader(MapSection(top, found), methodology, folder, answers);
             TableMap read = reader.read();
             read.columns = columns_in(*top, names);
             read.otherwise = std::move(map);
             map = std::make_shared<const TableMap>(std::move(read));
         }
-        if (rules == MapRules::current && !found.empty()) {
+        if (!found.empty()) {
             return std::unexpected(found.front());
         }
-        slips = std::move(found);
         return map;
     } catch (const table::ReadError& read_error) {
         return std::unexpected(read_error.message);

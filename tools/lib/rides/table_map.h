@@ -120,8 +120,6 @@ struct TableMap {
     std::vector<std::vector<std::string>> columns;
     std::shared_ptr<const TableMap> otherwise;  // for files with other columns, or null
 
-    // Whether a guess about names is a question to the user. Release 274a3bb had no questions.
-    bool asks = true;
     std::string encoding;          // of files that do not show it
     std::optional<Zone> zone;      // empty: the times are Unix time
     bool ignores_offsets = false;  // the times are on the clock of the zone, whatever stands behind
@@ -140,8 +138,8 @@ struct TableMap {
     std::string meter_number;          // without the column: the whole file is of one meter
     std::string spare_number;          // the column for files that have no such number at all
     bool number_has_minutes = false;   // a start in the number is written to the minute
-    std::vector<std::string> order;    // how release 274a3bb named the event: operator and these
-    bool accounts_as_printed = false;  // as that release named them
+    std::vector<std::string> order;    // gave events their earlier tags: operator and these
+    bool accounts_as_printed = false;  // a map with `columns.order`
     std::vector<std::string> start;    // one column, or date and time of day
     std::vector<std::string> end;
     std::int64_t day_starts_s = 0;      // an earlier time of day lies on the day after its date
@@ -170,9 +168,6 @@ struct TableMap {
 
 using TableMapPtr = std::shared_ptr<const TableMap>;
 
-// Maps of release 274a3bb go on as they were: a slip in them is only named.
-enum class MapRules : std::uint8_t { released, current };
-
 // What the user says beside the map. It goes before what the map says. A built-in map has "?" where
 // only the user can know it.
 struct MapAnswers {
@@ -183,16 +178,25 @@ struct MapAnswers {
     std::string repeated_hour = {};
 };
 
-// Reads a map. `folder` is that of its file, for the files that it names. `slips` gets a message
-// for each unknown key and wrong value; with MapRules::current, the first of them is the refusal.
+// Reads a map. `folder` is that of its file, for the files that it names. An unknown key is refused
+// like a wrong value.
 table::Result<TableMapPtr> read_map(
     std::string_view text,
     const ledger::Methodology& methodology,
-    MapRules rules,
     std::string_view folder,
-    std::vector<Message>& slips,
     const MapAnswers& answers = {}
 );
+enum class MapRules : std::uint8_t { current };
+inline table::Result<TableMapPtr> read_map(
+    std::string_view text,
+    const ledger::Methodology& methodology,
+    MapRules /*rules*/,
+    std::string_view folder,
+    std::vector<Message>& /*slips*/,
+    const MapAnswers& answers
+) {
+    return read_map(text, methodology, folder, answers);
+}
 
 // What a map says of itself, before its methodology is known.
 struct MapTitle {

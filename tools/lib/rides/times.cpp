@@ -331,12 +331,10 @@ void Times::settle() {
     const bool american = map_.zone && map_.zone->has_month_first();
     const auto usual = american ? std::optional(table::DateOrder::month_first) : map_.usual_dates;
     times_.settle(map_.dates, usual);
-    if (map_.asks && !map_.dates) {
+    if (!map_.dates) {
         times_.check_swapped();
     }
-    if (map_.asks) {
-        check_order();
-    }
+    check_order();
 }
 
 Message Times::words() const {
@@ -347,7 +345,7 @@ Message Times::words() const {
 // Spreadsheets write semicolons where commas stand before decimals. So do many programs, but those
 // write dates with the year first.
 bool Times::has_commas(char separator) const {
-    return map_.asks && (times_.is_dotted() || (separator == ';' && !times_.is_year_first()));
+    return times_.is_dotted() || (separator == ';' && !times_.is_year_first());
 }
 
 std::expected<Moment, Message> Times::moment_in(std::string_view text, bool is_end) const {
@@ -437,7 +435,7 @@ TimeS Times::lasts(const Row& row, const table::NumberColumn& numbers) const {
 void Times::move_to_midnight(Written& written) const {
     constexpr TimeS close_s = 120;
     const bool shows_register = map_.meter && map_.meter->is_register;
-    if (!map_.asks || !map_.has_days() || shows_register) {
+    if (!map_.has_days() || shows_register) {
         return;
     }
     for (std::optional<Moment>* const time : {&written.start, &written.end}) {
@@ -487,7 +485,7 @@ Span Times::read(const Row& row, std::string_view subject, const table::NumberCo
 Span Times::find(const Row& row, Written written, std::string_view subject) {
     PossibleSpans possible = spans_of(written);
     // In the night in which the clock is put back, a ride from 02:50 to 02:10 can end on its date.
-    if (possible.spans.empty() && map_.asks && has_one_date() &&
+    if (possible.spans.empty() && has_one_date() &&
         on_clock(*written.end) < on_clock(*written.start)) {
         written.end = days_later(*written.end, 1);
         possible = spans_of(written);

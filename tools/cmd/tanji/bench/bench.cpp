@@ -2,8 +2,7 @@
 
 #include "ledger/base/bytes.h"
 #include "ledger/base/json.h"
-#include "ledger/carbon/activities/batch_records.h"
-#include "ledger/carbon/methodology/evaluate.h"
+#include "ledger/base/rules.h"
 #include "ledger/log/batch.h"
 #include "ledger/log/command.h"
 #include "tools/cmd/tanji/accounts/accounts.h"
@@ -341,12 +340,7 @@ void add_mix_options(Subcommand& command, MixOptions& options) {
     );
     command.option("--lines", &options.lines, "commands in a request, each with its own signature")
         .between(1, 500);
-    command
-        .option(
-            "--group",
-            &options.group,
-            "commands in a request, with one signature for all; needs rules 3"
-        )
+    command.option("--group", &options.group, "commands in a request, with one signature for all")
         .between(1, 500);
     add_world_options(command, options);
     command.option(
@@ -384,22 +378,12 @@ ledger::Record make_record(const LoadRules& rules, std::uint64_t number) {
     return record;
 }
 
-BatchDraft make_batch(
-    const LoadRules& rules, ledger::Evaluator& evaluator, std::uint64_t first, std::uint32_t count
-) {
-    Batcher batcher(count);
-    for (std::uint64_t number = first;; ++number) {
-        ImportedRecord imported;
-        imported.record = make_record(rules, number);
-        const auto evaluated = unwrap(
-            Exit::usage, evaluator.evaluate(ledger::inputs_of(rules.methodology, imported.record))
-        );
-        imported.micrograms = evaluated.micrograms;
-        imported.required = evaluated.required;
-        if (auto full = batcher.add(imported)) {
-            return std::move(*full);
-        }
+BatchDraft make_batch(const LoadRules& rules, std::uint64_t first, std::uint32_t count) {
+    BatchDraft draft;
+    for (std::uint64_t number = first; number < first + count; ++number) {
+        draft.records.push_back(make_record(rules, number));
     }
+    return draft;
 }
 
 }  // namespace
@@ -481,9 +465,14 @@ void register_bench(Group& top) {
         .run(bench_till, add_till_options);
 }
 
+void require_bench_rules(const LedgerInfo& facts) {
+    require_rules(facts, name_attestation_method, Message("tanji bench", "tanji bench"));
+}
+
 LoadRules read_rules(Remote& remote, const BenchOptions& options, const SigningKey& key) {
     LoadRules rules;
     rules.facts = fetch_ledger_info(remote);
+    require_bench_rules(rules.facts);
     const auto genesis = load_genesis(remote);
     auto methodology = load_methodology(&remote, options.methodology);
     rules.methodology = std::move(methodology);
@@ -510,18 +499,15 @@ SignedBatch make_signed_batch(
     std::uint32_t count,
     std::span<const SigningKey> keys
 ) {
-    ledger::Evaluator evaluator(rules.methodology, rules.factors);
-    const auto draft = make_batch(rules, evaluator, first, count);
+    const auto draft = make_batch(rules, first, count);
     ImportRules header_rules;
     header_rules.methodology = &rules.methodology;
     header_rules.factors = &rules.factors;
     header_rules.region = rules.region;
-    header_rules.ledger_rules = rules.facts.rules;
     const ledger::BatchHeader header = header_of(draft, header_rules, rules.header);
     const auto envelope = sign(compose_long(rules.facts, header), keys);
     return SignedBatch{
         .id = ledger::read_command(envelope.payload)->id,
-        .records_root = header.records_root,
         .signature = ledger::to_signature_header(envelope.signatures),
         .body = ledger::to_container(envelope.payload, draft.records),
     };

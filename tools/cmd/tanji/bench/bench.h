@@ -77,12 +77,13 @@ struct LoadRules {
     TimeS begin = 0;
 };
 
+// Refuses a ledger before rules 4.
+void require_bench_rules(const LedgerInfo& facts);
 // Reads the rules from the node and the options, without accounts. `key` belongs to the provider.
 LoadRules read_rules(Remote& remote, const BenchOptions& options, const SigningKey& key);
 
 struct SignedBatch {
     CommandId id;
-    Hash records_root;
     std::string signature;  // the Tanji-Signature field
     std::string body;       // the container
 };

@@ -1,11 +1,9 @@
 #include "tools/cmd/tanji/bench/requests.h"
 
-#include "ledger/base/rules.h"
 #include "ledger/carbon/parties/scheme.h"
 #include "ledger/log/batch.h"
 #include "ledger/log/command.h"
 #include "ledger/log/group.h"
-#include "ledger/log/sample.h"
 #include "tools/cmd/tanji/command/delivery.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/lib/base/edited_files.h"
@@ -38,11 +36,6 @@ Hash random_digest() {
     return *Hash::from(random_bytes(Hash::length));
 }
 
-Draft confirmation_of(const CommandId& redemption) {
-    return client::RedemptionConfirm{redemption.hex(), 1, random_digest()}.draft(client::first_rules
-    );
-}
-
 // A single command is sent as its payload with the signature in a header field, several as
 // envelopes.
 void add_command(LoadRequest& request, const ledger::Envelope& envelope, bool alone) {
@@ -64,7 +57,7 @@ RequestPair sign_requests(
         const auto head = ledger::read_command(payload);
         const auto reserve = sign(std::move(payload), std::span(&spender->key, 1));
         auto confirm = sign(
-            compose(confirmation_of(head->id), world.facts, pair_life_ms),
+            compose(confirmation_of(world, head->id), world.facts, pair_life_ms),
             std::span(&world.merchant, 1)
         );
         add_command(requests.reserve, reserve, alone);
@@ -92,7 +85,7 @@ RequestPair sign_groups(const MixFixture& world, const std::vector<const Spender
         reservations.push_back(ledger::sign_command(compose(reserve, world.facts, pair_life_ms), {})
         );
         confirmations.push_back(ledger::sign_command(
-            compose(confirmation_of(*reserve.id), world.facts, pair_life_ms), {}
+            compose(confirmation_of(world, *reserve.id), world.facts, pair_life_ms), {}
         ));
     }
     return {
@@ -236,27 +229,16 @@ void open_accounts(
     }
 }
 
-// From rules 3 on, the verifier says that it has checked all records.
-Draft acceptance_of(
-    const MixFixture& world,
-    const SignedBatch& batch,
-    std::uint32_t count,
-    const SigningKey& verifier
-) {
-    const std::uint64_t rules = world.facts.rules;
-    const auto drawn = ledger::draw_text(world.facts.ledger, batch.id, batch.records_root);
+// The verifier says that it has checked all records.
+Draft acceptance_of(const MixFixture& world, const SignedBatch& batch) {
     const client::ActivityAttest attest{
         .batch = batch.id.hex(),
-        .is_drawn = prove_samples(rules),
+        .is_drawn = true,
         .report = sha256("SYNTHETIC"),
-        .sampled = std::min<std::uint64_t>(count, ledger::sample_min),
-        .looked = {{0, count - 1}},
         .method = "all",
-        .draw =
-            name_attestation_method(rules) ? "" : ledger::draw_key_of(verifier).prove(drawn).hex(),
         .statement = "SYNTHETIC",
     };
-    return attest.draft(rules);
+    return attest.draft(world.facts.rules);
 }
 
 // Reports activities of all accounts and attests them, so that the programme awards points.
@@ -286,7 +268,7 @@ void earn_points(
         };
         const auto reported = deliver(tool, remote, outbox_entry, {});
         conclude({reported});
-        const Draft verdict = acceptance_of(world, batch, count, keys.verifier);
+        const Draft verdict = acceptance_of(world, batch);
         execute(tool, remote, world.facts, verdict, keys.verifier);
     }
 }
@@ -304,7 +286,7 @@ Draft load_offer(const MixFixture& world, const std::string& programme) {
         .refund_days = 0,
         .terms = sha256("SYNTHETIC"),
     };
-    return client::OfferPublish{world.offer, terms, programme}.draft(client::first_rules);
+    return client::OfferPublish{world.offer, terms, programme}.draft(world.facts.rules);
 }
 
 // Accounts without keys cannot sign a read grant. So their custodian reads them, with its token.
@@ -384,7 +366,12 @@ Draft reservation_of(const MixFixture& world, const Spender& spender) {
         .hold_s = 3'600,
         .instruction = world.custodian ? std::optional(random_digest()) : std::nullopt,
     };
-    return reserve.draft(client::first_rules);
+    return reserve.draft(world.facts.rules);
+}
+
+Draft confirmation_of(const MixFixture& world, const CommandId& redemption) {
+    const client::RedemptionConfirm confirm{.redemption = redemption.hex(), .points = 1};
+    return confirm.draft(world.facts.rules);
 }
 
 std::vector<RequestPair> sign_pairs(const MixFixture& world, std::uint64_t pairs, unsigned lines) {
@@ -463,9 +450,7 @@ Answers read_group_answers(const Caught<Reply>& reply, std::uint32_t commands, b
 MixFixture build_fixture(const CliContext& tool, Remote& remote, const MixOptions& options) {
     const auto keys = find_keys(options);
     auto facts = fetch_ledger_info(remote);
-    if (options.group > 0 && facts.rules < group_rules) {
-        fail("--group needs rules {}, and this ledger has rules {}", group_rules, facts.rules);
-    }
+    require_bench_rules(facts);
     const auto genesis = load_genesis(remote);
     auto programme = find_programme(remote, options);
     MixFixture world{.facts = facts, .offer = {}, .merchant = keys.merchant, .spenders = {}};

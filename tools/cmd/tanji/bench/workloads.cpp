@@ -299,8 +299,7 @@ struct Purchase {
 };
 
 std::string signed_confirmation(const MixFixture& world, const CommandId& id) {
-    const client::RedemptionConfirm confirm{.redemption = id.hex(), .points = 1};
-    auto payload = compose(confirm.draft(newest_rules), world.facts);
+    auto payload = compose(confirmation_of(world, id), world.facts);
     const auto envelope = sign(std::move(payload), std::span(&world.merchant, 1));
     return to_text(envelope);
 }

@@ -2,7 +2,6 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
-#include "ledger/base/rules.h"
 #include "ledger/log/command.h"
 #include "ledger/log/merkle.h"
 #include "tools/cmd/tanji/activities/row_list.h"
@@ -23,13 +22,21 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr std::string_view crowd_too_small = "crowd_too_small";
 constexpr std::string_view command_expired = "command_expired";
 
 // Records with their earlier tags, in the order of the file, each tag once.
 using Candidates = std::span<const EarlierRecord* const>;
 
-using Ask = std::function<std::optional<std::uint64_t>(Candidates)>;
+// A draft like this one, with other records.
+BatchDraft redraft(const BatchDraft& draft, std::vector<ImportedRecord> records) {
+    BatchDraft made = draft_of(std::move(records));
+    made.region = draft.region;
+    made.reaches = draft.reaches;
+    return made;
+}
+
+// Says how many of these tags the ledger has.
+using Ask = std::function<std::uint64_t(Candidates)>;
 
 // Adds the tags that the ledger has. What was imported together lies together, so that a few
 // dry runs are enough.
@@ -37,7 +44,7 @@ void find_known(Candidates candidates, const Ask& ask, std::set<Tag>& known) {
     if (candidates.empty()) {
         return;
     }
-    const std::optional<std::uint64_t> conflicts = ask(candidates);
+    const std::uint64_t conflicts = ask(candidates);
     if (conflicts == candidates.size()) {
         for (const EarlierRecord* candidate : candidates) {
             known.insert(candidate->imported.record.tag);
@@ -49,39 +56,14 @@ void find_known(Candidates candidates, const Ask& ask, std::set<Tag>& known) {
     }
 }
 
-void restore_with(BatchDraft& draft, const Ask& ask) {
-    std::set<Tag> asked;
-    std::vector<const EarlierRecord*> candidates;
-    for (const EarlierRecord& earlier : draft.earlier) {
-        if (asked.insert(earlier.imported.record.tag).second) {
-            candidates.push_back(&earlier);
-        }
-    }
-    std::set<Tag> known;
-    find_known(candidates, ask, known);
-    for (const EarlierRecord& earlier : draft.earlier) {
-        if (known.contains(earlier.imported.record.tag)) {
-            draft.records[earlier.index] = earlier.imported.record;
-        }
-    }
+// Tells batches apart, although the same records get other salts each time.
+Hash root_of_content(std::vector<ledger::Record> records) {
+    std::ranges::for_each(records, [](ledger::Record& record) { record.salt = {}; });
+    return ledger::records_root(records);
 }
-
-// A draft like this one, with other records.
-BatchDraft redraft(const BatchDraft& draft, const std::vector<ImportedRecord>& records) {
-    Batcher batcher(records.size() + 1);
-    std::ranges::for_each(records, [&](const ImportedRecord& each) { batcher.add(each); });
-    BatchDraft made = records.empty() ? BatchDraft{} : std::move(batcher.finish().front());
-    made.region = draft.region;
-    made.reaches = draft.reaches;
-    return made;
-}
-
-}  // namespace
 
 // The request that an interrupted run prepared or sent, if it was for the same batch.
-std::optional<OutboxEntry> BatchSender::interrupted_entry(
-    const BatchDraft& draft, const fs::path& stem
-) const {
+std::optional<OutboxEntry> interrupted_entry(const BatchDraft& draft, const fs::path& stem) {
     std::error_code error;
     if (fs::exists(stem.string() + ".outcome.json", error)) {
         return std::nullopt;
@@ -104,22 +86,7 @@ std::optional<OutboxEntry> BatchSender::interrupted_entry(
     };
 }
 
-// Tells batches apart. The same records get other salts each time if these are drawn.
-Hash BatchSender::root_of_content(std::vector<ledger::Record> records) const {
-    if (erase_on_request(setup_.rules.ledger_rules)) {
-        std::ranges::for_each(records, [](ledger::Record& record) { record.salt = {}; });
-    }
-    return ledger::records_root(records);
-}
-
-std::uint64_t min_people(const ImportSetup& setup) {
-    const bool is_told = setup.genesis && wait_for_crowds(setup.rules.ledger_rules);
-    return is_told ? setup.genesis->k_anonymity : 1;
-}
-
-bool pools_records(const ImportSetup& setup) {
-    return min_people(setup) > 1 || publish_figures(setup.rules.ledger_rules);
-}
+}  // namespace
 
 BatchSender::BatchSender(
     CliContext& tool,
@@ -137,14 +104,12 @@ BatchSender::BatchSender(
       folder_(std::move(folder)),
       report_(tool),
       facts_(setup.facts.value_or(LedgerInfo{})),
-      revocations_(tool, remote, facts_, !options.corrects.empty()),
+      revocations_(tool, remote, setup.facts, !options.corrects.empty()),
       closed_(facts_) {
     for (const fs::path file : options.files) {
         const fs::path place = options.home.empty() ? file : options.home / file.filename();
         // Queued records remember both.
-        sources_.push_back(
-            {fs::absolute(place).string(), pools_records(setup) ? fs::absolute(list) : list}
-        );
+        sources_.push_back({fs::absolute(place).string(), fs::absolute(list)});
     }
     if (setup_.operator_key) {
         accounts_.emplace(tool_, *setup_.facts);
@@ -160,24 +125,19 @@ std::uint32_t BatchSender::add_source(const RowSource& source) {
     return place;
 }
 
-// Pooled batches also have records of earlier files, so each gets a name of its own.
+// A file can give other batches each time, so each is named by its content.
 fs::path BatchSender::batch_stem(const BatchDraft& draft) const {
-    return folder_ / (pools_records(setup_)
-                          ? "batch-" + root_of_content(draft.records).hex().substr(0, 16)
-                          : fmt::format("batch-{:04}", report_.batches() + 1));
+    return folder_ / ("batch-" + root_of_content(draft.records).hex().substr(0, 16));
 }
 
 Delivered BatchSender::try_out(const BatchDraft& draft) {
     return deliver(tool_, remote_, sign_batch(assemble(draft)), {.dry_run = true});
 }
 
-std::optional<PreparedBatch> BatchSender::prepare(const BatchDraft& draft) {
-    if (options_.dry_run) {
-        return std::nullopt;
-    }
+PreparedBatch BatchSender::prepare(const BatchDraft& draft) {
     PreparedBatch prepared{.stem = batch_stem(draft), .batch = assemble(draft)};
     // In these cases, what send() does first can change whether the ledger takes the batch.
-    const bool must_wait = accounts_ || draft.corrects() || min_people(setup_) > 1;
+    const bool must_wait = accounts_ || draft.corrects();
     if (ledger_has_closings(preparing_remote_) && !must_wait) {
         // After a failure, send() asks again and reports it.
         if (const auto told =
@@ -191,8 +151,7 @@ std::optional<PreparedBatch> BatchSender::prepare(const BatchDraft& draft) {
 bool BatchSender::ledger_has_closings(Remote& remote) {
     if (!ledger_has_closings_) {
         constexpr TreeSize searched_max = 10'000;  // the leaves in ten pages of events
-        ledger_has_closings_ =
-            facts_.rules > 1 && (facts_.size > searched_max || may_have_closed_accounts(remote));
+        ledger_has_closings_ = facts_.size > searched_max || may_have_closed_accounts(remote);
     }
     return *ledger_has_closings_;
 }
@@ -208,15 +167,15 @@ bool BatchSender::is_clear(Remote& remote, const BatchDraft& draft, const Unsign
 }
 
 // False if the ledger would refuse the batch.
-bool BatchSender::skip_closed(BatchDraft& draft, const std::optional<PreparedBatch>& prepared) {
+bool BatchSender::skip_closed(BatchDraft& draft, const PreparedBatch& prepared) {
     if (!ledger_has_closings(remote_)) {
         return true;
     }
     const auto is_of_closed = [&](const ImportedRecord& each) {
         return closed_.has(each.record.account);
     };
-    if (prepared && std::ranges::none_of(draft.imported, is_of_closed) &&
-        (prepared->is_clear ? *prepared->is_clear : is_clear(remote_, draft, prepared->batch))) {
+    if (std::ranges::none_of(draft.imported, is_of_closed) &&
+        (prepared.is_clear ? *prepared.is_clear : is_clear(remote_, draft, prepared.batch))) {
         return true;
     }
     const bool is_taken = closed_.search(draft.imported, [&](const auto& records) {
@@ -230,15 +189,6 @@ bool BatchSender::skip_closed(BatchDraft& draft, const std::optional<PreparedBat
         draft = redraft(draft, draft.imported);
     }
     return is_taken;
-}
-
-// How many records the ledger would not count again. A batch that it refuses for another reason is
-// refused when it is sent.
-std::optional<std::uint64_t> BatchSender::count_conflicts(const BatchDraft& draft) {
-    const Delivered delivered = try_out(draft);
-    return delivered.code == crowd_too_small
-               ? std::nullopt
-               : std::optional(conflicts_in(delivered, draft.records.size()));
 }
 
 void BatchSender::open_accounts(const BatchDraft& draft) {
@@ -293,35 +243,26 @@ void BatchSender::list_rows(const BatchDraft& draft, const Delivered& delivered)
     if (sources_.size() == 1) {
         append_rows(sources_.front().list, delivered.id, rows);
     }
+    bool is_scattered = lists.size() > 1;
     for (const auto& [list, listed] : lists) {
-        std::error_code error;
-        if (lists.size() == 1 || fs::exists(list, error)) {
+        if (std::error_code error; fs::exists(list, error)) {
             append_rows(list, delivered.id, listed);
+        } else {
+            is_scattered = true;  // the folder of a queued record has been removed since
         }
     }
     // A correction wants the list of its file, and `tanji show record` one list for each batch.
-    if (lists.size() > 1) {
+    if (is_scattered) {
         make_folder(folder_ / "joined");
         append_rows(folder_ / "joined", delivered.id, rows);
     }
 }
 
-BatchOutcome BatchSender::send(BatchDraft& draft, std::optional<PreparedBatch> prepared) {
-    if (options_.dry_run) {
-        const fs::path stem = batch_stem(draft);
-        std::string lines;
-        for (const ledger::Record& record : draft.records) {
-            ledger::append_text(lines, record);
-            lines += '\n';
-        }
-        report_.expect(draft);
-        write_file(stem.string() + ".records.ndjson", lines);
-        return BatchOutcome::applied;
-    }
+std::optional<CommandId> BatchSender::send(BatchDraft& draft, PreparedBatch prepared) {
     open_accounts(draft);
     const bool is_in_doubt = !skip_closed(draft, prepared);
     if (draft.records.empty()) {
-        return BatchOutcome::known;
+        return std::nullopt;
     }
     bool replaces = false;
     for (const ImportedRecord& each : draft.imported) {
@@ -333,45 +274,35 @@ BatchOutcome BatchSender::send(BatchDraft& draft, std::optional<PreparedBatch> p
     }
     if (replaces || is_in_doubt) {
         const Delivered tried = try_out(draft);
-        if (tried.code == crowd_too_small) {
-            return BatchOutcome::is_below_threshold;
-        }
         if (!tried.applied() && tried.code != "activity_conflict") {
             settle(tried);
         }
         revocations_.revoke_replaced(draft.imported);
     }
-    const auto count = [&](const BatchDraft& asked) { return count_conflicts(asked); };
-    if (pools_records(setup_)) {
-        restore_earlier_tags_in_bulk(draft, count);
-    } else {
-        restore_earlier_tags(draft, count);
-    }
+    // A batch that the ledger refuses for another reason is refused when it is sent.
+    restore_earlier_tags(draft, [&](const BatchDraft& asked) {
+        return conflicts_in(try_out(asked), asked.records.size());
+    });
     // Closed accounts, replaced records and earlier tags change the draft.
-    if (!prepared || prepared->batch.records.size() != draft.records.size() || replaces ||
+    if (prepared.batch.records.size() != draft.records.size() || replaces ||
         !draft.earlier.empty()) {
         prepared = PreparedBatch{.stem = batch_stem(draft), .batch = assemble(draft)};
     }
-    const fs::path& stem = prepared->stem;
+    const fs::path& stem = prepared.stem;
     const auto interrupted = interrupted_entry(draft, stem);
     const OutboxEntry outbox_entry =
-        interrupted ? *interrupted : make_outbox_entry(prepared->batch, stem);
+        interrupted ? *interrupted : make_outbox_entry(prepared.batch, stem);
     report_.expect(draft);
     const Delivery delivery{.dry_run = false, .until_certified = options_.until == "certified"};
     Delivered delivered = deliver(tool_, remote_, outbox_entry, delivery);
     if (interrupted && delivered.code == command_expired) {  // it never reached the ledger
-        delivered = deliver(tool_, remote_, make_outbox_entry(prepared->batch, stem), delivery);
+        delivered = deliver(tool_, remote_, make_outbox_entry(prepared.batch, stem), delivery);
     }
     // The outcome comes last: without it, a run after this one sends and lists the batch again.
     list_rows(draft, delivered);
     write_file(stem.string() + ".outcome.json", to_canonical_text(delivered.reply));
-    last_batch_ = delivered.id;
-    if (delivered.code == crowd_too_small) {
-        report_.take_back(draft);
-        return BatchOutcome::is_below_threshold;
-    }
     settle(delivered);
-    return delivered.applied() ? BatchOutcome::applied : BatchOutcome::known;
+    return delivered.applied() ? std::optional(delivered.id) : std::nullopt;
 }
 
 void BatchSender::settle(const Delivered& delivered) {
@@ -393,9 +324,7 @@ void BatchSender::settle(const Delivered& delivered) {
 }
 
 UnsignedBatch BatchSender::assemble(BatchDraft draft) const {
-    if (erase_on_request(setup_.rules.ledger_rules)) {
-        draw_salts(draft.records);
-    }
+    draw_salts(draft.records);
     ledger::BatchHeader header = header_of(draft, setup_.rules, setup_.header);
     return {std::move(header), std::move(draft.records)};
 }
@@ -427,31 +356,30 @@ OutboxEntry BatchSender::make_outbox_entry(const UnsignedBatch& batch, const fs:
 }
 
 void restore_earlier_tags(BatchDraft& draft, const CountConflicts& count_conflicts) {
-    restore_with(draft, [&](Candidates candidates) {
-        Batcher batcher(candidates.size() + 1);
-        for (const EarlierRecord* candidate : candidates) {
-            batcher.add(candidate->imported);
+    std::set<Tag> asked;
+    std::vector<const EarlierRecord*> candidates;
+    for (const EarlierRecord& earlier : draft.earlier) {
+        if (asked.insert(earlier.imported.record.tag).second) {
+            candidates.push_back(&earlier);
         }
-        return count_conflicts(batcher.finish().front());
-    });
-}
-
-void restore_earlier_tags_in_bulk(BatchDraft& draft, const CountConflicts& count_conflicts) {
-    if (draft.earlier.empty()) {
-        return;
     }
-    const std::optional<std::uint64_t> before = count_conflicts(draft);
-    if (!before) {
-        return;
+    const auto ask = [&](Candidates some) {
+        std::vector<ImportedRecord> records;
+        std::ranges::transform(some, std::back_inserter(records), &EarlierRecord::imported);
+        return count_conflicts(redraft(draft, std::move(records)));
+    };
+    // A record can have several earlier tags, and a batch must not get too long with them.
+    std::set<Tag> known;
+    for (Candidates left = candidates; !left.empty();) {
+        const std::size_t count = std::min(left.size(), draft.records.size());
+        find_known(left.first(count), ask, known);
+        left = left.subspan(count);
     }
-    restore_with(draft, [&](Candidates candidates) -> std::optional<std::uint64_t> {
-        BatchDraft asked = draft;
-        for (const EarlierRecord* candidate : candidates) {
-            asked.records[candidate->index] = candidate->imported.record;
+    for (const EarlierRecord& earlier : draft.earlier) {
+        if (known.contains(earlier.imported.record.tag)) {
+            draft.records[earlier.index] = earlier.imported.record;
         }
-        const std::optional<std::uint64_t> conflicts = count_conflicts(asked);
-        return conflicts ? std::optional(*conflicts - *before) : std::nullopt;
-    });
+    }
 }
 
 }  // namespace tanji::tools

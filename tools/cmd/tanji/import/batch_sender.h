@@ -25,24 +25,12 @@
 
 namespace tanji::tools {
 
-// How many people a batch needs: more than one only under rules 3.
-std::uint64_t min_people(const ImportSetup& setup);
-// Whether a RecordPool makes the batches. Otherwise they follow the order of the rows.
-bool pools_records(const ImportSetup& setup);
-
 // A file with rows, and the folder of the list that leads back to them.
 struct RowSource {
     std::string file;
     std::filesystem::path list;
 
     bool operator==(const RowSource&) const = default;
-};
-
-// What became of a batch.
-enum class BatchOutcome : std::uint8_t {
-    applied,
-    known,               // each of its records was counted before
-    is_below_threshold,  // only under rules 3
 };
 
 // A batch with its salts and its header.
@@ -59,7 +47,7 @@ struct PreparedBatch {
     std::optional<bool> is_clear = {};  // of closed accounts; nothing if no dry run has told
 };
 
-// From rules 3 on, the records get random salts when they are signed.
+// The records get random salts when they are signed.
 class BatchSender {
 public:
     // Keeps its files in `folder`. `files` are those of the import. REQUIRES: the references
@@ -73,15 +61,13 @@ public:
         const std::filesystem::path& list
     );
 
-    // Sends a full batch and reports what it gave. In a dry run, writes its records to a file
-    // instead. Removes the records of closed accounts from the draft. Revokes what the batch
-    // replaces, once a dry run shows that the ledger takes it.
-    BatchOutcome send(BatchDraft& draft, std::optional<PreparedBatch> prepared = std::nullopt);
-    // Nothing in a dry run. It has its own connection, so one other thread may call it during
-    // send(). REQUIRES: pools_records(setup), and its first call returns before the first send().
-    std::optional<PreparedBatch> prepare(const BatchDraft& draft);
-    // The batch that was sent last.
-    const CommandId& last_batch() const { return last_batch_; }
+    // Sends a full batch and reports what it gave. Returns its id, or nothing if each of its
+    // records was counted before. Removes the records of closed accounts from the draft. Revokes
+    // what the batch replaces, once a dry run shows that the ledger takes it.
+    std::optional<CommandId> send(BatchDraft& draft, PreparedBatch prepared);
+    // It has its own connection, so one other thread may call it during send(). REQUIRES: its first
+    // call returns before the first send().
+    PreparedBatch prepare(const BatchDraft& draft);
 
     ImportReport& report() { return report_; }
     Revocations& revocations() { return revocations_; }
@@ -99,15 +85,10 @@ private:
     Delivered try_out(const BatchDraft& draft);
     bool ledger_has_closings(Remote& remote);
     bool is_clear(Remote& remote, const BatchDraft& draft, const UnsignedBatch& batch) const;
-    bool skip_closed(BatchDraft& draft, const std::optional<PreparedBatch>& prepared);
+    bool skip_closed(BatchDraft& draft, const PreparedBatch& prepared);
     void settle(const Delivered& delivered);
-    std::optional<std::uint64_t> count_conflicts(const BatchDraft& draft);
     void open_accounts(const BatchDraft& draft);
     void list_rows(const BatchDraft& draft, const Delivered& delivered) const;
-    std::optional<OutboxEntry> interrupted_entry(
-        const BatchDraft& draft, const std::filesystem::path& stem
-    ) const;
-    Hash root_of_content(std::vector<ledger::Record> records) const;
     OutboxEntry make_outbox_entry(const UnsignedBatch& batch, const std::filesystem::path& stem)
         const;
     UnsignedBatch assemble(BatchDraft draft) const;
@@ -126,20 +107,15 @@ private:
     Revocations revocations_;
     ClosedAccounts closed_;
     std::optional<bool> ledger_has_closings_;
-    CommandId last_batch_;
     std::optional<OpenedAccounts> accounts_;
 };
 
 // Says how many records of a batch the ledger has counted already, without sending the batch.
-// Nothing if the ledger does not say, because too few people are in the others.
-using CountConflicts = std::function<std::optional<std::uint64_t>(const BatchDraft&)>;
+using CountConflicts = std::function<std::uint64_t(const BatchDraft&)>;
 
-// Release 274a3bb made the tag of some events from the text as it was printed. This looks up which
-// of them the ledger has, and gives those records their earlier tag again. The ledger then knows
-// them, and nothing is counted twice.
+// A ledger can have an event under the tag that `columns.order` or `columns.printed` of its map
+// gave it. This looks up which of these tags the ledger has, and gives those records their earlier
+// tag again. The ledger then knows them, and nothing is counted twice.
 void restore_earlier_tags(BatchDraft& draft, const CountConflicts& count_conflicts);
-// The same for a ledger with a k-anonymity threshold. Each query is about the whole batch, in which
-// some records have their earlier tags.
-void restore_earlier_tags_in_bulk(BatchDraft& draft, const CountConflicts& count_conflicts);
 
 }  // namespace tanji::tools

@@ -2,7 +2,6 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
-#include "ledger/base/rules.h"
 #include "tools/cmd/tanji/import/secrets.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
@@ -150,7 +149,7 @@ std::optional<TimeS> time_in(std::string_view text) {
 }  // namespace
 
 void Correction::find_later_files(const fs::path& list, const ImportOptions& options) {
-    if (!corrects_ || !correct_atomically(ledger_.rules())) {
+    if (!corrects_) {
         return;
     }
     const fs::path corrected = whole_path(options.corrects);
@@ -175,7 +174,7 @@ void Correction::find_later_files(const fs::path& list, const ImportOptions& opt
 }
 
 void Correction::become_newest(const ImportOptions& options, const fs::path& folder) const {
-    if (!corrects_ || folder_.empty() || !correct_atomically(ledger_.rules())) {
+    if (!corrects_ || folder_.empty()) {
         return;
     }
     std::ofstream lines(folder_ / history_name, std::ios::app);
@@ -222,7 +221,7 @@ void Correction::add_line(const ListedRow& row, bool is_later, std::uint32_t fil
     const Tag key = key_of(row.tag, row.content);
     // A later line is about a later correction of the same event.
     const auto [line, is_new] = old_.try_emplace(key);
-    if (!is_new && correct_atomically(ledger_.rules()) && line->second.batch != row.batch) {
+    if (!is_new && line->second.batch != row.batch) {
         before_.emplace(key, line->second);
     }
     line->second = {
@@ -485,19 +484,11 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
         name_rows(kept, "still_counts");
     }
     if (const BatchRecords lost = irreversible(); !lost.empty()) {
-        if (correct_atomically(ledger_.rules())) {
-            warnings.add(
-                "{} records have no row and are revoked at once. They are past the reporting "
-                "deadline, so restoring their rows may not bring their points back",
-                count_of(lost)
-            );
-        } else {
-            warnings.add(
-                "{} records have no row and are revoked at once. They are of a past year or past "
-                "the reporting deadline, so restoring their rows may not bring their points back",
-                count_of(lost)
-            );
-        }
+        warnings.add(
+            "{} records have no row and are revoked at once. They are past the reporting "
+            "deadline, so restoring their rows may not bring their points back",
+            count_of(lost)
+        );
         name_rows(lost, "revoked_for_good");
     }
     name_rows(too_old(), "too_old_to_correct");
@@ -573,7 +564,7 @@ BatchRecords Correction::outdated_with(bool is_atomic) const {
 
 BatchRecords Correction::irreversible() const {
     return records_that([&](const OldRecord& old) {
-        return is_revoked_at_once(old) && old.start < std::max(oldest_start_, year_start_);
+        return is_revoked_at_once(old) && old.start < std::max(oldest_start_, horizon_start_);
     });
 }
 
@@ -585,18 +576,6 @@ bool Correction::is_revoked_at_once(const OldRecord& old) const {
 BatchRecords Correction::retained_missing() const {
     return records_that([&](const OldRecord& old) {
         return is_retained(old) && !old.seen && !old.is_erased;
-    });
-}
-
-bool Correction::revokes_fewer_than(std::uint64_t people) const {
-    std::map<CommandId, std::set<UserId>> accounts;
-    for (const auto& [tag, old] : old_) {
-        if (is_outdated(old) && standing_of(old.batch) == Standing::open) {
-            accounts[old.batch].insert(old.account);
-        }
-    }
-    return std::ranges::any_of(accounts, [&](const auto& each) {
-        return each.second.size() < people;
     });
 }
 
@@ -637,8 +616,8 @@ void Correction::stop_if_stale() const {
 
 BatchRecords Correction::paid_again() const {
     return records_that([&](const OldRecord& old) {
-        return corrects_ && correct_atomically(ledger_.rules()) && !old.seen && old.successor &&
-               is_outdated(old) && standing_of(old.batch) == Standing::open;
+        return corrects_ && !old.seen && old.successor && is_outdated(old) &&
+               standing_of(old.batch) == Standing::open;
     });
 }
 
@@ -744,11 +723,6 @@ void Correction::revoke_missing() const {
             drop_rows(list, dropped);
         }
     }
-}
-
-std::optional<CommandId> Correction::first_batch() const {
-    const auto records = outdated();
-    return records.empty() ? std::nullopt : std::optional(records.begin()->first);
 }
 
 std::optional<ImportMetadata> read_note(const fs::path& folder) {

@@ -1,10 +1,10 @@
 // Corrects an earlier import. It compares a file with the list of what was sent, by deduplication
 // tag and content hash, revokes the records that are gone, and selects the changed and new rows for
-// sending. From rules 4 on, the ledger replaces a changed record when the verifier accepts the
+// sending. The ledger replaces a changed record when the verifier accepts the
 // correction, so the list keeps both lines until the ledger has decided. Where that is impossible,
 // the old record is revoked when the new one is about to be sent. An erased record is never sent
 // again. Batches that the ledger does not let it correct are left out, and the next run tries them
-// again. From rules 4 on, it overwrites nothing that came after the file that it corrects.
+// again. It overwrites nothing that came after the file that it corrects.
 
 #pragma once
 
@@ -76,10 +76,10 @@ public:
     const BatchRecords& superseded() const { return superseded_; }
     // No ordinary batch can have a record that began before that. So an old one that has changed
     // stays as it is: without another in its place, the person would lose it. A record from before
-    // `year_start` can only be sent again with others of its year.
-    void retain_older_than(TimeS start, TimeS year_start = 0) {
+    // `horizon_start` cannot be sent again either.
+    void retain_older_than(TimeS start, TimeS horizon_start = 0) {
         oldest_start_ = start;
-        year_start_ = year_start;
+        horizon_start_ = horizon_start;
     }
 
     Earlier compare(const ImportedRecord& record);
@@ -128,14 +128,12 @@ public:
     BatchRecords to_revoke() const { return outdated_with(false); }
     // What is revoked at once and probably cannot be sent again.
     BatchRecords irreversible() const;
-    // Whether the revocations in one batch concern fewer people than that.
-    bool revokes_fewer_than(std::uint64_t people) const;
     // Ends the run if all that is to be revoked waits for verifiers.
     void stop_if_all_queued() const;
     // Ends the run if it would change what a later correction has sent.
     void stop_if_stale() const;
-    // Records without a row whose account has a new row, as after a wrong date or number. From
-    // rules 4 on, only these can be paid twice.
+    // Records without a row whose account has a new row, as after a wrong date or number. Only
+    // these can be paid twice.
     BatchRecords paid_again() const;
     // Replacements whose new account has turned out to be closed, so that the old records stay.
     BatchRecords moved_to_closed(const std::function<bool(const UserId&)>& is_closed) const;
@@ -145,8 +143,6 @@ public:
     // Revokes the records that are gone and have no replacement, and removes from the list what the
     // ledger has no more. REQUIRES: a correction has called settle().
     void revoke_missing() const;
-    // The batch that the new one corrects.
-    std::optional<CommandId> first_batch() const;
 
 private:
     struct OldRecord {
@@ -206,7 +202,7 @@ private:
     std::map<std::string, BatchRecords> exempt_;
     std::set<Hash> erased_contents_;
     TimeS oldest_start_ = 0;
-    TimeS year_start_ = 0;
+    TimeS horizon_start_ = 0;
     SeenTags added_;
     std::uint64_t added_count_ = 0;
     std::uint64_t moved_ = 0;  // records whose row names another account

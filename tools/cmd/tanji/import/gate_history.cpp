@@ -1,7 +1,6 @@
 #include "tools/cmd/tanji/import/gate_history.h"
 
 #include "ledger/base/crypto.h"
-#include "ledger/base/rules.h"
 #include "tools/lib/base/files.h"
 
 #include <algorithm>
@@ -374,8 +373,7 @@ bool GateHistory::counts(const KnownRide& ride) {
         return true;
     }
     return states_.still_counts(ride.batch) &&
-           (!setup_.key || !correct_atomically(ledger_->rules()) ||
-            ledger_->is_replaceable(ride.batch, ride.record));
+           (!setup_.key || ledger_->is_replaceable(ride.batch, ride.record));
 }
 
 GateHistory::Verdict GateHistory::check(const ImportedRecord& imported, const SourceRow& source) {

@@ -10,7 +10,6 @@
 #include "tools/cmd/tanji/import/import_run.h"
 #include "tools/cmd/tanji/import/map_dialog.h"
 #include "tools/cmd/tanji/import/queued_records.h"
-#include "tools/cmd/tanji/import/setup.h"
 #include "tools/cmd/tanji/import/via_gateway.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
@@ -44,28 +43,13 @@ void import_files(CliContext& tool, ImportOptions options) {
         show_import_page(tool, options);
         return;
     }
-    if (options.format.empty()) {
+    if (options.files.empty()) {
         fail("say which file: tanji import FILE, or drop it on tanji import --page");
     }
-    std::error_code error;
-    if (!is_released_format(options.format)) {
-        if (!fs::exists(options.format, error)) {
-            const auto like = closest_match(options.format, {"citibike", "csv"});
-            fail(
-                "there is no file {}{}",
-                options.format,
-                like ? tr("; did you mean {}?", *like) : Message()
-            );
-        }
-        options.files.insert(options.files.begin(), options.format);
+    if (std::error_code error; !fs::exists(options.files.front(), error)) {
+        fail("there is no file {}", options.files.front());
     }
-    if (options.files.empty()) {
-        fail("say which files: tanji import {} FILE", options.format);
-    }
-    if (options.format == "csv" && options.map.empty()) {
-        fail("the format csv needs a map: --map FILE.toml");
-    }
-    if (options.make_map && !is_released_format(options.format)) {
+    if (options.make_map) {
         make_map(tool, options);
     } else {
         import_with(tool, options);
@@ -73,12 +57,7 @@ void import_files(CliContext& tool, ImportOptions options) {
 }
 
 void add_import_options(Subcommand& command, ImportOptions& options) {
-    command.option(
-        "FILE",
-        &options.format,
-        ".csv, .xlsx or .json, also in a .zip; older scripts put csv or citibike before it"
-    );
-    command.option("FILES", &options.files, "more files of the same kind");
+    command.option("FILE", &options.files, ".csv, .xlsx or .json, also in a .zip; all of one kind");
     command.option("--via", &options.via, "send the file through the gateway at this URL");
     command.option("--api-key-file", &options.api_key_file, "its API key: scopes rides, deliveries")
         .or_env("TANJI_API_KEY_FILE");
@@ -191,12 +170,7 @@ void add_import_options(Subcommand& command, ImportOptions& options) {
         &options.count_anyway,
         "the rows are new, although the same people and times were sent under another name"
     );
-    command.option(
-        "--dry-run",
-        &options.dry_run,
-        "send nothing; csv and citibike write the records to files, with the salts of rules 1 and 2"
-    );
-    command.option("--strict", &options.strict, "fail if a row is rejected or was counted before");
+    command.option("--dry-run", &options.dry_run, "show the preview, and send nothing");
     command.option(
         "--demo", &options.demo, "pretend another region and time, only on a demo ledger"
     );

@@ -15,8 +15,6 @@
 namespace tanji::tools {
 
 struct ImportOptions {
-    // citibike and csv import as release 274a3bb did; any other word is the first file.
-    std::string format;
     std::vector<std::string> files;
     std::vector<std::string> before;  // readings of meters from the days before
     bool page = false;                // take a file in the browser
@@ -25,7 +23,7 @@ struct ImportOptions {
     // The folder in which the files count as being. It has their maps and lists. Empty: their own.
     std::string home;
     std::string map;            // a file, or a built-in map
-    std::string zone;           // of the times; empty: what the map says, for citibike New York
+    std::string zone;           // of the times; empty: what the map says
     std::string operator_name;  // who runs the service; empty: what the map says
     std::string encoding;       // of files that do not show it; empty: what the map says
     std::string dates;          // day-first, month-first; empty: the file shows it
@@ -54,7 +52,6 @@ struct ImportOptions {
     bool revoke_missing = false;  // although the corrected file has rejected rows
     bool count_anyway = false;    // also what seems to have been sent under another name
     bool dry_run = false;
-    bool strict = false;
     bool demo = false;
     bool make_map = false;
     std::string until = "committed";

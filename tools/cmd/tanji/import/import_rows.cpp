@@ -105,7 +105,7 @@ CliError file_is_too_old(const ledger::Methodology& methodology, Day newest) {
 }  // namespace
 
 ImportRows::ImportRows(
-    const CliContext& tool, const ImportOptions& options, ImportSetup& setup, GateHistory* gates
+    const CliContext& tool, const ImportOptions& options, ImportSetup& setup, GateHistory& gates
 )
     : tool_(tool),
       options_(options),
@@ -116,13 +116,11 @@ ImportRows::ImportRows(
         .taken_back = std::make_shared<ReversedIds>(),
     };
     for (const std::string& file : options_.before) {
-        unwrap(file, read_mapped(file, setup_.map, reading, gates));
+        unwrap(file, read_mapped(file, setup_.map, reading, &gates));
     }
-    if (gates != nullptr) {
-        gates->begin_own_files();
-    }
+    gates.begin_own_files();
     for (const std::string& file : options_.files) {
-        files_.push_back(unwrap(file, read_mapped(file, setup_.map, reading, gates)));
+        files_.push_back(unwrap(file, read_mapped(file, setup_.map, reading, &gates)));
     }
 }
 
@@ -231,20 +229,9 @@ void ImportRows::save_shift(const fs::path& folder) const {
     }
 }
 
-bool is_past_deadline(const ledger::Methodology& methodology, TimeS end, TimeS now) {
-    return now > end + methodology.report_within_days * day_s;
-}
-
-bool is_past_deadline(
-    const ledger::Methodology& methodology, const std::vector<ledger::Record>& records
-) {
-    const TimeS end = std::ranges::max(records, {}, &ledger::Record::end).end;
-    return is_past_deadline(methodology, end, ledger_now_ms() / 1'000);
-}
-
-RejectedRow late_row(const ledger::Methodology& methodology, std::uint64_t line) {
+RejectedRow late_row(const ledger::Methodology& methodology) {
     return {
-        line,
+        0,
         "period_too_old",
         tr("{} accepts reports within {} days", methodology.ref, methodology.report_within_days)
     };

@@ -1,6 +1,5 @@
 // Streams the rows of all files of an import through their readers (row_reader.h) and the
 // RecordMaker (record_maker.h). A handler gets each record, and each rejected row with its reason.
-// The files can be read more than once: for the preview, and again for sending.
 
 #pragma once
 
@@ -38,9 +37,9 @@ class GateHistory;
 class ImportRows {
 public:
     // Opens all files before anything is counted: a question about the last one comes in time.
-    // REQUIRES: the arguments outlive this object. `gates` may be null.
+    // REQUIRES: the arguments outlive this object.
     ImportRows(
-        const CliContext& tool, const ImportOptions& options, ImportSetup& setup, GateHistory* gates
+        const CliContext& tool, const ImportOptions& options, ImportSetup& setup, GateHistory& gates
     );
 
     void print_file_formats() const;
@@ -70,14 +69,8 @@ private:
 
 // The reporting deadline: a ledger accepts activities for some days only.
 
-// Whether a batch whose last record ends then is refused at `now`.
-bool is_past_deadline(const ledger::Methodology& methodology, TimeS end, TimeS now);
-// The same for a batch with these records, now.
-bool is_past_deadline(
-    const ledger::Methodology& methodology, const std::vector<ledger::Record>& records
-);
-// A row of such a batch.
-RejectedRow late_row(const ledger::Methodology& methodology, std::uint64_t line);
+// Why a record is rejected after that.
+RejectedRow late_row(const ledger::Methodology& methodology);
 // Rejects a record for which the history horizon would refuse its whole batch.
 std::optional<RejectedRow> reject_behind_horizon(
     const ImportRules& rules, const ImportedRecord& made

@@ -79,13 +79,12 @@ public:
     // Returns the name of the operator with which the import has to begin again, if there is one.
     std::optional<std::string> run() {
         const ImportOptions given = options_;
-        const bool is_preview_only = !is_released() && !options_.dry_run &&
-                                     needs_secrets(options_) && tool_.is_interactive();
+        const bool is_preview_only =
+            !options_.dry_run && needs_secrets(options_) && tool_.is_interactive();
         options_.dry_run = options_.dry_run || is_preview_only;
         inherit_card_lists();
         setup_ = set_up(tool_, options_, remote_);
-        // The files that a released dry run writes are the same at any time.
-        if (setup_.is_published && !(is_released() && options_.dry_run)) {
+        if (setup_.is_published) {
             setup_.rules.latest_end = ledger_now_ms() / 1'000;
         }
         if (setup_.facts && setup_.facts->history_days != 0) {
@@ -94,30 +93,23 @@ public:
             setup_.rules.horizon = std::max(setup_.facts->horizon, due + import_ms_max);
         }
         setup_.rules.corrects = is_correction();
-        rows_.emplace(tool_, options_, setup_, is_released() ? nullptr : &gates_);
+        rows_.emplace(tool_, options_, setup_, gates_);
         choose_programme(tool_, options_, remote_, setup_);
-        if (!is_released()) {
-            print_setup();
-        }
+        print_setup();
         folder_ = options_.out.empty() ? options_.files.front() + ".tanji" : options_.out;
         list_ = folder_;
         make_folder(folder_);
         if (options_.demo) {
             rows_->shift_days(folder_);
         }
-        if (!is_released() && !needs_secrets(options_)) {
+        if (!needs_secrets(options_)) {
             list_ = list_folder_of(is_correction() ? options_.corrects : folder_.string());
         }
         sender_.emplace(tool_, remote_, options_, setup_, folder_, list_);
         warnings_.emplace(tool_, folder_);
         warnings_->look_around(remote_, options_, setup_, sender_->revocations(), list_);
-        if (pools_records(setup_)) {
-            record_pool_.emplace(tool_, remote_, options_, setup_, *sender_, folder_);
-        }
-        if (is_released()) {
-            rows_->save_shift(folder_);
-            send_at_once();
-            return std::nullopt;
+        if (setup_.facts) {
+            record_pool_.emplace(remote_, options_, setup_, *sender_, folder_);
         }
         open_earlier_list();
         const std::map<EventKey, QueuedRecord> none;
@@ -131,9 +123,8 @@ public:
         ask_about_earlier_list();
         compare_names();
         preview();
-        // The record pool rejects them one by one, and has the records of earlier files.
-        if (records_ > 0 && late_ == records_ &&
-            (record_pool_ ? is_preview_only : !given.dry_run)) {
+        // A whole import rejects them one by one, and may have queued records to send.
+        if (is_preview_only && record_pool_ && records_ > 0 && record_pool_->late() == records_) {
             throw all_rows_are_late(*setup_.methodology, note_.last);
         }
         if (is_preview_only && records_ > 0) {
@@ -150,26 +141,20 @@ public:
             stop_if_all_is_lost();
             earlier_->stop_if_all_queued();
         }
-        const bool has_records = record_pool_ ? record_pool_->has_work() : records_ > 0;
-        const bool has_work = has_records || (is_correction() && earlier_->has_outdated());
-        if (!has_work && !options_.dry_run) {
-            save_without_sending();
+        if (options_.dry_run) {
+            conclude(records_, record_pool_ ? sender_->report().rejected() : rejected_);
+            return std::nullopt;
         }
-        if (!has_work || options_.dry_run) {
-            record_pool_ ? conclude(options_.dry_run ? records_ : 0, sender_->report().rejected())
-                         // Late rows alone do not change the exit status of a dry run.
-                         : conclude(records_, rejected_ > 0 ? rejected_ + late_ : 0);
+        if (!record_pool_->has_work() && !(is_correction() && earlier_->has_outdated())) {
+            save_without_sending();
+            conclude(0, sender_->report().rejected());
             return std::nullopt;
         }
         if (!tool_.yes && !tool_.is_interactive()) {
             fail("nothing was sent: add --yes to send it without a question");
         }
         ask_about_losses();
-        const bool only_queues = has_threshold() && !record_pool_->has_batches();
-        if (!tool_.confirm(
-                only_queues ? tr("Keep these records until there are enough people?")
-                            : tr("Sign and send these records?")
-            )) {
+        if (!tool_.confirm(tr("Sign and send these records?"))) {
             fail("nothing was sent");
         }
         save_state();
@@ -185,8 +170,6 @@ private:
         return earlier == Earlier::erased ||
                (is_correction() && (earlier == Earlier::same || earlier == Earlier::left_out));
     }
-    bool has_threshold() const { return record_pool_ && record_pool_->has_threshold(); }
-    bool is_released() const { return is_released_format(options_.format); }
 
     // Later imports depend on this, so a dry run or a declined one must not get here.
     void save_state() {
@@ -194,7 +177,7 @@ private:
         if (is_correction()) {
             continue_list(list_, folder_);
         }
-        if (record_pool_ && earlier_) {
+        if (earlier_) {
             record_pool_->forget_sent(earlier_->superseded());
         }
         if (gates_.has_rows() || has_gate_rows(list_)) {
@@ -247,10 +230,7 @@ private:
                 omitted
             );
         }
-        // Existing scripts may correct the date of a whole file without that option.
-        const bool is_atomic = correct_atomically(setup_.rules.ledger_rules);
-        if ((gates_.has_rows() || is_atomic) && valid_rows_ + rejected_gate_rows_ > 0 &&
-            earlier_->is_unrelated(gates_.has_rows() && is_atomic)) {
+        if (valid_rows_ + rejected_gate_rows_ > 0 && earlier_->is_unrelated(gates_.has_rows())) {
             fail(
                 "this file lacks most records of {}, which would be revoked. If it "
                 "really replaces that file, add --revoke-missing",
@@ -339,20 +319,13 @@ private:
     }
 
     void ask_about_earlier_list() {
-        if (!earlier_) {
+        if (!earlier_ || !record_pool_) {
             return;
         }
-        if (setup_.facts) {
-            earlier_->ask(tool_, setup_.key.has_value());
-        }
-        if (record_pool_) {
-            record_pool_->hide_sent(earlier_->superseded());
-        }
-        if (is_correction() && record_pool_) {
-            earlier_->retain_older_than(
-                record_pool_->oldest_start(),
-                std::max(has_threshold() ? record_pool_->year_start() : 0, horizon_start())
-            );
+        earlier_->ask(tool_, setup_.key.has_value());
+        record_pool_->hide_sent(earlier_->superseded());
+        if (is_correction()) {
+            earlier_->retain_older_than(record_pool_->oldest_start(), horizon_start());
         }
     }
 
@@ -480,7 +453,7 @@ private:
                       is_correction() ? earlier_->to_revoke() : BatchRecords(), *setup_.programme()
                   )
                 : 0;
-        if (spenders > 0 && settle_shortfalls(setup_.rules.ledger_rules)) {
+        if (spenders > 0 && settle_shortfalls(setup_.facts->rules)) {
             warnings_->add(
                 "{} accounts hold fewer points than their old records earned. Their next points "
                 "make up for spent ones, unless the old batch was issued before rules 5",
@@ -491,22 +464,6 @@ private:
                 "{} accounts hold fewer points than their old records earned. Spent or expired "
                 "points are not taken back, and a replacement earns its points in full",
                 spenders
-            );
-        }
-    }
-
-    // Until rules 2, each batch and each revocation shows its sums.
-    void warn_if_public(std::uint64_t people) {
-        const std::uint64_t min = setup_.genesis.value_or(ledger::Genesis{}).k_anonymity;
-        const std::uint64_t rules = setup_.facts ? setup_.facts->rules : 0;
-        if (rules > 0 && !enforce_k_anonymity(rules) &&
-            (people < min || (is_correction() && earlier_->revokes_fewer_than(min)))) {
-            warnings_->add(
-                "this publishes figures of fewer than {} people for ever, and can reveal what one "
-                "person did: under rules {}, the times and sums of each batch and the grams of "
-                "each revocation are public",
-                min,
-                rules
             );
         }
     }
@@ -524,24 +481,13 @@ private:
         }
     }
 
-    // A demo moves the times, and only a node tells which methodology counts.
-    bool knows_time() const { return setup_.is_published && !options_.demo && !is_released(); }
-
     void preview() {
         RejectsFile rejects(path_of_rejects());
         Preview shown(setup_.rules, options_.files, options_.batch, rows_->zone());
-        if (!record_pool_ && knows_time()) {
-            shown.find_late_rows(
-                ledger_now_ms() / 1'000,
-                [&](std::uint32_t file, const RejectedRow& row) {
-                    rejects.add(options_.files[file], row);
-                }
-            );
-        }
         if (!setup_.programmes.empty() && (setup_.header.programme || !needs_secrets(options_))) {
             shown.show_points(setup_);
         }
-        if (setup_.methodology->net && (!setup_.facts || correct_atomically(setup_.facts->rules))) {
+        if (setup_.methodology->net) {
             shown.carry_losses(record_pool_ ? ledger_now_ms() / 1'000 : 0);
         }
         Progress progress(tool_, "read", "rows", 0);
@@ -622,25 +568,17 @@ private:
             );
         }
         shown.settle_sums();
-        if (has_threshold()) {
-            shown.add_queued(queued_groups(record_pool_->record_queue(), ledger_now_ms() / 1'000));
-        }
         if (is_correction()) {
             earlier_->print(tool_);
         }
         warn_of_rows();
         warn_of_spent_points();
-        warn_if_public(shown.min_people_seen());
         shown.add_warnings(warnings_->messages());
         shown.print(tool_);
         records_ = shown.records();
         rejected_ = shown.rejected();
-        late_ = record_pool_ ? record_pool_->late() : shown.late();
         if (earlier_ && !is_correction()) {
             earlier_->warn_if_changed(tool_, options_.files.front());
-        }
-        if (has_threshold()) {
-            print_queue_status(tool_, record_pool_->record_queue());
         }
         warnings_->print();
         rejects.finish();
@@ -650,7 +588,7 @@ private:
         sender_->report().count_row();
         if (stays(earlier)) {
             ++sender_->report().others().unchanged;
-        } else if (record.repeated && !is_released()) {
+        } else if (record.repeated) {
             // The record pool would keep the row that ends first.
             sender_->report().count_repeated(1);
         } else {
@@ -668,26 +606,18 @@ private:
 
     void send() {
         if (is_correction()) {
-            if (record_pool_) {
-                record_pool_->forget_sent(earlier_->to_revoke());
-            }
-            // In a pool, each batch names its own predecessor.
-            setup_.header.corrects = record_pool_ ? std::nullopt : earlier_->first_batch();
+            record_pool_->forget_sent(earlier_->to_revoke());
         }
         if (earlier_) {
             earlier_->become_newest(options_, folder_);
             earlier_->revoke_missing();
         }
-        if (record_pool_) {
-            record_pool_->send();
-        } else {
-            send_in_order({});
-        }
+        record_pool_->send();
         sender_->revocations().update_lists();
         if (is_correction()) {
             warn_of_closed_targets();
         }
-        sender_->report().finish(false, options_.demo, path_of_rejects());
+        sender_->report().finish(options_.demo, path_of_rejects());
         conclude(sender_->report().counted(), sender_->report().rejected());
     }
 
@@ -708,89 +638,12 @@ private:
         }
     }
 
-    // As release 274a3bb did, without a preview.
-    void send_at_once() {
-        RejectsFile rejects(path_of_rejects());
-        const auto reject = [&](std::uint32_t file, const RejectedRow& row) {
-            rejects.add(options_.files[file], row);
-        };
-        warnings_->print();
-        if (record_pool_) {
-            read_rows({
-                .take = [&](const ImportedRecord& record,
-                            const SourceRow&) { gather(record, Earlier::unknown); },
-                .reject =
-                    [&](std::uint32_t file, const RejectedRow& row) {
-                        count_reject(row);
-                        reject(file, row);
-                    },
-            });
-            record_pool_->plan(rejects);
-            if (has_threshold()) {
-                print_queue_status(tool_, record_pool_->record_queue());
-            }
-            record_pool_->send();
-        } else {
-            send_in_order(reject);
-        }
-        sender_->revocations().update_lists();
-        warn_of_rows();
-        warnings_->print();
-        rejects.finish();
-        rows_->print_file_formats();
-        sender_->report().finish(options_.strict, options_.demo, path_of_rejects());
-    }
-
-    // Sends all records in the order of the rows.
-    void send_in_order(const std::function<void(std::uint32_t, const RejectedRow&)>& reject) {
-        Batcher batcher(options_.batch);
-        read_rows({
-            .take =
-                [&](const ImportedRecord& record, const SourceRow&) {
-                    if (earlier_ && stays(earlier_->compare(record))) {
-                        ++sender_->report().others().unchanged;
-                        return;
-                    }
-                    sender_->report().count_row();
-                    if (auto full = batcher.add(record)) {
-                        send_in_time(std::move(*full));
-                    }
-                },
-            .reject =
-                [&](std::uint32_t file, const RejectedRow& row) {
-                    count_reject(row);
-                    if (reject) {
-                        reject(file, row);
-                    }
-                },
-        });
-        for (BatchDraft& draft : batcher.finish()) {
-            send_in_time(std::move(draft));
-        }
-    }
-
-    // The preview has listed the rows of a batch that comes too late.
-    void send_in_time(BatchDraft draft) {
-        if (is_released()) {
-            warn_if_public(draft.expected.accounts());
-            warnings_->print();
-        }
-        if (!knows_time() || !is_past_deadline(*setup_.methodology, draft.records)) {
-            sender_->send(draft);
-            return;
-        }
-        for (const ImportedRecord& late : draft.imported) {
-            sender_->report().count_reject(late_row(*setup_.methodology, late.row.line).reason);
-        }
-    }
-
     std::string path_of_rejects() const {
         return options_.rejects.empty() ? (folder_ / "rejects.csv").string() : options_.rejects;
     }
 
     void conclude(std::uint64_t counted, std::uint64_t rejected) {
-        const bool is_refused =
-            correct_atomically(setup_.rules.ledger_rules) && sender_->report().conflicts() > 0;
+        const bool is_refused = sender_->report().conflicts() > 0;
         finish_import({
             .records = records_ + unlisted_ + closed_,
             .counted = counted,
@@ -798,7 +651,7 @@ private:
             .left_out = is_correction() ? earlier_->left_out() + stuck_ : 0,
             .can_count_nothing =
                 (is_correction() && !is_refused) || (record_pool_ && record_pool_->waiting() > 0),
-            .has_valid_rows = valid_rows_ > late_,
+            .has_valid_rows = valid_rows_ > (record_pool_ ? record_pool_->late() : 0),
             .rejects = path_of_rejects(),
         });
     }
@@ -817,7 +670,7 @@ private:
     RenamedRecords found_;
     ImportMetadata note_;
     std::optional<BatchSender> sender_;
-    std::optional<RecordPool> record_pool_;  // if pools_records()
+    std::optional<RecordPool> record_pool_;  // unless this is a preview without a node
     std::uint64_t records_ = 0;
     std::uint64_t rejected_ = 0;
     std::uint64_t valid_rows_ = 0;
@@ -827,7 +680,6 @@ private:
     std::uint64_t stuck_ = 0;               // records that could not move to a closed account
     std::uint64_t reused_ = 0;  // rows that differ from an earlier one with their number
     bool lacks_factor_ = false;
-    std::uint64_t late_ = 0;  // records that the ledger takes no more
 };
 
 }  // namespace

@@ -4,14 +4,12 @@
 //   1. setup.h loads the methodology, the column map (table_map.h) and the secrets.
 //   2. import_rows.h streams the rows, and record_maker.h turns them into records.
 //   3. correction.h and renamed_events.h compare them with earlier imports.
-//   4. record_pool.h groups them into k-anonymous batches, if the ledger has a threshold.
+//   4. record_pool.h groups them into batches, unless this is a preview without a node.
 //   5. preview.h and warnings.h show the result, and the user confirms it.
 //   6. batch_sender.h signs and submits the batches, and report.h accounts for the rows.
 //
 // A run can be repeated after a crash or with overlapping files, because the ledger counts each
-// deduplication tag once. A run that rejects rows ends with Exit::partly. `import csv` and
-// `import citibike` keep the behaviour of release 274a3bb: they skip steps 3 and 5 and send at
-// once, and a rejected row is a failure only with `--strict`.
+// deduplication tag once. A run that rejects rows ends with Exit::partly.
 
 #pragma once
 

@@ -33,31 +33,6 @@ constexpr auto activity_kinds = std::to_array<ActivityKind>({
     {"ev.day", "days of electric vehicles"},
 });
 
-// A preview without a node takes these packs only by name or for want of another, so that it gives
-// the results of release 0.3.0.
-constexpr auto later_packs = std::to_array<std::string_view>({
-    "bus-shenzhen@2",
-    "bus-wuhan@1",
-    "ev-charging@1",
-    "ev-driving@2",
-    "grant@1",
-    "household-electricity@3",
-    "household-electricity@4",
-    "metro-shenzhen@2",
-    "metro-wuhan@1",
-    "no-cutlery@1",
-    "own-bag-wuhan@1",
-    "paperless@1",
-    "public-factors-core@4",
-    "second-hand@2",
-    "shared-bike-jjj@2",
-    "shared-bike-wuhan@1",
-    "walking-jjj@2",
-});
-int preference_of(std::string_view ref) {
-    return std::ranges::count(later_packs, ref) > 0 ? 0 : version_of(ref);
-}
-
 constexpr int of_column = 3;  // a word in the name of a column says more than one in a cell
 constexpr std::size_t values_read = 200;
 
@@ -196,10 +171,7 @@ const ActivityKind* certain_activity(const ColumnProfiles& columns, std::string_
 KnownMethodologies known_methodologies(Remote& remote) {
     auto listed = remote.try_list("/v1/methodologies");
     if (!listed && listed.error().cause == Exit::unavailable) {
-        KnownMethodologies shipped{.all = shipped_methodologies(), .are_published = false};
-        // Otherwise the British methodology would be taken for every charging session.
-        shipped.all.push_back(shipped_methodology("ev-charging@1"));
-        return shipped;
+        return {.all = shipped_methodologies(), .are_published = false};
     }
     KnownMethodologies known;
     for (const JsonValue& entry : unwrap(std::move(listed))) {
@@ -251,9 +223,6 @@ ledger::Methodology choose_methodology(
     const ActivityKind* const kind =
         prompter != nullptr ? certain_activity(columns, file) : guess_activity(columns, file);
     std::vector<ledger::Methodology> fitting = matching_methodologies(known, kind, columns);
-    if (prompter == nullptr && !known.are_published) {
-        std::erase_if(fitting, [](const auto& each) { return preference_of(each.ref) == 0; });
-    }
     if (fitting.size() == 1) {
         return std::move(fitting.front());
     }
@@ -275,9 +244,6 @@ ledger::Methodology choose_methodology(
 std::vector<ledger::Methodology> shipped_methodologies() {
     std::vector<ledger::Methodology> newest;
     for (ledger::Methodology& each : all_methodologies()) {
-        if (preference_of(each.ref) == 0) {
-            continue;
-        }
         const auto same = std::ranges::find_if(newest, [&](const ledger::Methodology& other) {
             return slug_of(other.ref) == slug_of(each.ref);
         });
@@ -305,7 +271,7 @@ ledger::FactorSet shipped_factors(const ledger::Methodology& methodology) {
     for (const BuiltinMap& document : ready_documents()) {
         auto read = ledger::read_factor_set(document.text);
         if (read && ledger::has_factors_for(*read, methodology) &&
-            (!newest || preference_of(read->ref()) > preference_of(newest->ref()))) {
+            (!newest || version_of(read->ref()) > version_of(newest->ref()))) {
             newest = *std::move(read);
         }
     }

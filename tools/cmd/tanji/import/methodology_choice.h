@@ -53,7 +53,7 @@ ledger::Methodology choose_methodology(
 // The methodologies and factors that are part of this program (packs/). Only what a ledger has
 // published counts there.
 
-// The newest version of each in release 0.3.0.
+// The newest version of each.
 std::vector<ledger::Methodology> shipped_methodologies();
 // These two throw a CliError if there is none.
 ledger::Methodology shipped_methodology(std::string_view ref);

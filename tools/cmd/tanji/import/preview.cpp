@@ -1,10 +1,8 @@
 #include "tools/cmd/tanji/import/preview.h"
 
-#include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_records.h"
 #include "ledger/carbon/methodology/cap.h"
 #include "ledger/carbon/points/programme.h"
-#include "tools/cmd/tanji/import/import_rows.h"
 #include "tools/cmd/tanji/remote/print.h"
 #include "tools/lib/base/format.h"
 
@@ -169,9 +167,8 @@ void Preview::show(const ImportedRecord& imported, const SourceRow& source) {
     const std::pair place(imported.year, terms_at(record.end));
     OpenBatch& batch = open_[place];
     batch.expected.add(imported);
-    batch.rows.push_back(imported.row);
     batch.end = std::max(batch.end, record.end);
-    if (batch.rows.size() >= batch_) {
+    if (++batch.records >= batch_) {
         close(batch);
         open_.erase(place);
     }
@@ -186,33 +183,17 @@ void Preview::close(const OpenBatch& batch) {
     if (const ledger::Programme* const terms = terms_at(batch.end)) {
         points_ += batch.expected.points(*terms);
     }
-    if (batch.expected.accounts() > 0) {
-        min_people_seen_ = std::min<std::uint64_t>(min_people_seen_, batch.expected.accounts());
-    }
-    if (now_ == 0 || !is_past_deadline(*rules_.methodology, batch.end, now_)) {
-        return;
-    }
-    for (const RowLocation& row : batch.rows) {
-        const RejectedRow rejected = late_row(*rules_.methodology, row.line);
-        reject_record(row, rejected);
-        reject_late_(row.file, rejected);
-    }
-}
-
-void Preview::reject_record(const RowLocation& row, const RejectedRow& why) {
-    if (row.file < files_.size()) {  // others have waited since earlier imports
-        ++late_;
-        note(rejected_[why.reason], row, why.detail);
-    }
 }
 
 void Preview::drop_record(const ImportedRecord& record, const RejectedRow& why) {
-    reject_record(record.row, why);
-    if (record.row.file >= files_.size() || was_known(record.row) ||
-        !correct_atomically(rules_.ledger_rules)) {
-        return;
+    if (record.row.file >= files_.size()) {
+        return;  // it has waited since an earlier import
     }
-    subtract(record);
+    ++late_;
+    note(rejected_[why.reason], record.row, why.detail);
+    if (!was_known(record.row)) {
+        subtract(record);
+    }
 }
 
 bool Preview::was_known(const RowLocation& row) const {
@@ -259,9 +240,7 @@ void Preview::count_in_day(const ImportedRecord& imported, int sign) {
     }
     const ledger::Record& record = imported.record;
     const Day end = ledger::counted_day(*rules_.methodology, record.start, record.end);
-    Partition& day = days_[{record.region, end}];
-    day.region = record.region;
-    day.end = end;
+    DaySum& day = days_[{record.region, end}];
     day.people[record.account] += Int128{sign} * counted_in(imported);
     day.records = sign > 0 ? day.records + 1 : day.records - 1;
 }
@@ -272,14 +251,14 @@ void Preview::settle_sums() {
         return;
     }
     std::vector<Partition> days;
-    for (auto& [place, day] : days_) {
+    for (const auto& [place, day] : days_) {
         if (day.records > 0) {
-            days.push_back(std::move(day));
+            days.push_back({.region = place.first, .records = day.records, .end = place.second});
         }
     }
     const ledger::Methodology& methodology = *rules_.methodology;
-    const AnonymityRules deadline{
-        .today = *planned_on_, .report_within_days = methodology.report_within_days, .regions = {}
+    const ReportingDeadline deadline{
+        .today = *planned_on_, .report_within_days = methodology.report_within_days
     };
     const auto terms_of = [&](std::size_t day) {
         return terms_at(start_of_day(days[day].end + 1, methodology.utc_offset_minutes) - 1);
@@ -292,7 +271,8 @@ void Preview::settle_sums() {
             const ledger::Programme* const terms = terms_of(*day);
             People batch;
             for (; day != group.partitions.end() && terms_of(*day) == terms; ++day) {
-                for (const auto& [account, micrograms] : days[*day].people) {
+                const DaySum& sum = days_.at({group.region, days[*day].end});
+                for (const auto& [account, micrograms] : sum.people) {
                     batch[account] += micrograms;
                 }
             }
@@ -440,12 +420,6 @@ void Preview::write_remarks(const CliContext& tool, JsonWriter& out) const {
     for (std::size_t i = 0; i < remarks_.size(); ++i) {
         out.member(remark_words[i].name, remarks_[i].count);
     }
-    std::uint64_t waiting = 0;
-    for (const QueuedGroup& group : waiting_) {
-        waiting += group.records;
-    }
-    out.member("waiting", waiting).name("waits");
-    write_queue(out, waiting_);
     out.name("remarks").open_object();
     for (std::size_t i = 0; i < remarks_.size(); ++i) {
         if (remarks_[i].count > 0) {
@@ -453,17 +427,6 @@ void Preview::write_remarks(const CliContext& tool, JsonWriter& out) const {
             write_examples(tool, out, remarks_[i].example, remarks_[i].other);
             out.close_object();
         }
-    }
-    if (!waiting_.empty()) {
-        out.name("waiting").open_object().name("examples").open_array();
-        for (const QueuedGroup& group : waiting_) {
-            out.string(tool.for_json(message_about(group, waiting_.size())));
-        }
-        out.close_array().name("chinese").open_array();
-        for (const QueuedGroup& group : waiting_) {
-            out.string(message_about(group, waiting_.size()).chinese);
-        }
-        out.close_array().close_object();
     }
     out.close_object();
 }

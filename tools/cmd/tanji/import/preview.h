@@ -6,8 +6,8 @@
 
 #include "ledger/base/json.h"
 #include "tools/cmd/tanji/import/batch_plan.h"
-#include "tools/cmd/tanji/import/queued_records.h"
 #include "tools/cmd/tanji/import/report.h"
+#include "tools/cmd/tanji/import/setup.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/lib/rides/record_maker.h"
 #include "tools/lib/rides/row_reader.h"
@@ -16,7 +16,6 @@
 
 #include <array>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -40,15 +39,6 @@ public:
           batch_(batch),
           zone_(zone) {}
 
-    // The ledger takes a batch only some days after its last record. Calls `reject` for each row
-    // that comes later than that at `now`.
-    void find_late_rows(
-        TimeS now, std::function<void(std::uint32_t file, const RejectedRow&)> reject
-    ) {
-        now_ = now;
-        reject_late_ = std::move(reject);
-    }
-
     // Where losses offset gains, the result depends on the batches: a loss lowers later batches,
     // but no earlier one. This plans them as an import at `now` does; with 0, no row is late.
     // REQUIRES: called before take().
@@ -65,27 +55,20 @@ public:
     void finish();
     // Records with the same persons and times as some that another import has sent.
     void add_duplicates(std::uint64_t count, const std::string& file);
-    // The queued records, for JSON.
-    void add_queued(std::vector<QueuedGroup> groups) { waiting_ = std::move(groups); }
 
     // Shows what the programme awards. REQUIRES: called before take(), and the setup outlives this
     // object.
     void show_points(const ImportSetup& setup) { setup_ = &setup; }
     // Rows that are not among the rows of the preview. `example` is one that a filter leaves out.
     void add_others(const OtherRows& others, const Message& example);
-    // A row that gave a record, which cannot be sent.
-    void reject_record(const RowLocation& row, const RejectedRow& why);
-    // The same, and from rules 4 on its grams are no longer expected.
+    // A record cannot be sent, so its grams are no longer expected.
     void drop_record(const ImportedRecord& record, const RejectedRow& why);
     // A record turns out to have been sent before. Does nothing after take_known().
     void drop_known(const ImportedRecord& record);
     void add_warnings(std::vector<Message> messages) { warnings_ = std::move(messages); }
 
-    // The people in the smallest batch that gives something, under rules 1 and 2.
-    std::uint64_t min_people_seen() const { return min_people_seen_; }
     std::uint64_t records() const { return records_; }
     std::uint64_t rejected() const { return rows_ - records_; }
-    std::uint64_t late() const { return late_; }
 
     // Ten records as they will be counted, each reason with an example, and the sums.
     void print(const CliContext& tool) const;
@@ -117,9 +100,17 @@ private:
 
     // A batch that the import would fill, without its records.
     struct OpenBatch {
-        std::vector<RowLocation> rows;
+        std::size_t records = 0;
         TimeS end = 0;
         ExpectedGrams expected;
+    };
+
+    // The micrograms of each account that count.
+    using People = std::map<UserId, Int128>;
+    // The records of one region that end on one day.
+    struct DaySum {
+        std::uint64_t records = 0;
+        People people;
     };
 
     void subtract(const ImportedRecord& record);
@@ -162,16 +153,12 @@ private:
     // By terms. They are part of grams_ and points_.
     std::map<const ledger::Programme*, ExpectedGrams> dropped_;
     std::optional<Day> planned_on_;  // set by carry_losses(), which needs days_
-    std::map<std::pair<std::string, Day>, Partition> days_;  // by region and day
+    std::map<std::pair<std::string, Day>, DaySum> days_;  // by region and day
     const ImportSetup* setup_ = nullptr;
     Int128 points_ = 0;
-    std::uint64_t min_people_seen_ = UINT64_MAX;
     std::vector<Message> warnings_;
     Int128 micrograms_ = 0;  // before grams are rounded down for each account
-    TimeS now_ = 0;          // 0: the ledger's time is unknown
-    std::function<void(std::uint32_t, const RejectedRow&)> reject_late_;
     std::uint64_t late_ = 0;
-    std::vector<QueuedGroup> waiting_;
     TimeS begin_ = 0;
     TimeS end_ = 0;
 };

@@ -1,9 +1,10 @@
 #include "tools/cmd/tanji/import/queued_records.h"
 
+#include "ledger/base/json.h"
+#include "tools/cmd/tanji/import/batch_plan.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/remote.h"
-#include "tools/lib/rides/names.h"
 
 #include <algorithm>
 #include <map>
@@ -22,8 +23,6 @@ namespace {
 // So many days before the last one, people should hear that time runs out.
 constexpr std::int64_t days_to_warn = 5;
 
-constexpr std::size_t groups_shown = 3;
-
 std::string iso_text(Day day) {
     return to_text(civil_from_day(day));
 }
@@ -34,23 +33,6 @@ Message last_day_text(const QueuedGroup& group) {
            : group.days_left == 0            ? tr("{} (today)", date)
            : group.days_left <= days_to_warn ? tr("{} (in {} days)", date, group.days_left)
                                              : Message(date);
-}
-
-Message deadline_text(const QueuedGroup& group) {
-    const Date last = civil_from_day(group.last_day);
-    const bool is_same_year = last.year == civil_from_day(group.first).year;
-    const Message date = is_same_year ? day_in_year(last) : day_text(last);
-    if (group.days_left < 0) {
-        return tr(" The last day was {}.", date);
-    }
-    if (group.days_left > days_to_warn) {
-        return tr(" Last day: {}.", date);
-    }
-    return tr(
-        " They are lost after {}: import records of more people by then, or give the file to a "
-        "larger provider.",
-        date
-    );
 }
 
 constexpr std::string_view records_file = "records";
@@ -64,15 +46,41 @@ RecordQueue read_list(const fs::path& file) {
     return list;
 }
 
+void write_queue(JsonWriter& out, const std::vector<QueuedGroup>& groups) {
+    out.open_array();
+    for (const QueuedGroup& group : groups) {
+        out.open_object().member("methodology", group.methodology).member("region", group.region);
+        out.member("from", iso_text(group.first)).member("to", iso_text(group.last));
+        out.member("records", group.records).member("people", std::uint64_t{group.people});
+        out.member("needed", group.min).member("last_day", iso_text(group.last_day));
+        out.name("programme");
+        (group.programme.empty() ? out.null() : out.string(group.programme)).close_object();
+    }
+    out.close_array();
+}
+
+RecordQueue queue_header(const ImportSetup& setup) {
+    const ledger::Methodology& methodology = *setup.methodology;
+    RecordQueue about;
+    about.provider = setup.header.provider;
+    about.scheme = setup.header.scheme;
+    about.methodology = methodology.ref;
+    about.kind = methodology.kind;
+    about.rank = setup.header.rank;
+    about.programme = setup.header.programme.value_or("");
+    about.utc_offset_minutes = methodology.utc_offset_minutes;
+    about.report_within_days = static_cast<std::uint64_t>(methodology.report_within_days);
+    about.min = setup.genesis->k_anonymity;
+    return about;
+}
+
 }  // namespace
 
 std::vector<QueuedGroup> queued_groups(const RecordQueue& list, TimeS now) {
     const Day today = local_day(now, list.utc_offset_minutes);
-    const AnonymityRules rules{
-        .min = list.min,
+    const ReportingDeadline deadline{
         .today = today,
         .report_within_days = static_cast<std::int64_t>(list.report_within_days),
-        .regions = {},
     };
     struct Found {
         QueuedGroup group;
@@ -97,63 +105,17 @@ std::vector<QueuedGroup> queued_groups(const RecordQueue& list, TimeS now) {
     for (auto& [place, each] : found) {
         QueuedGroup& group = groups.emplace_back(std::move(each.group));
         group.methodology = list.methodology;
-        group.kind = list.kind;
         group.programme = list.programme;
         group.region = place.first;
         group.people = each.people.size();
         group.min = list.min;
-        group.last_day = rules.last_day(group.first);
+        group.last_day = deadline.last_day(group.first);
         group.days_left = group.last_day - today;
     }
     std::ranges::sort(groups, {}, [](const QueuedGroup& group) {
         return std::pair(group.last_day, group.region);
     });
     return groups;
-}
-
-void write_queue(JsonWriter& out, const std::vector<QueuedGroup>& groups) {
-    out.open_array();
-    for (const QueuedGroup& group : groups) {
-        out.open_object().member("methodology", group.methodology).member("region", group.region);
-        out.member("from", iso_text(group.first)).member("to", iso_text(group.last));
-        out.member("records", group.records).member("people", std::uint64_t{group.people});
-        out.member("needed", group.min).member("last_day", iso_text(group.last_day));
-        out.name("programme");
-        (group.programme.empty() ? out.null() : out.string(group.programme)).close_object();
-    }
-    out.close_array();
-}
-
-Message counted_text(std::string_view kind, std::uint64_t count) {
-    if (kind.starts_with("bike.") || kind.starts_with("metro.") || kind.starts_with("bus.")) {
-        return count == 1 ? tr("1 ride") : tr("{} rides", count);
-    }
-    if (kind == "ev.session") {
-        return count == 1 ? tr("1 charging session") : tr("{} charging sessions", count);
-    }
-    return count == 1 ? tr("1 record") : tr("{} records", count);
-}
-
-Message message_about(const QueuedGroup& group, std::size_t groups) {
-    const Message records = counted_text(group.kind, group.records);
-    Message text = group.records == 1 ? tr("{} waits for a crowd: ", records)
-                                      : tr("{} wait for a crowd: ", records);
-    text += group.people < group.min ? tr("{} of {} people.", group.people, group.min)
-                                     : tr("one of {} people has more than half.", group.people);
-    text += deadline_text(group);
-    return groups == 1 ? text : tr_in("subject", "{}: {}", region_text(group.region), text);
-}
-
-void print_queue_status(const CliContext& tool, const RecordQueue& list) {
-    const auto groups = queued_groups(list, ledger_now_ms() / 1'000);
-    for (std::size_t i = 0; i < groups.size() && i < groups_shown; ++i) {
-        tool.log_info(message_about(groups[i], groups.size()));
-    }
-    if (groups.size() > groups_shown) {
-        tool.log_info(
-            tr("{} more regions wait: tanji import --waiting", groups.size() - groups_shown)
-        );
-    }
 }
 
 void show_queue(const CliContext& tool, const ImportOptions& options) {
@@ -195,21 +157,6 @@ void show_queue(const CliContext& tool, const ImportOptions& options) {
 fs::path waiting_folder(const ImportOptions& options) {
     return options.waiting_folder.empty() ? state_folder() / "waiting"
                                           : fs::path(options.waiting_folder);
-}
-
-RecordQueue queue_header(const ImportSetup& setup) {
-    const ledger::Methodology& methodology = *setup.methodology;
-    RecordQueue about;
-    about.provider = setup.header.provider;
-    about.scheme = setup.header.scheme;
-    about.methodology = methodology.ref;
-    about.kind = methodology.kind;
-    about.rank = setup.header.rank;
-    about.programme = setup.header.programme.value_or("");
-    about.utc_offset_minutes = methodology.utc_offset_minutes;
-    about.report_within_days = static_cast<std::uint64_t>(methodology.report_within_days);
-    about.min = setup.genesis->k_anonymity;
-    return about;
 }
 
 QueueFolder::QueueFolder(const fs::path& waiting, const ImportSetup& setup)

@@ -1,15 +1,13 @@
-// The persistent queue of records that are below the k-anonymity threshold. They stay in a folder
-// of the provider until a later import sends them (record_pool.h). They are personal data, so other
-// users cannot read the folder, and an exclusive lock (flock) admits one import at a time.
+// The records that were queued under rules 3, because too few people were in their batch. They stay
+// in a folder of the provider until an import sends them (record_pool.h). They are personal data,
+// so other users cannot read the folder, and an exclusive lock (flock) admits one import at a time.
 // `tanji import --waiting` lists them with their deadlines.
 
 #pragma once
 
 #include "ledger/base/ids.h"
-#include "ledger/base/json.h"
 #include "ledger/base/time.h"
 #include "ledger/log/record.h"
-#include "tools/cmd/tanji/import/batch_plan.h"
 #include "tools/cmd/tanji/import/import_options.h"
 #include "tools/cmd/tanji/import/revocations.h"
 #include "tools/cmd/tanji/import/setup.h"
@@ -68,9 +66,6 @@ struct RecordQueue {
     }
 };
 
-// The queue of an import without its records. REQUIRES: the setup has a ledger.
-RecordQueue queue_header(const ImportSetup& setup);
-
 // `--waiting-folder`, or `$XDG_STATE_HOME/tanji/waiting`.
 std::filesystem::path waiting_folder(const ImportOptions& options);
 
@@ -84,25 +79,22 @@ public:
     QueueFolder& operator=(const QueueFolder&) = delete;
 
     const std::filesystem::path& folder() const { return folder_; }
-    // The queue without its records.
-    const RecordQueue& about() const { return about_; }
     std::vector<QueuedRecord> read() const;
     // Replaces all of them.
     void write(std::vector<QueuedRecord> records);
 
 private:
     std::filesystem::path folder_;
-    RecordQueue about_;
+    RecordQueue about_;  // without its records
     int lock_ = -1;
 };
 
 // All queues on this machine.
 std::vector<RecordQueue> load_queues(const std::filesystem::path& waiting);
 
-// Records of one region and year that wait for more people.
+// Queued records of one region and year.
 struct QueuedGroup {
     std::string methodology;
-    std::string kind;  // of the events
     std::string programme;
     std::string region;
     Day first = 0;  // days with records
@@ -116,16 +108,6 @@ struct QueuedGroup {
 
 // Those with the nearest last day first.
 std::vector<QueuedGroup> queued_groups(const RecordQueue& list, TimeS now);
-
-// The queued groups, in JSON.
-void write_queue(JsonWriter& out, const std::vector<QueuedGroup>& groups);
-// `23 rides`, by the kind of the events.
-Message counted_text(std::string_view kind, std::uint64_t count);
-// `23 rides wait for a crowd: 12 of 20 people. Last day: 5 July.` Close to that day, it says what
-// to do. With several groups, it begins with the region.
-Message message_about(const QueuedGroup& group, std::size_t groups);
-// Prints a summary of the queue.
-void print_queue_status(const CliContext& tool, const RecordQueue& list);
 
 // tanji import --waiting
 void show_queue(const CliContext& tool, const ImportOptions& options);

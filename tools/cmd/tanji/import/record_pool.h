@@ -1,8 +1,7 @@
-// Pools the records of an import with those queued by earlier ones. An external sort partitions
-// them by region and local day and removes duplicates, so a year of rides needs little memory.
-// batch_plan.h then decides what is sent; the rest is rejected if its deadline has passed, or under
-// rules 3 queued (queued_records.h). Later rules only empty the queue. It is saved before the first
-// batch is sent, so a killed run loses no queued record.
+// Pools the records of an import with those that were queued under rules 3 (queued_records.h). An
+// external sort partitions them by region and local day and removes duplicates, so a year of rides
+// needs little memory. batch_plan.h then decides what is sent; the rest is rejected, because its
+// deadline has passed. Records leave the queue after the last batch, so a killed run loses none.
 
 #pragma once
 
@@ -29,26 +28,19 @@ namespace tanji::tools {
 // A record that may go into a batch.
 struct PooledRecord {
     ImportedRecord imported;
-    // The ledger had it before, so it does not count towards the threshold.
-    bool again = false;
-    Day end = 0;  // see Partition
-
-    // What it adds to the anonymity set.
-    Amount weight() const { return again || !imported.required ? 0 : imported.micrograms; }
+    bool again = false;  // the ledger had it before, and it was revoked or is corrected
+    Day end = 0;         // see Partition
 };
 
 // The partitions, in a temporary file. The order of the rows makes no difference.
 class PartitionedRecords {
 public:
-    // `min` is the k-anonymity threshold.
-    PartitionedRecords(
-        const std::filesystem::path& folder, int utc_offset_minutes, std::uint64_t min
-    );
+    PartitionedRecords(const std::filesystem::path& folder, int utc_offset_minutes);
 
     void add(const PooledRecord& record);
     // REQUIRES: called once, after the last add(). Calls `is_known` with ascending days, and leaves
-    // out what is known. It can also set `again`. An event that occurs twice stays there once.
-    void finish(const std::function<bool(Day, PooledRecord&)>& is_known);
+    // out what is known. An event that occurs twice stays there once.
+    void finish(const std::function<bool(Day, const PooledRecord&)>& is_known);
 
     const std::vector<Partition>& partitions() const { return partitions_; }
     std::uint64_t repeated() const { return repeated_; }
@@ -64,10 +56,8 @@ private:
     void put(Day day, const PooledRecord& record, ByteView text);
     void append(ByteView text);
     void read_texts(const Slice& slice, const std::function<void(ByteView)>& take);
-    void finish_partition();
 
     int utc_offset_minutes_;
-    std::uint64_t min_;
     ExternalSort sort_;
     TempFile file_;
     std::vector<Partition> partitions_;
@@ -82,10 +72,9 @@ private:
 // only the records of its files.
 class RecordPool {
 public:
-    // Keeps large files in `folder`. REQUIRES: pools_records(setup), and the references outlive
+    // Keeps large files in `folder`. REQUIRES: the setup has a ledger, and the references outlive
     // this object.
     RecordPool(
-        const CliContext& tool,
         Remote& remote,
         const ImportOptions& options,
         const ImportSetup& setup,
@@ -110,30 +99,26 @@ public:
     }
     // REQUIRES: called before take().
     const std::map<EventKey, QueuedRecord>& queued() const { return earlier_; }
-    // Whether records wait for more people.
-    bool has_threshold() const { return rules_.min > 1; }
     // Earlier records can only go with newer ones, and so perhaps never.
     TimeS oldest_start() const;
-    TimeS year_start() const;
     // Adds the queued records to the earlier records with which this import is compared.
     void add_queued(RenamedEvents& events) const;
     // `again`: the ledger had the record before, and it was revoked.
     void take(const ImportedRecord& imported, bool again);
 
-    // Decides what is sent and what is queued, after the last row. Records past their deadline are
+    // Decides what is sent, after the last row. Records past their deadline are
     // rejected, and `on_reject` is told of them. `on_known` is told of those that were sent before.
     using OnReject = std::function<void(const ImportedRecord&, const RejectedRow&)>;
     using OnKnown = std::function<void(const ImportedRecord&)>;
-    void plan(RejectsFile& rejects, OnReject on_reject = {}, const OnKnown& on_known = {});
-    bool has_batches() const { return !plan_.batches.empty(); }
-    bool has_work() const { return has_batches() || waiting() > 0 || had_queued_; }
-    std::uint64_t waiting() const { return waiting_.records.size(); }
-    // How many records are too old, and what will wait.
+    void plan(RejectsFile& rejects, OnReject on_reject, const OnKnown& on_known);
+    bool has_work() const { return !plan_.batches.empty() || had_queued_; }
+    // How many records stay in the queue, because their cards have no account.
+    std::uint64_t waiting() const { return waiting_.size(); }
+    // How many records are too old.
     std::uint64_t late() const { return late_; }
-    const RecordQueue& record_queue() const { return waiting_; }
 
-    // Sends the batches one by one, and queues the rest. Another thread builds the next batch
-    // meanwhile. REQUIRES: this is not a preview.
+    // Sends the batches one by one. Another thread builds the next batch meanwhile. REQUIRES: this
+    // is not a preview.
     void send();
     // Names the rows that will wait, and replacements that are dropped. REQUIRES: after plan().
     void warn(ImportWarnings& warnings) const;
@@ -146,9 +131,7 @@ private:
     using OldRows = std::map<std::pair<CommandId, std::uint32_t>, std::optional<ListedRow>>;
     OldRows replaced_rows() const;
     bool can_replace(const QueuedRecord& waiting, const OldRows& rows, ImportedRecord& imported);
-    void triage(const PartitionGroup& group, RejectsFile& rejects);
-    void hold_back();
-    void enqueue(const PooledRecord& pooled);
+    void reject_late(RejectsFile& rejects);
     struct BuiltPart;
     // These two run during send_part(). They alone use `partitions_`, and change nothing else.
     void build_parts(const std::function<void(BuiltPart)>& emit);
@@ -156,27 +139,24 @@ private:
     std::vector<BuiltPart> build_by_terms(
         const PartitionGroup& group, const std::vector<Slice>& part
     );
-    BuiltPart build_part(const PartitionGroup& group, std::vector<PooledRecord> of_part);
+    BuiltPart build_part(const PartitionGroup& group, std::vector<ImportedRecord> records);
     void send_part(BuiltPart& part);
 
-    const CliContext& tool_;
     const ImportSetup& setup_;
     BatchSender& sender_;
     std::uint64_t records_in_batch_;
     std::optional<QueueFolder> queue_folder_;
     std::optional<SentEvents> sent_;
     PartitionedRecords partitions_;
-    AnonymityRules rules_;
+    ReportingDeadline deadline_;
     bool is_correction_;
     bool had_queued_ = false;                   // before this import
     std::map<EventKey, QueuedRecord> earlier_;  // from the folder, until the import has them again
-    std::set<EventKey> taken_back_;             // queued after a revocation
     std::vector<QueuedRecord> taken_;           // from the folder, and now in a partition
-    RecordQueue waiting_;                       // after this import
+    std::vector<QueuedRecord> waiting_;         // after this import
     std::vector<QueuedRecord> dropped_;         // replacements that have lost their old record
     std::set<UserId> unchecked_;                // accounts of queued records and of no row
-    std::uint64_t without_account_ = 0;
-    std::uint64_t outdated_ = 0;  // rows that a correction has removed or changed
+    std::uint64_t outdated_ = 0;                // rows that a correction has removed or changed
     OnReject on_reject_;
     BatchPlan plan_;
     std::uint64_t late_ = 0;

@@ -18,6 +18,17 @@ namespace fs = std::filesystem;
 
 namespace {
 
+// `23 rides`, by the kind of the events.
+Message counted_text(std::string_view kind, std::uint64_t count) {
+    if (kind.starts_with("bike.") || kind.starts_with("metro.") || kind.starts_with("bus.")) {
+        return count == 1 ? tr("1 ride") : tr("{} rides", count);
+    }
+    if (kind == "ev.session") {
+        return count == 1 ? tr("1 charging session") : tr("{} charging sessions", count);
+    }
+    return count == 1 ? tr("1 record") : tr("{} records", count);
+}
+
 constexpr std::size_t key_bytes = 16;  // enough to tell records and tags apart
 
 // Texts in the sort are a key of person and times, one of these letters, and half of a tag. So the

@@ -89,8 +89,8 @@ void ImportReport::expect(const BatchDraft& draft) {
         );
         return;
     }
-    pending_grams_ = draft.expected.sum_after(deficits_);
-    expected_grams_ += pending_grams_;
+    const Amount grams = draft.expected.sum_after(deficits_);
+    expected_grams_ += grams;
     tool_.log_info(
         tr("batch {}: {} records of {}, {} accounts, {} repeated here, expected {} g",
            batches_,
@@ -98,14 +98,8 @@ void ImportReport::expect(const BatchDraft& draft) {
            draft.year,
            draft.expected.accounts(),
            draft.repeated,
-           with_separators(pending_grams_))
+           with_separators(grams))
     );
-}
-
-void ImportReport::take_back(const BatchDraft& draft) {
-    records_ -= draft.records.size();
-    repeated_ -= draft.repeated;
-    expected_grams_ -= pending_grams_;
 }
 
 void ImportReport::settle(const Delivered& delivered) {
@@ -143,8 +137,7 @@ void ImportReport::settle(const Delivered& delivered) {
     tool_.log_info(tr("  batch {} in leaf {}: {}", delivered.id.hex(), leaf, words));
 }
 
-void ImportReport::finish(bool strict, bool demo, const std::string& rejects_file) const {
-    const std::uint64_t rejected = this->rejected();
+void ImportReport::finish(bool demo, const std::string& rejects_file) const {
     if (tool_.json) {
         JsonWriter out;
         out.open_object().member("demo", demo).member("rows", rows_).member("records", records_);
@@ -157,9 +150,7 @@ void ImportReport::finish(bool strict, bool demo, const std::string& rejects_fil
             out.member(word, count);
         }
         out.close_object().member("repeated", repeated_).member("accounts_opened", accounts_);
-        if (waiting_ && known_) {
-            out.member("waiting", *waiting_).member("sent_before", *known_);
-        }
+        out.member("waiting", waiting_).member("sent_before", known_);
         if (replacements_ > 0) {
             out.member("replacements", replacements_);
         }
@@ -172,9 +163,8 @@ void ImportReport::finish(bool strict, bool demo, const std::string& rejects_fil
         }
         tool_.print(out.close_array().close_object().text());
     } else {
-        auto table = others_.lines(
-            tool_, {demo ? "rows (DEMO)" : "rows", with_separators(rows_)}, waiting_.has_value()
-        );
+        auto table =
+            others_.lines(tool_, {demo ? "rows (DEMO)" : "rows", with_separators(rows_)}, true);
         for (const auto& [reason, count] : rejected_) {
             table.push_back({tool_.text(tr("rejected: {}", reason)), with_separators(count)});
         }
@@ -187,14 +177,11 @@ void ImportReport::finish(bool strict, bool demo, const std::string& rejects_fil
                 table.push_back({word, with_separators(count)});
             }
         }
-        if (known_.value_or(0) > 0) {
-            table.push_back({"sent before", with_separators(*known_)});
+        if (known_ > 0) {
+            table.push_back({"sent before", with_separators(known_)});
         }
-        if (waiting_.value_or(0) > 0) {
-            table.push_back(
-                {waits_for_people_ ? "waiting for a crowd" : "waiting for an account",
-                 with_separators(*waiting_)}
-            );
+        if (waiting_ > 0) {
+            table.push_back({"waiting for an account", with_separators(waiting_)});
         }
         table.push_back({"repeated in the file", with_separators(repeated_)});
         table.push_back(
@@ -206,9 +193,6 @@ void ImportReport::finish(bool strict, bool demo, const std::string& rejects_fil
             row.front() = tool_.text(look_up(row.front()));
         }
         tool_.out << to_table(table);
-    }
-    if (strict && (rejected > 0 || conflicts() > 0)) {
-        fail(Exit::refused, "not every row was counted, and --strict demands that");
     }
 }
 

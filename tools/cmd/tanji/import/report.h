@@ -17,7 +17,6 @@
 #include <filesystem>
 #include <fstream>
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -53,26 +52,20 @@ public:
     void count_row() { ++rows_; }
     void count_reject(const std::string& reason) { ++rejected_[reason]; }
     void count_accounts(std::uint64_t opened) { accounts_ += opened; }
-    // From rules 3 on: records that are queued, for more people or else for their accounts, and
-    // others that the ledger has already.
-    void count_waiting(std::uint64_t records, bool for_people) {
-        waiting_ = records;
-        waits_for_people_ = for_people;
-    }
+    // Queued records that have no account.
+    void count_waiting(std::uint64_t records) { waiting_ = records; }
+    // Records that an earlier run has sent.
     void count_known(std::uint64_t records) { known_ = records; }
     void count_repeated(std::uint64_t records) { repeated_ += records; }
 
     // Prints what a batch is expected to give, before it is sent.
     void expect(const BatchDraft& draft);
-    // Forgets a batch that the ledger did not take.
-    void take_back(const BatchDraft& draft);
     // Prints what the batch gave. A batch whose records were all counted earlier is fine; any other
     // refusal is a failure.
     void settle(const Delivered& delivered);
-    // Prints the sums. With `strict`, a rejected or repeated row is a failure.
-    void finish(bool strict, bool demo, const std::string& rejects_file) const;
+    // Prints the sums.
+    void finish(bool demo, const std::string& rejects_file) const;
 
-    std::uint64_t batches() const { return batches_; }
     std::uint64_t rejected() const;
     // Records that gave grams, as far as the ledger has said.
     std::uint64_t counted() const;
@@ -86,14 +79,12 @@ private:
     std::uint64_t records_ = 0;
     std::uint64_t repeated_ = 0;
     std::uint64_t accounts_ = 0;
-    std::optional<std::uint64_t> waiting_;
-    bool waits_for_people_ = true;
-    std::optional<std::uint64_t> known_;
+    std::uint64_t waiting_ = 0;
+    std::uint64_t known_ = 0;
     std::uint64_t replacements_ = 0;
     std::uint64_t batches_ = 0;
     Amount expected_grams_ = 0;
     std::uint64_t pending_ = 0;                      // records of the last expected batch
-    Amount pending_grams_ = 0;                       // its grams
     std::map<UserId, Int128> deficits_;              // losses that lower the next batches
     std::map<std::string, std::uint64_t> rejected_;  // by reason
     std::map<std::string, std::uint64_t> outcomes_;  // of records, by outcome

@@ -1,7 +1,6 @@
 #include "tools/cmd/tanji/import/revocations.h"
 
 #include "ledger/base/json.h"
-#include "ledger/base/rules.h"
 #include "ledger/carbon/methodology/cap.h"
 #include "tools/cmd/tanji/activities/activity.h"
 #include "tools/cmd/tanji/activities/row_list.h"
@@ -47,11 +46,11 @@ std::string body_of(const CommandId& batch, std::span<const std::uint32_t> recor
 }  // namespace
 
 Revocations::Revocations(
-    const CliContext& tool, Remote& remote, const LedgerInfo& facts, bool prints
+    const CliContext& tool, Remote& remote, std::optional<LedgerInfo> facts, bool prints
 )
     : tool_(tool),
       remote_(remote),
-      facts_(facts),
+      facts_(std::move(facts)),
       prints_(prints),
       token_file_(tool.token_file) {
     tool_.yes = true;
@@ -62,7 +61,7 @@ std::string Revocations::refusal_of(const CommandId& batch, Records records) {
     const Draft draft{.type = "activity.revoke", .body = body_of(batch, records)};
     SendOptions send;
     send.dry_run = true;
-    const auto tried = send_draft(tool_, remote_, facts_, draft, send);
+    const auto tried = send_draft(tool_, remote_, *facts_, draft, send);
     constexpr std::array<std::string_view, 4> expected{
         not_counted, "batch_state", "batch_unknown", "revocation_too_late"
     };
@@ -100,7 +99,7 @@ JsonValue Revocations::read_own(const CommandId& batch) {
 }
 
 void Revocations::read_records(const CommandId& batch) {
-    if (!erased_.try_emplace(batch).second || !erase_on_request(facts_.rules)) {
+    if (!erased_.try_emplace(batch).second || !facts_) {
         return;
     }
     auto facts = try_call([&] { return read_own(batch); });
@@ -125,9 +124,6 @@ bool Revocations::is_erased(const CommandId& batch, std::uint32_t record) {
 }
 
 bool Revocations::is_replaceable(const CommandId& batch, std::uint32_t record) {
-    if (!correct_atomically(facts_.rules)) {
-        return false;
-    }
     read_records(batch);
     return !released_[batch].contains(record);
 }
@@ -182,7 +178,6 @@ void Revocations::take_back(const CommandId& batch, const std::set<std::uint32_t
         );
     }
     const JsonValue before = read_own(batch);
-    const bool is_private = enforce_k_anonymity(facts_.rules);
     const BatchRecords taken{{batch, {counted.begin(), counted.end()}}};
     const auto points_held = [&]() -> std::optional<Int128> {
         return read_holders(taken).transform([](const auto& holders) {
@@ -191,10 +186,10 @@ void Revocations::take_back(const CommandId& batch, const std::set<std::uint32_t
             return points;
         });
     };
-    const auto held = is_private ? points_held() : std::nullopt;
+    const auto held = points_held();
     for (const Records part : parts_of(counted)) {
         const Draft draft{.type = "activity.revoke", .body = body_of(batch, part)};
-        const Delivered revoked = *send_draft(tool_, remote_, facts_, draft, {});
+        const Delivered revoked = *send_draft(tool_, remote_, *facts_, draft, {});
         if (prints_) {
             print_outcomes(tool_, {revoked});
         }
@@ -203,8 +198,7 @@ void Revocations::take_back(const CommandId& batch, const std::set<std::uint32_t
     if (!counted.empty()) {
         const auto left = held ? points_held() : std::nullopt;
         const auto fall = left && *left <= *held ? std::optional(*held - *left) : std::nullopt;
-        tool_.log_info(tr("taken back: {}", lost_between(before, read_own(batch), is_private, fall))
-        );
+        tool_.log_info(tr("taken back: {}", lost_between(before, read_own(batch), true, fall)));
     }
 }
 

@@ -45,10 +45,10 @@ struct ReplacedRecord {
 
 class Revocations {
 public:
-    // REQUIRES: the references outlive this object.
-    // Only a correction prints the outcomes of its commands.
+    // A preview may have no ledger. Then no record counts as erased, and each as replaceable. Only
+    // a correction prints the outcomes of its commands. REQUIRES: the remote outlives this object.
     Revocations(
-        const CliContext& tool, Remote& remote, const LedgerInfo& facts, bool prints = true
+        const CliContext& tool, Remote& remote, std::optional<LedgerInfo> facts, bool prints = true
     );
 
     Standing standing_of(const CommandId& batch);
@@ -56,12 +56,11 @@ public:
     Standing state_of(const CommandId& batch);
     // Whether the person has had this record erased.
     bool is_erased(const CommandId& batch, std::uint32_t record);
-    // From rules 4 on: whether a correction can replace this record at its attestation, as far as
+    // Whether a correction can replace this record at its attestation, as far as
     // the record decides. False if it was excluded, revoked or replaced.
     bool is_replaceable(const CommandId& batch, std::uint32_t record);
     // Whether the batch is an atomic correction of the old one.
     bool corrects(const CommandId& batch, const CommandId& old);
-    std::uint64_t rules() const { return facts_.rules; }
     // Revokes those of the records that still count. Others may have been revoked before, by an
     // interrupted run or by another party. REQUIRES: the batch is open.
     void take_back(const CommandId& batch, const std::set<std::uint32_t>& records);
@@ -105,7 +104,7 @@ private:
 
     CliContext tool_;  // the user has agreed before, so it asks nothing
     Remote& remote_;
-    const LedgerInfo& facts_;
+    std::optional<LedgerInfo> facts_;
     bool prints_;
     std::string token_file_;  // for balances only
     std::map<CommandId, Standing> standings_;

@@ -132,14 +132,7 @@ bool SentEvents::has(Day day, const EventKey& event) {
 }
 
 bool SentEvents::is_outdated(Day day, const EventKey& event) {
-    return batches_with(day, event).empty() && was_revoked(day, event);
-}
-
-bool SentEvents::was_revoked(Day day, const EventKey& event) {
-    return !batches_with(day, marked_outdated(event)).empty() ||
-           std::ranges::any_of(batches_with(day, event), [&](std::size_t batch) {
-               return states_.was_revoked(batches_[batch].id);
-           });
+    return batches_with(day, event).empty() && !batches_with(day, marked_outdated(event)).empty();
 }
 
 void SentEvents::forget(const BatchRecords& records) {

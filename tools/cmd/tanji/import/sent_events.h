@@ -1,7 +1,6 @@
-// A local deduplication index of the events that this provider has sent. Files often repeat old
-// rows, and the new ones must reach the k-anonymity threshold without them. The index has one file
-// per batch and is loaded a day at a time. It is only a cache: the ledger knows the events of a
-// damaged file, and the node says whether a batch still counts.
+// A local deduplication index of the events that this provider has sent, because files often repeat
+// old rows. The index has one file per batch and is loaded a day at a time. It is only a cache: the
+// ledger knows the events of a damaged file, and the node says whether a batch still counts.
 
 #pragma once
 
@@ -36,8 +35,6 @@ public:
 
     // False if the ledger does not know it.
     bool still_counts(const CommandId& batch);
-    // Whether it was issued, and then taken back whole.
-    bool was_revoked(const CommandId& batch) { return state_of(batch) == "revoked"; }
 
 private:
     // Asks the node once for each batch.
@@ -56,8 +53,6 @@ public:
 
     // Whether a batch that still counts has this event of that day. Fast if the days ascend.
     bool has(Day day, const EventKey& event);
-    // Whether a batch had it that was revoked whole, or a correction has changed or removed it.
-    bool was_revoked(Day day, const EventKey& event);
     // Whether a correction has changed or removed it, and no batch has had it since.
     bool is_outdated(Day day, const EventKey& event);
     void add(const CommandId& batch, const std::vector<ImportedRecord>& imported);

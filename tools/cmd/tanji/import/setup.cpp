@@ -5,6 +5,7 @@
 #include "tools/cmd/tanji/accounts/accounts.h"
 #include "tools/cmd/tanji/activities/activity.h"
 #include "tools/cmd/tanji/activities/row_list.h"
+#include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/import/correction.h"
 #include "tools/cmd/tanji/import/map_dialog.h"
 #include "tools/cmd/tanji/import/methodology_choice.h"
@@ -74,18 +75,24 @@ std::map<std::string, UserId> read_cards(
     return cards;
 }
 
-constexpr std::string_view citibike_region = "US";
+void require_import_rules(const LedgerInfo& facts) {
+    require_rules(facts, correct_atomically, tr("an import"));
+}
 
-void set_up_node(
+void set_up_ledger(Remote& remote, ImportSetup& setup) {
+    setup.facts = fetch_ledger_info(remote);
+    require_import_rules(*setup.facts);
+    setup.genesis = load_genesis(remote);
+}
+
+// REQUIRES: the setup has a ledger.
+void set_up_provider(
     CliContext& tool, const ImportOptions& options, Remote& remote, ImportSetup& setup
 ) {
     setup.key = load_keys(tool, {}).front();
-    setup.facts = fetch_ledger_info(remote);
-    setup.rules.ledger_rules = setup.facts->rules;
     if (options.demo && !setup.facts->demo) {
         fail("--demo works only with the ledger of a demo");
     }
-    setup.genesis = load_genesis(remote);
     setup.header.provider = options.provider.empty()
                                 ? owner_of(remote, *setup.genesis, setup.key->id())
                                 : options.provider;
@@ -143,8 +150,7 @@ void set_up_event_keys(
 // uses those of this program.
 template <typename Document, typename Ship>
 Document load_or_ship(Caught<Document> loaded, const ImportOptions& options, const Ship& ship) {
-    const bool can_ship = !loaded && loaded.error().cause == Exit::unavailable && options.dry_run &&
-                          !is_released_format(options.format);
+    const bool can_ship = !loaded && loaded.error().cause == Exit::unavailable && options.dry_run;
     return can_ship ? ship() : unwrap(std::move(loaded));
 }
 
@@ -175,15 +181,10 @@ void set_up_documents(const ImportOptions& options, Remote& remote, ImportSetup&
                                                   : options.quality.front();
 }
 
-// Checks that the methodology covers these activities and this region. A demo may pretend another
-// region.
+// Checks that the methodology covers this region.
 void check_fit(
     const ImportOptions& options, const std::string& region, const ledger::Methodology& methodology
 ) {
-    const bool citibike = options.format == "citibike";
-    if (citibike && (methodology.kind != "bike.order" || methodology.inputs.size() != 1)) {
-        fail("{} does not measure bicycle rides in metres", methodology.ref);
-    }
     if (region.empty()) {
         fail("say where the activities took place, such as --region 110000");
     }
@@ -196,13 +197,6 @@ void check_fit(
             methodology.ref,
             region,
             fmt::join(methodology.regions, ", ")
-        );
-    }
-    if (citibike && !options.demo && !region_covers(citibike_region, region)) {
-        fail(
-            "these rides took place in {}, not in {}: only --demo can pretend another region",
-            citibike_region,
-            region
         );
     }
     if (options.shift_days && !options.demo) {
@@ -218,8 +212,7 @@ void check_options(const ImportOptions& options) {
         fail("say with which methodology: --methodology REF, or methodology = \"REF\" in the map");
     }
     // A correction compares tags, which only the secrets give.
-    const bool is_preview =
-        options.dry_run && options.corrects.empty() && !is_released_format(options.format);
+    const bool is_preview = options.dry_run && options.corrects.empty();
     if (needs_secrets(options) && !is_preview) {
         fail("an import needs --account-salt FILE and --event-key FILE");
     }
@@ -230,34 +223,40 @@ ChosenMap choose_or_make_map(CliContext& tool, const ImportOptions& options, Rem
     if (!tool.is_interactive()) {
         return choose_map(options.map, options.files.front());
     }
-    auto found = find_map(options.map, options.files.front());
-    return found ? *std::move(found) : make_map_interactively(tool, remote, options);
-}
-
-ChosenMap released_map(const ImportOptions& options) {
-    if (options.format == "csv") {
-        const std::string folder = std::filesystem::path(options.map).parent_path().string();
-        return {options.map, folder, read_file(options.map, 64 * 1024)};
+    if (auto found = find_map(options.map, options.files.front())) {
+        return *std::move(found);
     }
-    return {options.format, "", std::string(find_builtin_map(options.format)->text)};
+    if (const auto facts = try_call([&] { return fetch_ledger_info(remote); })) {
+        require_import_rules(*facts);  // before the user answers many questions
+    }
+    return make_map_interactively(tool, remote, options);
 }
 
-// A preview shows what would be queued. With a key and the secrets, that includes the existing
-// queue.
-void check_anonymity(
-    CliContext& tool, const ImportOptions& options, Remote& remote, ImportSetup& setup
+// Empty if only the user knows it.
+std::string region_of(
+    const ImportOptions& options, const MapTitle& about, const ledger::Methodology& methodology
 ) {
-    const auto facts = try_call([&] { return fetch_ledger_info(remote); });
-    if (facts) {
-        setup.facts = *facts;
+    const std::string& named = options.region.empty() ? about.region : options.region;
+    if (named.empty() && methodology.regions.size() == 1) {
+        return methodology.regions.front();
     }
-    if (!facts || !enforce_k_anonymity(facts->rules)) {
+    return find_region(named).value_or(named);
+}
+
+// A ready map describes a format, which providers elsewhere can have too. So its region holds only
+// with its own methodology, and its operator only in that region.
+void drop_foreign_place(MapTitle& about, const ImportOptions& options, const ImportSetup& setup) {
+    const std::string home = about.region;
+    if (home.empty() || options.demo) {
         return;
     }
-    setup.genesis = load_genesis(remote);
-    setup.rules.ledger_rules = facts->rules;
-    if (!tool.key_file.empty() && !needs_secrets(options)) {
-        set_up_node(tool, options, remote, setup);
+    if (!about.methodology.empty() &&
+        slug_of(about.methodology) != slug_of(setup.methodology->ref)) {
+        about.region.clear();
+    }
+    const std::string region = region_of(options, about, *setup.methodology);
+    if (!about.operator_name.empty() && !region_covers(home, region)) {
+        about.open.emplace_back("operator");
     }
 }
 
@@ -278,9 +277,7 @@ void prompt_rest(
     ask("region", options.region, about.region.empty() && setup.methodology->regions.size() > 1);
 }
 
-TableMapPtr read_rides(
-    CliContext& tool, const ImportOptions& options, ChosenMap map, ImportSetup& setup
-) {
+TableMapPtr read_rides(const ImportOptions& options, ChosenMap map, const ImportSetup& setup) {
     if (map.name == "citibike" && setup.methodology->inputs.size() == 1) {
         // The one number of the methodology can have any name.
         constexpr std::string_view input = "distance_m";
@@ -290,21 +287,14 @@ TableMapPtr read_rides(
             map.text.replace(at, input.size(), name);
         }
     }
-    MapAnswers answers{.zone = options.format == "csv" ? "" : options.zone, .dates = options.dates};
-    auto rules = MapRules::released;
-    if (!is_released_format(options.format)) {
-        answers.operator_name = options.operator_name;
-        answers.encoding = options.encoding;
-        answers.repeated_hour = options.repeated_hour;
-        rules = MapRules::current;
-    }
-    std::vector<Message> slips;
-    TableMapPtr read =
-        unwrap(map.name, read_map(map.text, *setup.methodology, rules, map.folder, slips, answers));
-    for (const Message& message : slips) {
-        tool.log_info(message);
-    }
-    return read;
+    const MapAnswers answers{
+        .operator_name = options.operator_name,
+        .zone = options.zone,
+        .encoding = options.encoding,
+        .dates = options.dates,
+        .repeated_hour = options.repeated_hour,
+    };
+    return unwrap(map.name, read_map(map.text, *setup.methodology, map.folder, answers));
 }
 
 // A built-in map can name a methodology that this ledger does not have.
@@ -313,10 +303,8 @@ std::string methodology_for_map(
 ) {
     const auto found = try_call([&] { return load_methodology(&remote, named); });
     // The version without caps, which `tanji found` withdraws, would still take earlier rides.
-    // Ledgers that began before rules 5 keep accepting such an import.
     const auto is_withdrawn = [&](const JsonValue& each) {
-        return text_of(each, "ref") == named && each.find("withdrawn_from") != nullptr &&
-               have_grants(load_genesis(remote).rules);
+        return text_of(each, "ref") == named && each.find("withdrawn_from") != nullptr;
     };
     if (found && is_ref(named) &&
         std::ranges::any_of(
@@ -503,31 +491,27 @@ const ledger::Programme* ImportSetup::terms_at(TimeS end) const {
     return programme();
 }
 
-bool is_released_format(std::string_view format) {
-    return format == "citibike" || format == "csv";
-}
-
 bool needs_secrets(const ImportOptions& options) {
     return options.account_salt.empty() || options.event_keys.empty();
 }
 
 ImportSetup set_up(CliContext& tool, ImportOptions& options, Remote& remote) {
-    ChosenMap map;
-    MapTitle about;
-    if (!is_released_format(options.format)) {
-        map = choose_or_make_map(tool, options, remote);
-        about = unwrap(map.name, read_map_title(map.text));
-        if (options.methodology.empty() && !options.corrects.empty() &&
-            (about.methodology.empty() || find_builtin_map(map.name))) {
-            inherit_methodology(remote, about, options);
-        }
-        if (options.methodology.empty() && !about.methodology.empty()) {
-            options.methodology =
-                methodology_for_map(tool, remote, about.methodology, options.files.front());
-        }
+    ChosenMap map = choose_or_make_map(tool, options, remote);
+    MapTitle about = unwrap(map.name, read_map_title(map.text));
+    const bool is_ready_map = find_builtin_map(map.name) != nullptr;
+    if (options.methodology.empty() && !options.corrects.empty() &&
+        (about.methodology.empty() || is_ready_map)) {
+        inherit_methodology(remote, about, options);
+    }
+    if (options.methodology.empty() && !about.methodology.empty()) {
+        options.methodology =
+            methodology_for_map(tool, remote, about.methodology, options.files.front());
     }
     check_options(options);
     ImportSetup setup;
+    if (!options.dry_run) {
+        set_up_ledger(remote, setup);
+    }
     if (needs_secrets(options)) {
         // The accounts and tags of a preview are never shown.
         setup.rules.account_salt = "preview";
@@ -535,34 +519,23 @@ ImportSetup set_up(CliContext& tool, ImportOptions& options, Remote& remote) {
     } else {
         setup.rules.account_salt = load_account_salt(tool, options);
     }
-    if (is_released_format(options.format)) {
-        map = released_map(options);
-    }
-    if (!options.dry_run) {
-        set_up_node(tool, options, remote, setup);
-    }
     set_up_documents(options, remote, setup);
-    if (options.dry_run && setup.is_published && !is_released_format(options.format)) {
-        check_anonymity(tool, options, remote, setup);
+    if (options.dry_run && setup.is_published) {
+        set_up_ledger(remote, setup);
     }
-    // Without a ledger, a preview assumes one that takes rides across New Year.
-    if (!setup.facts && options.out.empty() && !is_released_format(options.format)) {
-        constexpr std::uint64_t assumed_rules = 3;
-        static_assert(take_rides_over_new_year(assumed_rules));
-        setup.rules.ledger_rules = assumed_rules;
+    // With a key and the secrets, a preview also knows what the provider has sent and queued.
+    if (!options.dry_run || (setup.facts && !tool.key_file.empty() && !needs_secrets(options))) {
+        set_up_provider(tool, options, remote, setup);
     }
-    if (!is_released_format(options.format)) {
-        prompt_rest(tool, about, setup, options);
+    if (is_ready_map) {
+        drop_foreign_place(about, options, setup);
     }
-    const std::vector<std::string>& regions = setup.methodology->regions;
-    setup.rules.region = options.region.empty() ? about.region : options.region;
-    if (!is_released_format(options.format)) {
-        setup.rules.region = find_region(setup.rules.region).value_or(setup.rules.region);
-    }
-    if (setup.rules.region.empty() && regions.size() == 1) {
-        setup.rules.region = regions.front();
-    }
+    prompt_rest(tool, about, setup, options);
+    setup.rules.region = region_of(options, about, *setup.methodology);
     check_fit(options, setup.rules.region, *setup.methodology);
+    if (options.operator_name.empty() && std::ranges::count(about.open, "operator") > 0) {
+        fail(Exit::usage, with_subject(map.name, tr("say who runs this service: --operator NAME")));
+    }
     if (!setup.header.provider.empty() && setup.header.rank.empty()) {
         setup.header.rank =
             rank_of_provider(remote, *setup.genesis, setup.header.provider, setup.methodology->ref);
@@ -570,7 +543,7 @@ ImportSetup set_up(CliContext& tool, ImportOptions& options, Remote& remote) {
     if (!needs_secrets(options)) {
         set_up_event_keys(tool, options, remote, setup);
     }
-    if (!options.cards.empty() && !is_released_format(options.format)) {
+    if (!options.cards.empty()) {
         setup.rules.cards = in_file(options.cards, [&] { return read_cards(tool, options.cards); });
     }
     if (const std::string& only = options.only_cards; !only.empty()) {
@@ -583,7 +556,7 @@ ImportSetup set_up(CliContext& tool, ImportOptions& options, Remote& remote) {
         setup.rules.cards = std::move(listed);
     }
     setup.map_name = map.name;
-    setup.map = read_rides(tool, options, std::move(map), setup);
+    setup.map = read_rides(options, std::move(map), setup);
     return setup;
 }
 
@@ -602,8 +575,7 @@ void choose_programme(
     if (is_open() && !options.corrects.empty()) {
         options.programme = inherited_programme(remote, options);
     }
-    if (is_open() && !setup.programmes.empty() && tool.is_interactive() && !options.dry_run &&
-        !is_released_format(options.format)) {
+    if (is_open() && !setup.programmes.empty() && tool.is_interactive() && !options.dry_run) {
         options.programme = prompt_programme(Prompter(tool), setup.programmes);
         options.no_programme = options.programme.empty();
     }

@@ -31,7 +31,7 @@ struct ImportSetup {
     std::string map_name;      // of its file, or of a built-in map
     bool is_published = true;  // the methodology is one of the node, which can also be asked
 
-    // Empty in a dry run, which asks the node only for documents and the k-anonymity threshold.
+    // The first two are empty in a preview without a node.
     std::optional<LedgerInfo> facts;
     std::optional<ledger::Genesis> genesis;
     std::optional<SigningKey> key;
@@ -49,14 +49,12 @@ struct ImportSetup {
     const ledger::Programme* terms_at(TimeS end) const;
 };
 
-// `csv` and `citibike`, which import as release 274a3bb did.
-bool is_released_format(std::string_view format);
-
 // Whether the account salt or the event key is missing. A preview does without them.
 bool needs_secrets(const ImportOptions& options);
 
 // Asks what the columns mean if no map fits and the run is interactive. The map says what its files
-// are usually imported with, and fills the options that are empty.
+// are usually imported with, and fills the options that are empty. Refuses a ledger before rules 4,
+// and has then written nothing.
 ImportSetup set_up(CliContext& tool, ImportOptions& options, Remote& remote);
 
 // Puts the programme into the options and the header: the one that was named, that of the corrected

@@ -95,7 +95,7 @@ public:
           patient_(options.via, api_key, std::max(tool.timeout_s, 600U)) {}
 
     void run() {
-        const std::string digest = digest_of_file(options_.format).hex();
+        const std::string digest = digest_of_file(options_.files.front()).hex();
         const JsonValue about = gateway_.ask("GET", "v1/gateway");
         // This also tries the scope `deliveries`, before anything is held.
         const JsonValue replaced = gateway_.ask(
@@ -110,7 +110,7 @@ public:
         const std::string upload = "v1/uploads/" + digest.substr(options_.dry_run ? 32 : 0, 32);
         send_parts(upload);
         const Json request = json_object(
-            {{"name", fs::path(options_.format).filename().string()},
+            {{"name", fs::path(options_.files.front()).filename().string()},
              {"sha256", digest},
              {"hold", true},
              {"scene", or_null(options_.scene.empty() ? replaced.text_in("scene") : options_.scene)}
@@ -145,7 +145,7 @@ public:
 private:
     // Each answer says how much the gateway has.
     void send_parts(const std::string& upload) {
-        std::ifstream in(options_.format, std::ios::binary);
+        std::ifstream in(options_.files.front(), std::ios::binary);
         std::string part(1024UZ * 1024, '\0');
         const auto size = static_cast<std::uint64_t>(in.seekg(0, std::ios::end).tellg());
         Progress progress(tool_, tool_.text(tr("uploading")), "B", size);
@@ -270,7 +270,7 @@ private:
 
 void import_via_gateway(const CliContext& tool, const ImportOptions& options) {
     ImportOptions allowed;
-    allowed.format = options.format;
+    allowed.files = options.files;
     allowed.via = options.via;
     allowed.api_key_file = options.api_key_file;
     allowed.scene = options.scene;
@@ -283,7 +283,7 @@ void import_via_gateway(const CliContext& tool, const ImportOptions& options) {
         allowed.event_keys = options.event_keys;
     }
     // NOLINTEND(concurrency-mt-unsafe)
-    if (options != allowed || options.format.empty() || options.api_key_file.empty()) {
+    if (options != allowed || options.files.size() != 1 || options.api_key_file.empty()) {
         fail(
             "--via needs one file and --api-key-file, and takes --scene, --replaces and --dry-run. "
             "The gateway's settings decide the rest"
@@ -292,13 +292,13 @@ void import_via_gateway(const CliContext& tool, const ImportOptions& options) {
     if (!options.via.starts_with("http://") && !options.via.starts_with("https://")) {
         fail("--via needs the URL of a gateway, such as https://metro.example/gateway");
     }
-    if (std::error_code error; !fs::is_regular_file(options.format, error)) {
-        fail("there is no file {}{}", options.format, "");
+    if (std::error_code error; !fs::is_regular_file(options.files.front(), error)) {
+        fail("there is no file {}", options.files.front());
     }
     ViaImport(tool, options, read_token_file(options.api_key_file)).run();
 }
 
-void stop_beside_strict_gateway(
+void stop_beside_gateway(
     const CliContext& tool,
     const Hash& ledger,
     const std::string& provider,
@@ -323,7 +323,7 @@ void stop_beside_strict_gateway(
         const auto about =
             try_call([&] { return GatewayCalls(url, "", 0).ask("GET", "v1/gateway"); });
         if (about && about->text_in("ledger") == ledger.hex() &&
-            about->text_in("member") == provider && flag_of(*about, "strict") &&
+            about->text_in("member") == provider &&
             std::ranges::count(words_of(*about, "methodologies"), slug_of(methodology)) > 0) {
             fail(
                 Exit::usage,

@@ -11,10 +11,10 @@ namespace tanji::tools {
 
 void import_via_gateway(const CliContext& tool, const ImportOptions& options);
 
-// Fails if the provider's gateway answers that it is strict and reports this methodology. The
+// Fails if the provider's gateway answers that it reports this methodology. The
 // ledger has no addresses of gateways, so this asks the one of the founding plan beside --key or in
 // the present folder, and the one that --via used last.
-void stop_beside_strict_gateway(
+void stop_beside_gateway(
     const CliContext& tool,
     const Hash& ledger,
     const std::string& provider,

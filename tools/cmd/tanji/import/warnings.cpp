@@ -1,6 +1,5 @@
 #include "tools/cmd/tanji/import/warnings.h"
 
-#include "ledger/base/rules.h"
 #include "tools/cmd/tanji/activities/row_list.h"
 #include "tools/cmd/tanji/command/delivery.h"
 #include "tools/cmd/tanji/import/queued_records.h"
@@ -42,7 +41,7 @@ bool is_for_venues(Remote& remote, const ImportOptions& options, const ImportSet
         const auto unsigned_erasure = sign(compose("account.erase", *setup.facts, body.text()), {});
         return simulate(remote, unsigned_erasure).code == "account_unknown";
     };
-    return !options.only_cards.empty() && !is_released_format(options.format) &&
+    return !options.only_cards.empty() &&
            std::ranges::all_of(std::views::values(setup.rules.cards), is_venue);
 }
 
@@ -77,15 +76,9 @@ void ImportWarnings::look_around(
         add("these records earn no points. To award points, add --programme {}",
             fmt::join(std::views::transform(setup.programmes, &ledger::Programme::slug), " / "));
     }
-    const bool lacks_draw_key = prove_samples(setup.facts->rules) &&
-                                (!setup.genesis || setup.genesis->draw_keys.empty()) &&
-                                needs_draw_key(remote);
-    if (lacks_draw_key && name_attestation_method(setup.facts->rules)) {
+    if (setup.genesis->draw_keys.empty() && needs_draw_key(remote)) {
         add("no verifier has a draw key, so a batch that is sent now cannot be attested by a "
             "sample. The verifier has to run tanji key draw first");
-    } else if (lacks_draw_key) {
-        add("no verifier has a draw key, so a batch that is sent now can only be rejected. The "
-            "verifier has to run tanji key draw first");
     }
     const std::string provider =
         setup.header.provider.empty()
@@ -94,12 +87,11 @@ void ImportWarnings::look_around(
     if (provider.empty()) {
         return;
     }
-    const bool has_gateway = have_service_keys(setup.facts->rules) && !options.demo &&
-                             reports_through_gateway(remote, provider) &&
+    const bool has_gateway = !options.demo && reports_through_gateway(remote, provider) &&
                              !is_for_venues(remote, options, setup);
     // Only the importer can correct what it has sent.
     if (has_gateway && options.corrects.empty()) {
-        stop_beside_strict_gateway(tool_, setup.facts->ledger, provider, setup.methodology->ref);
+        stop_beside_gateway(tool_, setup.facts->ledger, provider, setup.methodology->ref);
     }
     if (has_gateway && !setup.methodology->by_interval) {
         add("{} has a service key for reporting. If its gateway serves these cards, put the file "
@@ -140,14 +132,9 @@ void ImportWarnings::find_rejected(
         ));
         for (const JsonValue& batch : batches.value_or(JsonValue::Array())) {
             std::map<std::string, std::uint64_t> files;
-            bool was_joined = false;  // this import sent it, with rows that had waited
             for (const fs::path& folder : folders_of_batch(text_of(batch, "id"))) {
                 std::error_code error;
-                if (folder.filename() == "joined") {
-                    was_joined = was_joined || fs::equivalent(folder.parent_path(), list, error);
-                    continue;
-                }
-                if (fs::equivalent(folder, list, error)) {
+                if (folder.filename() == "joined" || fs::equivalent(folder, list, error)) {
                     continue;
                 }
                 read_intact_rows(folder, [&](const ListedRow& row) {
@@ -175,11 +162,6 @@ void ImportWarnings::find_rejected(
                     text_of(batch, "id"),
                     rows,
                     file);
-                if (was_joined && wait_for_crowds(ledger.rules())) {
-                    add("import {} before this file, so that their rows go into one batch again. "
-                        "Afterwards its rows may have to wait for other people, without points",
-                        file);
-                }
             }
         }
     }

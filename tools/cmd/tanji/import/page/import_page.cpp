@@ -242,7 +242,7 @@ ImportController::ImportController(
     : tool_(tool),
       options_(options),
       uploads_(std::move(uploads)),
-      given_(options.format.empty() ? fs::path() : fs::absolute(options.format)) {
+      given_(options.files.empty() ? fs::path() : fs::absolute(options.files.front())) {
     tool_.translations = &translations_;
     home_ = given_.empty() ? fs::current_path() : given_.parent_path();
 }
@@ -490,7 +490,7 @@ std::string ImportController::run(const JsonValue& asked, bool sends) {
 
     ImportOptions options = options_;
     options.page = false;
-    options.format = file.string();
+    options.files = {file.string()};
     options.home = home_.string();
     options.out = lists_of(file.string()).string();
     options.dry_run = !sends;
