@@ -68,6 +68,7 @@ async function vote({ stage, governors, apply, refuse }) {
 
 async function changeTerms({ stage, apply, refuse }) {
   const scheme = (await stage.get('/v1/schemes')).json.data[0];
+  delete scheme.reviewers; // scheme.review sets it
   await apply('scheme.publish', { ...scheme, recovery_days: 1 });
   const other = { ...scheme, recovery_days: 1, issues: 'points-only' };
   await refuse('scheme.publish', other, 422, 'scheme_invalid');

@@ -116,6 +116,18 @@ async function earn(stage, metres) {
   return id;
 }
 
+// The common reserve pays for a revocation before the provider does. It has 2% of all credits.
+async function earnMoreThanTheReserve(stage) {
+  const gramsOfARide = 8_000; // at least, after the ride's own reserve
+  const classes = (await stage.get('/v1/classes')).json.data;
+  const issued = Math.max(...classes.map((each) => Number(each.issued)));
+  const batches = [];
+  while (batches.length < (issued * 0.02) / gramsOfARide + 2) {
+    batches.push(await earn(stage, 190_000));
+  }
+  return batches;
+}
+
 async function readBatch(stage, batch) {
   const bearer = stage.alliance.token('metro');
   const headers = { 'Tanji-Purpose': 'test of the contract' };
@@ -167,6 +179,6 @@ export async function earnPoints(stage) {
   await refuseEnvelopes(stage);
   const batch = await earn(stage, 60_000);
   await readBatch(stage, batch);
-  stage.falseBatch = await earn(stage, 190_000);
+  stage.falseBatches = await earnMoreThanTheReserve(stage);
   await readAccount(stage);
 }

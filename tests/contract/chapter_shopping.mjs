@@ -265,7 +265,7 @@ async function readAfterwards(stage) {
   });
 }
 
-// Grams go to the metro and out for good; then its second batch turns out false, and it owes.
+// Grams go to the metro and out for good; then its later batches turn out false, and it owes.
 async function moveCredits(stage) {
   const { account, key } = stage.holder;
   const { metro, ev } = stage.keys;
@@ -325,23 +325,17 @@ async function moveCredits(stage) {
     'obligation_exceeded',
   );
 
-  const batch = stage.falseBatch;
-  const path = `/v1/activities/${batch}/revoke`;
-  const body = { batch, records: null, reason: 'false_data', free: true, evidence: hex(32) };
-  await stage.refuse(path, 'activity.revoke', body, [ev], 403, 'signatures_insufficient');
-  await stage.send(path, 'activity.revoke', body, [metro], { status: 200 });
+  for (const batch of stage.falseBatches) {
+    const path = `/v1/activities/${batch}/revoke`;
+    const body = { batch, records: null, reason: 'false_data', free: true, evidence: hex(32) };
+    await stage.refuse(path, 'activity.revoke', body, [ev], 403, 'signatures_insufficient');
+    await stage.send(path, 'activity.revoke', body, [metro], { status: 200 });
+  }
   await stage.get('/v1/obligations');
   await move('ev', 'metro', 5, ev);
   await stage.send('/v1/cancellations', 'credit.cancel', paid, [metro]);
-  const own = { ...retired, account: 'metro' };
-  await stage.refuse(
-    '/v1/retirements',
-    'credit.retire',
-    own,
-    [metro],
-    409,
-    'obligation_outstanding',
-  );
+  // An obligation below a tonne blocks nothing.
+  await stage.send('/v1/retirements', 'credit.retire', { ...named, account: 'metro' }, [metro]);
 }
 
 export async function goShopping(stage) {

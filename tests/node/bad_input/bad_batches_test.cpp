@@ -89,21 +89,6 @@ TEST_F(BadBatches, ABatchWithAWrongHeaderIsRefused) {
             header(
                 "batch_totals_mismatch", 422, [](Batch& b) { b.header.count = 4; }, "count"
             ),
-            header(
-                "batch_totals_mismatch", 422, [](Batch& b) { ++b.header.inputs[0].sum; }, "inputs"
-            ),
-            header(
-                "batch_totals_mismatch",
-                422,
-                [](Batch& b) { b.header.inputs[0].name = "distance"; },
-                "inputs"
-            ),
-            header(
-                "batch_totals_mismatch",
-                422,
-                [](Batch& b) { ++b.header.reduction_ug; },
-                "reduction_ug"
-            ),
         }
     );
 }
@@ -127,7 +112,7 @@ TEST_F(BadBatches, ABatchWithOneBadRecordIsRefusedAsAWhole) {
         {
             record("account_unknown", [](Record& r) { r.account.bytes[0] ^= 1; }),
             record("region_not_covered", [](Record& r) { r.region = "110101"; }),
-            record("outside_period", [](Record& r) { r.end += 7'200; }),
+            record("outside_period", [](Record& r) { r.start -= 86'400; }),
             record("source_kind", [](Record& r) { r.source = ledger::Source::interval; }),
             record("input_out_of_range", [](Record& r) { r.inputs = {200'001}; }),
             record("input_out_of_range", [](Record& r) { r.inputs = {1, 1}; }),

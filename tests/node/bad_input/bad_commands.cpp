@@ -27,6 +27,7 @@ Sent BadCommands::command(
     for (const SigningKey& key : owned) {
         keys.push_back(&key);
     }
+    draft.v = type == "activity.attest" ? "3" : draft.v;
     draft.type = std::move(type);
     draft.body = std::move(body);
     return post("/v1/commands", sealed(*node_, draft, keys));
@@ -55,11 +56,12 @@ std::string BadCommands::retire(
 ) {
     return fmt::format(
         R"({{"account":"{}","class":"{}","amount":"{}","purpose":"voluntary",)"
-        R"("beneficiary":"b","commitment":null,"statement":"s","inventory":null,)"
+        R"("beneficiary":null,"commitment":"{}","statement":"s","inventory":null,)"
         R"("instruction":null}})",
         account,
         credit_class,
-        amount
+        amount,
+        std::string(64, 'c')
     );
 }
 
@@ -93,15 +95,18 @@ std::string BadCommands::cancel(std::string_view credit_class) {
 }
 
 std::string BadCommands::attest(
-    std::string_view batch, std::string_view verdict, std::string_view except, int sampled
+    std::string_view batch,
+    std::string_view verdict,
+    std::string_view except,
+    std::string_view method
 ) {
     return fmt::format(
-        R"({{"batch":"{}","verdict":"{}","except":{},"level":"limited","sampled":{},)"
-        R"("report":"{}","reason":null}})",
+        R"({{"batch":"{}","verdict":"{}","except":{},"method":"{}","draw":null,)"
+        R"("level":"limited","statement":"s","report":"{}"}})",
         batch,
         verdict,
         except,
-        sampled,
+        method,
         std::string(64, '0')
     );
 }
@@ -148,9 +153,8 @@ Batch BadCommands::good_batch() {
     header.factors_digest = find_factor_sets(*view).back().second.digest;
     header.rank = "operator";
     header.region = "440300";
-    header.period_start = morning;
-    header.period_end = morning + 3'600;
-    header.inputs = {{.name = "distance_m", .sum = 0}};
+    header.period_start = start_of_day(yesterday, 480);
+    header.period_end = start_of_day(yesterday + 1, 480) - 1;
     header.evidence_root = sha256({});
     batch.seal();
     return batch;
@@ -162,7 +166,7 @@ ledger::Envelope BadCommands::envelope_of(const Batch& batch, const std::string&
     const SigningKey& key = node_->key(signer);
     const Keys keys = {&key};
     return ledger::sign_command(
-        payload_of(*node_, {.type = "activity.submit", .body = body.take()}), keys
+        payload_of(*node_, {.type = "activity.submit", .v = "2", .body = body.take()}), keys
     );
 }
 

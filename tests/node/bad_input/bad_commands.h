@@ -24,11 +24,6 @@ struct Batch {
     // Updates the header so that it matches the records.
     void seal() {
         header.count = static_cast<std::uint32_t>(records.size());
-        header.inputs.at(0).sum = 0;
-        for (const Record& record : records) {
-            header.inputs[0].sum += record.inputs.at(0);
-        }
-        header.reduction_ug = Int128{46'700} * header.inputs[0].sum;
         header.records_root = ledger::records_root(records);
     }
 };
@@ -61,7 +56,7 @@ protected:
         std::string_view batch,
         std::string_view verdict = "accept",
         std::string_view except = "[]",
-        int sampled = 200
+        std::string_view method = "all"
     );
     static std::string key_list(const std::vector<SigningKey>& keys);
     // The only batch of the demo that is not attested yet.

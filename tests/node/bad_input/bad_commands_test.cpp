@@ -1,5 +1,5 @@
-// Commands that are well-formed and signed, but refused by a rule. Each makes one leaf and changes
-// no balance.
+// Commands that are well-formed and signed, but refused by a rule. Each makes at most one leaf and
+// changes no balance.
 #include "tests/node/bad_input/bad_commands.h"
 
 #include "ledger/base/json.h"
@@ -78,11 +78,11 @@ TEST_F(BadCommands, ARefusedCommandMakesOneLeafAndChangesNoBalance) {
                 403,
                 command("credit.retire", retire(account, cls), {"wallet-2"})
             ),
-            refused(
-                "class_unknown",
-                404,
-                command("credit.retire", retire(account, "sz-ph:none@1:440300:2026"), {"wallet-1"})
-            ),
+            // Its leaf would publish the words in the class.
+            {"class_unknown",
+             command("credit.retire", retire(account, "sz-ph:none@1:440300:2026"), {"wallet-1"}),
+             404,
+             "class_unknown"},
             refused(
                 "insufficient_credits",
                 409,
@@ -161,9 +161,9 @@ TEST_F(BadCommands, AnAttestationAgainstTheRulesIsRefused) {
                 command("activity.attest", attest(batch, "accept_except", "[[0,29]]"), {"verico"})
             ),
             refused(
-                "sample_incomplete",
+                "draw_not_proven",
                 422,
-                command("activity.attest", attest(batch, "accept", "[]", 1), {"verico"})
+                command("activity.attest", attest(batch, "accept", "[]", "sample"), {"verico"})
             ),
             refused("batch_state", 409, command("activity.revoke", revoke, {"metro"})),
         }
