@@ -20,17 +20,6 @@ TEST_F(Derive, AnUndatedRepetitionUndoesNoCorrection) {
     EXPECT_EQ(outcomes(3), "stale");
 }
 
-TEST_F(Derive, UnlessStrictTheLastDeliveryWinsWithADoubt) {
-    strict = false;
-    deliver({ride("n", 0, 900, 9'000)});
-    deliver({ride("n", 0, 900, 1'000)});
-    EXPECT_TRUE(doubts.empty());
-    EXPECT_EQ(deliver({ride("n", 0, 900, 9'000)}), (Rides{{"n", "a 0 900 9000"}}));
-    EXPECT_EQ(doubts, std::set<std::string_view>{"stale"});
-    derive_all();
-    EXPECT_TRUE(doubts.empty());
-}
-
 TEST_F(Derive, ADatedStatementCountsAtItsTime) {
     deliver({ride("n", 0, 900, 2'000)}, 20);
     EXPECT_EQ(deliver({ride("n", 0, 900, 1'000)}, 10), (Rides{{"n", "a 0 900 2000"}}));
@@ -200,16 +189,6 @@ TEST_F(Derive, AKnownRideStaysAlthoughANewOneStartsEarlier) {
 TEST_F(Derive, AnImpossibleRideBlocksNone) {
     deliver({ride("fast", 0, 900, 900'000), ride("invalid", 0, 901, -1), ride("n", 60, 900, 1)});
     EXPECT_EQ(outcomes(1), "too_fast invalid ride");
-}
-
-TEST_F(Derive, UnlessStrictOnlyTwinsAreRejected) {
-    strict = false;
-    deliver({ride("n", 0, 900, 1)});
-    deliver({ride("twin", 0, 900, 1), ride("m", 60, 900, 1), ride("fast", 900, 960, 900'000)});
-    EXPECT_EQ(outcomes(2), "same_times ride ride");
-    EXPECT_EQ(doubts, (std::set<std::string_view>{"same_times", "too_fast"}));
-    strict = true;
-    EXPECT_EQ(derive_all().size(), 3U);
 }
 
 TEST_F(Derive, ARideWhoseCorrectionOverlapsStaysAndBlocksOthers) {

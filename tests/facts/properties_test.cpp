@@ -124,7 +124,6 @@ TEST_F(Properties, TheOrderOfFactsChangesNothing) {
         const std::vector<Facts> files = random_history();
         Provider one;
         Provider other;
-        one.strict = other.strict = below(2) == 0;
         replay(one, files);
         replay(other, files);
         EXPECT_EQ(one.derive_all(), other.derive_some(shuffled(other.all())));
@@ -187,7 +186,6 @@ TEST_F(Properties, WithdrawnIsNeverDeliveredAndAcceptingRestores) {
 TEST_F(Properties, DerivingTwiceChangesNoRide) {
     for_each_round([&] {
         Provider provider;
-        provider.strict = below(2) == 0;
         replay(provider, random_history());
         const Rides first = provider.derive_all();
         EXPECT_EQ(provider.derive_all(), first);

@@ -65,12 +65,10 @@ inline Fact cancel(const Fact& about) {
 
 class Provider : public Context {
 public:
-    bool strict = true;
     Amount metres_a_station = 1'000;
     std::vector<Delivery> deliveries{{.is_live = true, .is_dated = true}};
     std::deque<Fact> facts;
     std::map<std::string, KnownRide> known_rides;
-    std::set<std::string_view> doubts;
 
     // Stores the rows without deriving. They are dated if they have an export time.
     DeliveryId store(const Facts& rows, Stamp exported = 0) {
@@ -108,15 +106,14 @@ public:
 
     // As the gateway does, it remembers the rides.
     Rides derive_some(const std::vector<Fact*>& some, const std::vector<Fact*>& earlier = {}) {
-        const Derived derived = derive(some, earlier, *this);
-        doubts = derived.doubts;
+        const RidesByTag derived = derive(some, earlier, *this);
         for (Fact* const fact : some) {
             known_rides.erase(fact->tag);
             for (Statement& statement : fact->statements) {
                 statement.is_new = statement.is_new && !delivery(statement.delivery).is_live;
             }
         }
-        for (const auto& [tag, each] : derived.rides) {
+        for (const auto& [tag, each] : derived) {
             if (!each.valuation.values.empty()) {
                 const TimeS start = (each.entry != nullptr ? each.entry : each.fact)->start;
                 known_rides[tag] = {
@@ -148,7 +145,6 @@ public:
         return words;
     }
 
-    bool is_strict() const override { return strict; }
     Delivery delivery(DeliveryId id) override { return deliveries.at(id); }
 
     Valuation value(const Trip& trip) override {

@@ -16,7 +16,7 @@ public:
         }
         asked = 0;
         const auto ask = [&](const std::string&) { return answers.at(asked++); };
-        return poll_nodes(urls, quorum, ask, &Answer::text);
+        return poll_nodes(urls, quorum, ask);
     }
     static Answer reply(int status, std::string_view json) {
         return answer_from(status, json_of(json));
@@ -61,7 +61,6 @@ TEST_F(NodeAgreement, EqualOutagesAreNoAgreement) {
     const Answer unauthorized = reply(401, R"({"code":"unauthorized"})");
     const Poll result = poll({busy, busy, unauthorized, unauthorized, truth});
     EXPECT_TRUE(result.agreeing.empty());
-    EXPECT_EQ(result.decided, 1U);
 }
 
 TEST_F(NodeAgreement, AProvenAnswerNeedsNoSecondNode) {
@@ -80,7 +79,6 @@ TEST_F(NodeAgreement, RefusalsMustHaveTheSameStatusCodeReasonAndIndex) {
         reply(409, R"({"code":"a","index":1})"),
     });
     EXPECT_TRUE(result.agreeing.empty());
-    EXPECT_EQ(result.decided, 5U);
 }
 
 TEST_F(NodeAgreement, OneNodeAddsNothingToARefusal) {

@@ -21,7 +21,7 @@ TEST(FileDoubts, NoDoubtHidesAnother) {
     file.export_lead_s = 3'600;
     file.renamed_meter_line = 2;
     file.rows_only_in_namesake = file.late_rides = 1;
-    file.has_dated_name = file.is_careful = file.ignores_mode = true;
+    file.has_dated_name = file.ignores_mode = true;
     file.changes.people_taken_from = file.changes.taken_back = 20;
     EXPECT_EQ(
         doubts_of(file),
@@ -55,11 +55,10 @@ TEST(FileDoubts, OnlyADatedNameMustRepeatItsNamesakesRows) {
     EXPECT_EQ(doubts_of({.namesake = 7, .has_dated_name = true}), "");
 }
 
-TEST(FileDoubts, ACarefulGatewayHoldsAnOldFileThatReplacesNone) {
-    EXPECT_EQ(doubts_of({.rides = 10, .late_rides = 6}), "");
-    EXPECT_EQ(doubts_of({.rides = 10, .late_rides = 5, .is_careful = true}), "");
-    EXPECT_EQ(doubts_of({.rides = 10, .late_rides = 6, .is_careful = true}), "rides_late");
-    FileFindings file{.rides = 10, .late_rides = 1, .is_last_day_late = true, .is_careful = true};
+TEST(FileDoubts, TheGatewayHoldsAnOldFileThatReplacesNone) {
+    EXPECT_EQ(doubts_of({.rides = 10, .late_rides = 5}), "");
+    EXPECT_EQ(doubts_of({.rides = 10, .late_rides = 6}), "rides_late");
+    FileFindings file{.rides = 10, .late_rides = 1, .is_last_day_late = true};
     EXPECT_EQ(doubts_of(file), "rides_late");
     file.is_replacement = true;
     EXPECT_EQ(doubts_of(file), "");
@@ -75,11 +74,9 @@ TEST(FileDoubts, TakingBackMeansATenthOfTheRidesAndTwentyPeople) {
     EXPECT_EQ(doubts_of(file), "");
 }
 
-TEST(FileDoubts, ACarefulGatewayHoldsAReplacementThatLosesOneRide) {
+TEST(FileDoubts, TheGatewayHoldsAReplacementThatLosesOneRide) {
     FileFindings file{.rides = 200, .is_replacement = true};
     file.changes.revoked = file.changes.lost = 1;
-    EXPECT_EQ(doubts_of(file), "");
-    file.is_careful = true;
     EXPECT_EQ(doubts_of(file), "takes_back");
 }
 

@@ -2,7 +2,6 @@
 
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
-#include "node/defaults/defaults.h"
 #include "node/permissions/permissions.h"
 #include "tools/cmd/gateway/recover.h"
 #include "tools/gateway/backup/backups.h"
@@ -39,14 +38,12 @@ secret       = "gateway.secret"  # back it up, and never change it
 token_secret = "token.secret"    # replacing it ends all logins
 database     = "gateway.sqlite"  # or "postgresql://USER@HOST/DATABASE"
 daily_at     = "{daily_at}"
-points_a_day = {points}  # that one API key or clerk may refund or reserve
-careful_recovery = true          # after a restore, outdated work waits for `tanji-gateway recover`
-careful_copies = true            # a backup that starts elsewhere waits for `recover --begin`
+# points_a_day = 100000  # that one API key or clerk may refund or reserve; default: worth ¥1,000
 trusted_proxies = ["127.0.0.1", "::1"]  # your TLS proxy, which must set X-Forwarded-For
 # chat    = "https://robot.example/send?key=…"
 # peers   = {{ wallet = "https://gateway.wallet.example" }}
 # webhook = {{ url = "https://app.example/tanji", secret = "whsec_{webhook}" }}
-# office  = {{ listen = "127.0.0.1:8471", careful_staff = true }}
+# office  = {{ listen = "127.0.0.1:8471" }}
 )";
 
 struct InitOptions {
@@ -54,7 +51,6 @@ struct InitOptions {
     std::string node = "http://127.0.0.1:8460";
     std::string listen = "127.0.0.1:8470";
     std::string genesis;
-    std::string defaults;
     std::string out = ".";
     std::string key = "gateway.key";
     std::vector<std::string> parts;
@@ -134,6 +130,7 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
         genesis = tools::unwrap(
             tools::Cause::usage, ledger::read_genesis(tools::read_file(options.genesis))
         );
+        tools::use_ledger_zone(genesis->utc_offset_minutes);
     }
     const auto facts =
         genesis
@@ -147,8 +144,8 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
     }
     const std::filesystem::path folder = options.out;
     const std::filesystem::path file = folder / "gateway.toml";
-    const JsonValue present =
-        exists(file) ? settings_from_toml(tools::read_file(file, 1024 * 1024), file) : JsonValue();
+    std::vector<Message> notes;  // `check` shows them
+    const JsonValue present = exists(file) ? read_settings_file(file, notes) : JsonValue();
     const JsonValue member = genesis ? founding_member(*genesis, options.member)
                                      : tools::fetch_member(remote, options.member);
     const std::vector<Part> parts = parts_for(options, member, present);
@@ -170,9 +167,6 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
         fmt::arg("trusted", nodes.front()),
         fmt::arg("key", Json(options.key).text()),
         fmt::arg("daily_at", verifies ? "06:00" : "04:00"),  // verifiers run after providers
-        fmt::arg(
-            "points", genesis ? tools::default_points_a_day : tools::suggested_points_a_day(remote)
-        ),
         fmt::arg("webhook", to_base64(random_bytes(32)))
     );
     const std::vector<std::string> kept =
@@ -210,24 +204,16 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
     fill("{member}", options.member);
     const tools::DailyGrams grams = genesis ? tools::DailyGrams() : tools::daily_grams_of(remote);
     fill("{grams}", std::to_string(grams.suggested));
-    if (!genesis) {
-        if (const auto programmes = remote.get_list("/v1/programmes"); programmes.size() == 1) {
-            fill("\"green-points\"", Json(programmes.front().text_in("slug")).text());
-        }
-    }
+    const auto programmes = genesis ? JsonValue::Array() : remote.get_list("/v1/programmes");
+    fill(
+        "{programme}",
+        Json(programmes.size() == 1 ? programmes.front().text_in("slug") : "?").text()
+    );
     if (present.is_null()) {  // otherwise a new secret would hide the loss of the old one
         write_new("gateway.secret", to_hex(random_bytes(32)) + "\n");
         write_new("token.secret", to_hex(random_bytes(32)) + "\n");
     }
-    write_new(
-        "gateway.toml",
-        with_defaults(defaults_named(options.defaults), SettingsFile::gateway, settings)
-    );
-    if (present.is_null() && options.defaults.empty()) {
-        tool.log_info(tr("note: a new installation is safer with --defaults {}", newest_defaults));
-    } else if (!present.is_null() && !options.defaults.empty()) {
-        tool.log_info(tr("warning: {} exists, so --defaults does not change it", file.string()));
-    }
+    write_new("gateway.toml", settings);
     write_new(options.key, SigningKey::generate().to_pem());
 
     ledger::KeyRow terms;
@@ -293,6 +279,9 @@ void await_launch(Gateway& gateway) {
 // role. So no failure counts as wrong settings, which systemd does not retry, until it is ready.
 void run_gateway(tools::CliContext&, Gateway& gateway) {
     static_cast<void>(std::signal(SIGHUP, SIG_IGN));  // until serve() waits for it
+    for (const Message& note : gateway.notes()) {
+        log(note.english);
+    }
     await_launch(gateway);
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
     bool has_node = false;
@@ -403,20 +392,12 @@ void register_staff(tools::Group& top, const std::vector<Part>& parts) {
     });
 }
 
-Message trust_flaw(const NodePool& nodes) {
-    if (nodes.names_trusted() || nodes.urls().size() == 1) {
-        return {};
-    }
-    return tr(
-        "the gateway believes every entry of `nodes`. Name your own node or your host at the top "
-        "of the settings: trusted_nodes = [{}]",
-        Json(nodes.first_trusted()).text()
-    );
-}
-
 void check_gateway(
     tools::CliContext& tool, Gateway& gateway, const std::optional<std::string>& archive
 ) {
+    for (const Message& note : gateway.notes()) {
+        tool.log_info(note);
+    }
     check_pages(gateway.db());
     std::vector<Message> warnings = gateway.start();
     if (archive) {
@@ -446,8 +427,7 @@ void check_gateway(
           backup_gap(gateway).value_or(BackupGap()).advice,
           backup_pace(gateway).value_or(BackupPace()).advice,
           backup_size_flaw(gateway),
-          secrets_flaw(gateway),
-          trust_flaw(gateway.nodes())}) {
+          secrets_flaw(gateway)}) {
         if (!risk.empty()) {
             tool.log_info(tr("warning: {}", risk));
         }
@@ -523,7 +503,7 @@ void register_gateway(tools::Group& top, const std::vector<Part>& parts) {
     tools::Subcommand init =
         top.add("init", "write settings, key, secrets and key request for a member");
     init.examples(
-        "tanji-gateway init --defaults 0.7 --member metro --out /var/lib/tanji-gateway",
+        "tanji-gateway init --member metro --out /var/lib/tanji-gateway",
         "tanji-gateway init --member metro --key second.key    only a new key and its request"
     );
     InitOptions& options = init.run_with(init_gateway);
@@ -534,10 +514,6 @@ void register_gateway(tools::Group& top, const std::vector<Part>& parts) {
     )
         .or_env("TANJI_NODE");
     init.option("--genesis", &options.genesis, "read this genesis file instead of asking a node");
-    init.option(
-            "--defaults", &options.defaults, "write the safer settings of this release; recommended"
-    )
-        .one_of({newest_defaults});
     init.option("--listen", &options.listen, "the address and port of the gateway");
     init.option("--out", &options.out, "the folder; its files are never overwritten");
     init.option("--key", &options.key, "name of the key file in that folder");

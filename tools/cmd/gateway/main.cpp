@@ -32,7 +32,7 @@ int main(int argc, char** argv) {
     tools::ParserState state;
     tools::Group top(app, state);
     top.examples(
-        "tanji found plan --defaults 0.7      begin to found a consortium, with its gateways",
+        "tanji found plan                     begin to found a consortium, with its gateways",
         "tanji-gateway check                  check the settings",
         "tanji-gateway run                    serve",
         "tanji-gateway staff invite manager1 --name NAME --role manager",

@@ -51,7 +51,7 @@ Grant check_in_grant(const std::string& account, Day day) {
 
 // A backup's campaign waits during a recovery, because a manager may have stopped it since.
 bool is_campaign_held(Gateway& gateway, const Row& campaign) {
-    return recovery_hold(gateway) &&
+    return open_restore(gateway) &&
            campaign.integer("id") <= restored_campaigns_mark.read_or_default(gateway.db());
 }
 
@@ -99,12 +99,12 @@ void pay_sign_up_bonuses(Gateway& gateway) {
     constexpr std::string_view due =
         "SELECT * FROM campaign_accounts WHERE list = 'sign-up' ORDER BY added LIMIT $1";
     Database& db = gateway.db();
-    if (!db.one(due, {1}) || recovery_hold(gateway)) {
+    if (!db.one(due, {1}) || open_restore(gateway)) {
         return;
     }
     const GrantTermsPtr terms = need_grant_terms(gateway);
     db.transaction([&] {
-        if (recovery_hold(gateway)) {  // the reconciliation has just opened one
+        if (open_restore(gateway)) {  // the reconciliation has just opened one
             return;
         }
         for (const Row& row : db.all(due, {bonuses_a_round})) {
@@ -195,7 +195,7 @@ void charge_adopted_grant(Gateway& gateway, const AdoptedGrant& adopted) {
 }
 
 void report_held_campaigns(Gateway& gateway, RecoveryReport& report) {
-    if (!recovery_hold(gateway)) {
+    if (!open_restore(gateway)) {
         return;
     }
     Database& db = gateway.db();
@@ -304,7 +304,7 @@ Part campaigns_part() {
 
 std::int64_t store_campaign(Gateway& gateway, const CampaignPlan& plan) {
     const std::int64_t id = next_number(gateway.db(), "campaigns");
-    const auto lost = recovery_hold(gateway);
+    const auto lost = open_restore(gateway);
     const TimeMs started = lost ? lost->from * ms_per_s : clock_ms();
     gateway.db().run(
         "INSERT INTO campaigns (id, name, kind, points, budget, given, first_day, last_day, ended,"
@@ -364,7 +364,7 @@ void note_issued_rides(
     }
     const TimeS time = issued / ms_per_s;
     const auto campaign = campaign_between(gateway.db(), "sign-up", day_of(time), day_of(time));
-    if (campaign ? issued >= campaign->integer("started") : recovery_hold(gateway).has_value()) {
+    if (campaign ? issued >= campaign->integer("started") : open_restore(gateway).has_value()) {
         run_in_bulk(
             gateway.db(),
             "INSERT INTO campaign_accounts (list, account, added) SELECT 'sign-up', account, $1"

@@ -52,7 +52,7 @@ Answer AgreedClient::decide(const Ask& ask, bool one_suffices) {
             }
         }
         std::ranges::copy(pool_.other_urls(), std::back_inserter(voters));
-        Poll poll = poll_nodes(voters, pool_.quorum(), ask_or_demote, &Answer::text);
+        Poll poll = poll_nodes(voters, pool_.quorum(), ask_or_demote);
         if (!poll.agreeing.empty()) {
             std::ranges::for_each(poll.outvoted, std::bind_front(&NodePool::demote, &pool_));
             return common_answer(std::move(poll.agreeing));
@@ -94,9 +94,7 @@ Answer AgreedClient::get(std::string_view target, FieldNames fields) {
 }
 
 Answer AgreedClient::get_for_sale(std::string_view target, FieldNames fields) {
-    return read(
-        target, fields, !node_.has_host() || pool_.urls().size() == 1 || !pool_.names_trusted()
-    );
+    return read(target, fields, !node_.has_host() || pool_.urls().size() == 1);
 }
 
 Answer AgreedClient::get_member(std::string_view member) {

@@ -24,8 +24,8 @@ public:
     // Returns any status. A success has only these fields, and `as_of`, whose time is the
     // gateway's unless a trusted node has answered.
     Answer get(std::string_view target, FieldNames fields);
-    // The same for what decides which goods leave. With `trusted_nodes` and several nodes, a host
-    // needs a second node that agrees.
+    // The same for what decides which goods leave. With several nodes, a host needs a second node
+    // that agrees.
     Answer get_for_sale(std::string_view target, FieldNames fields);
     // GET /v1/members/{member}, with status, roles and keys.
     Answer get_member(std::string_view member);

@@ -8,12 +8,19 @@
 #include <tuple>
 
 namespace tanji::gateway {
+namespace {
+
+std::string cause_of_refusal(const Answer& refusal) {
+    return to_canonical_text(member_of(refusal.json, "reason")) + '\n' +
+           to_canonical_text(member_of(refusal.json, "index"));
+}
+
+}  // namespace
 
 Poll poll_nodes(
     const std::vector<std::string>& urls,
     std::size_t quorum,
-    const std::function<Answer(const std::string& url)>& ask,
-    const std::function<std::string(const Answer&)>& essentials
+    const std::function<Answer(const std::string& url)>& ask
 ) {
     struct Side {
         std::vector<std::string> urls;
@@ -31,9 +38,7 @@ Poll poll_nodes(
         if (answer.is_undecided()) {
             continue;
         }
-        ++poll.decided;
-        const std::string content =
-            answer.ok() ? essentials(answer) : fields_text(answer.json, {"reason", "index"});
+        const std::string content = answer.ok() ? answer.text : cause_of_refusal(answer);
         Side& side = sides[{answer.status, answer.code(), content}];
         side.urls.push_back(url);
         side.answers.push_back(std::move(answer));

@@ -17,18 +17,16 @@ inline constexpr int agreement_attempts_max = 3;
 struct Poll {
     // A quorum of answers, or one that is proven. Empty if there is neither.
     std::vector<Answer> agreeing;
-    std::size_t decided = 0;  // how many answers were a success or a final refusal
     // The nodes that were asked, and are not among those that agree.
     std::vector<std::string> outvoted;
 };
 
-// Answers agree if they have the same status, error code and `essentials`. Undecided ones agree
+// Answers agree if they have the same status, error code and content. Undecided ones agree
 // with none, because a timeout says nothing about the ledger.
 Poll poll_nodes(
     const std::vector<std::string>& urls,
     std::size_t quorum,
-    const std::function<Answer(const std::string& url)>& ask,
-    const std::function<std::string(const Answer&)>& essentials
+    const std::function<Answer(const std::string& url)>& ask
 );
 
 // Nodes of two releases differ in other fields, so only these are compared and passed on.

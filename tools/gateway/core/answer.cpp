@@ -110,37 +110,4 @@ bool has_role(const JsonValue& member, std::string_view role, std::string_view s
            std::ranges::any_of(list_of(member, "roles"), is_granted);
 }
 
-std::string fields_text(const JsonValue& object, std::initializer_list<const char*> names) {
-    std::string text;
-    for (const char* name : names) {
-        text += to_canonical_text(member_of(object, name)) + '\n';
-    }
-    return text;
-}
-
-std::string batch_essentials(const JsonValue& batch) {
-    return fields_text(
-        batch,
-        {"id",
-         "state",
-         "provider",
-         "methodology",
-         "factors",
-         "count",
-         "counts",
-         "index",
-         "leaves",
-         "header",
-         "programme",
-         "verifier",
-         "grams",
-         "submitted_at",
-         "issued_at",
-         "corrects",
-         "correctable_until",
-         "erased",
-         "released"}
-    );
-}
-
 }  // namespace tanji::gateway

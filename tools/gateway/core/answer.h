@@ -58,9 +58,4 @@ BatchRecord read_batch_record(const JsonValue& line);
 // this slug if there is one.
 bool has_role(const JsonValue& member, std::string_view role, std::string_view slug = {});
 
-// These fields of an object, for comparisons.
-std::string fields_text(const JsonValue& object, std::initializer_list<const char*> names);
-// What two nodes must say alike about a batch. Other fields can differ between releases.
-std::string batch_essentials(const JsonValue& batch);
-
 }  // namespace tanji::gateway

@@ -6,8 +6,16 @@ namespace tanji::gateway {
 
 void add_point_limit(Gateway& gateway, FieldReader& settings) {
     DefaultPointLimit& limit = gateway.state<DefaultPointLimit>();
-    limit.points =
-        settings.integer("points_a_day", 0, FieldReader::integer_max, tools::default_points_a_day);
+    if (!settings.has("points_a_day")) {
+        gateway.on_start([&gateway, &limit] {
+            if (limit.is_used) {
+                tools::Remote remote = gateway.node().anonymous();
+                limit.points = tools::suggested_points_a_day(remote);
+            }
+        });
+        return;
+    }
+    limit.points = settings.integer("points_a_day", 0, FieldReader::integer_max);
     gateway.on_check([&gateway, &limit] {
         tools::Remote remote = gateway.node().anonymous();
         const Amount suggested = limit.is_used ? tools::suggested_points_a_day(remote) : 0;

@@ -12,7 +12,8 @@ struct DefaultPointLimit {
     bool is_used = false;  // by someone who refunds or reserves
 };
 
-// Reads `points_a_day`. `check` warns if it is used, and worth less than ¥100.
+// Reads `points_a_day`. Without it, the limit is worth ¥1,000 at the price of the start. `check`
+// warns if a stated one is used, and worth less than ¥100.
 void add_point_limit(Gateway& gateway, FieldReader& settings);
 
 // What a counter counts, for a refusal.

@@ -75,7 +75,7 @@ void load_write_counters(Gateway& gateway) {
     }
     gateway.state<WriteCounters>().load(file.text);
     const bool is_empty = !gateway.db().has_table("marks") || !member_mark.read(gateway.db());
-    if (is_empty && is_careful(gateway) && !file.accepts_empty_database) {
+    if (is_empty && !file.accepts_empty_database) {
         Message advice =
             tr("the database is missing or empty, but this gateway has run before. Check the "
                "setting `database`, or restore a backup. Only if you have no backup, start again "

@@ -314,9 +314,11 @@ void Gateway::limit(std::string_view name, std::int64_t amount, std::int64_t max
 }
 
 void Gateway::charge(const Call& call, std::string_view what, std::int64_t amount) {
-    limit(
-        fmt::format("{}:{}", what, call.key->name), amount, call.key->limits.at(std::string(what))
-    );
+    const auto& own = call.key->limits;
+    const std::int64_t max = what == "points" && !own.contains(what)
+                                 ? state<DefaultPointLimit>().points
+                                 : own.at(std::string(what));
+    limit(fmt::format("{}:{}", what, call.key->name), amount, max);
 }
 
 Json charges_note(const std::vector<std::string>& counters, std::int64_t amount) {

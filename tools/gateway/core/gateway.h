@@ -73,8 +73,8 @@ Part coupons_part();
 struct ApiKey {
     std::string name;
     std::vector<std::string> scopes;
-    std::map<std::string, std::int64_t, std::less<>>
-        limits;  // a day: points, tickets, users, codes
+    // A day: points, tickets, users, codes. Without `points`, DefaultPointLimit holds.
+    std::map<std::string, std::int64_t, std::less<>> limits;
     Day last_day = 0;
 };
 
@@ -230,6 +230,8 @@ public:
     void on_check(std::function<Message()> trial) { trials_.push_back(std::move(trial)); }
     // Names a flaw of the set-up that does not stop the start. REQUIRES: inside on_start().
     void warn(const Message& flaw);
+    // What `check` and `run` say about the settings, although users may never notice it.
+    void note(const Message& line) { notes_.push_back(line); }
     // A part's jobs run one at a time across all instances, in the order of these calls. One that
     // throws raises an alarm and runs again later. None starts while the clock is wrong.
     void every_round(std::string name, std::function<void()> job);
@@ -301,6 +303,7 @@ public:
     // Checks key, roles and rules at a node, upgrades the database and runs on_start().
     // Returns the warnings.
     std::vector<Message> start();
+    const std::vector<Message>& notes() const { return notes_; }
     const std::vector<std::function<Message()>>& trials() const { return trials_; }
     // Answers requests and runs jobs until SIGTERM or SIGINT. Only logs SIGHUP.
     void serve();
@@ -338,6 +341,7 @@ private:
     bool run_job(Job& job, bool is_forced);
     std::vector<std::jthread> start_jobs();
 
+    std::vector<Message> notes_;
     JsonValue settings_json_;
     FieldReader settings_;
     std::unique_ptr<Core> core_;

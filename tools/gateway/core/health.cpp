@@ -61,8 +61,7 @@ bool is_time_unknown(Gateway& gateway) {
         return false;
     }
     const ClockState clock = clock_state();
-    const TimeMs lead = gateway.nodes().names_trusted() ? std::abs(clock.lead_ms) : clock.lead_ms;
-    return clock.rests_on_one_node && lead > clock_lead_served_ms;
+    return clock.rests_on_one_node && std::abs(clock.lead_ms) > clock_lead_served_ms;
 }
 
 std::optional<TimeS> last_probe(Gateway& gateway) {

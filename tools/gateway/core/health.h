@@ -23,7 +23,7 @@ Problem clock_wrong();
 
 std::string host_name();
 // Whether the clock differs by over a day from the only node that gives the time, so that either
-// may be right. Without `trusted_nodes`, a clock that is behind counts as the wrong one.
+// may be right.
 bool is_time_unknown(Gateway& gateway);
 
 // When an instance last checked the database, if one has.

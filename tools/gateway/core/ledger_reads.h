@@ -1,6 +1,5 @@
 // The public reads on which reconciliation (recovery.h) decides what the ledger has. All throw if
-// no node answers, or if a careful gateway has several and no two agree.
-// REQUIRES: outside a transaction.
+// no trusted node answers. REQUIRES: outside a transaction.
 
 #pragma once
 

@@ -160,7 +160,7 @@ void rewind_to(
     Gateway& gateway,
     const LogPosition& known,
     const LogPosition& cut,
-    const std::set<std::string>& kept = {}
+    const std::set<std::string>& kept
 ) {
     gateway.db().transaction([&] {
         if (!move_position(gateway, known, cut)) {
@@ -179,29 +179,6 @@ void rewind_to(
         }
         ledger_went_back(gateway, {cut.size, cut.time});
     });
-}
-
-std::optional<LogPosition> agreed_successor(Gateway& gateway, LedgerWatch& watch) {
-    const std::vector<WatchedNode*> nodes = watch.nodes_of(HistoryKind::successor);
-    const bool is_one_enough =
-        !gateway.node().needs_agreement() && !watch.has_trusted(HistoryKind::continues);
-    const auto cut_of = [](const WatchedNode* node) { return node->history.position; };
-    for (WatchedNode* node : nodes) {
-        const auto agreeing = std::ranges::count(nodes, cut_of(node), cut_of);
-        if ((is_one_enough && node->is_trusted) ||
-            std::cmp_greater_equal(agreeing, gateway.nodes().quorum())) {
-            const auto accepted = tools::try_call([&] {
-                check_successor(gateway, node->remote.url(), cut_of(node).ledger);
-            });
-            if (accepted) {
-                return cut_of(node);
-            }
-            if (accepted.error().cause != tools::Cause::unproven) {
-                node->history.kind = HistoryKind::unknown;
-            }
-        }
-    }
-    return std::nullopt;
 }
 
 // Tells the client which nodes to use, and raises alarms about the others.
@@ -246,13 +223,7 @@ void choose_nodes(Gateway& gateway, LedgerWatch& watch, const Hash& ledger) {
                                   ledger.hex())
                              : tr("the nodes serve another ledger. If it is a successor, ask two "
                                   "members for its ID, and run: tanji-gateway recover --ledger ID");
-    if (is_careful(gateway) || confirms_signers(gateway)) {
-        pool.suspend(text);
-    } else {
-        // The node has named the ledger at the start, and a host must not replace the stored one.
-        use_pinned_ledger(gateway, pool.names_trusted() ? ledger : gateway.node().ledger().ledger);
-        pool.use(gateway.node().ledger().ledger, pool.urls());
-    }
+    pool.suspend(text);
     gateway.alarm("ledger_diverged", log_position_text(known_position(gateway)), text);
 }
 
@@ -294,7 +265,7 @@ void start_ledger_watch(Gateway& gateway, std::optional<TimeS> last_alive) {
     for (const std::string& url : gateway.nodes().urls()) {
         const bool is_trusted = gateway.nodes().is_trusted(url);
         tools::ClientOptions options{.nodes = url, .timeout_s = 0};  // the client adds five seconds
-        if (!is_careful(gateway) || !is_trusted) {  // only a reconciliation has to wait
+        if (!is_trusted) {  // only a reconciliation has to wait
             options.read_retry_s = 0;
         }
         gateway.state<LedgerWatch>().nodes.push_back({tools::Remote(options), is_trusted});
@@ -310,11 +281,7 @@ bool check_ledger(Gateway& gateway) {
         return watch.is_confirmed;
     }
     ++watch.checks_begun;
-    LogPosition known = ask_all_nodes(gateway, watch);
-    while (const auto cut = agreed_successor(gateway, watch)) {
-        rewind_to(gateway, known, *cut);
-        known = ask_all_nodes(gateway, watch);
-    }
+    const LogPosition known = ask_all_nodes(gateway, watch);
     choose_nodes(gateway, watch, known.ledger);
     if (const auto newer = newer_checkpoint(watch, known, gateway.nodes().quorum())) {
         store_checkpoint(gateway, known, *newer);

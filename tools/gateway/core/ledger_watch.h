@@ -1,7 +1,7 @@
 // Detects that the ledger went back. The database has the ledger's ID, its latest certified
-// checkpoint and one of each hour. The gateway follows a successor if ledger_pin.h allows it, and
-// avoids nodes with another history. If no node remains, a careful gateway uses none until a person
-// accepts their history. Either way, it rewinds before it sends anything there.
+// checkpoint and one of each hour. The gateway avoids nodes with another history, such as a
+// successor's. If no node remains, it uses none until a person accepts their history, and rewinds
+// before it sends anything there.
 
 #pragma once
 

@@ -3,7 +3,6 @@
 #include "api/http/problem.h"
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
-#include "tools/gateway/core/agreement.h"
 #include "tools/lib/base/external_key.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
@@ -20,16 +19,6 @@ namespace {
 
 constexpr TimeS grant_life_s = 600;
 constexpr TimeS grant_renewal_s = 240;
-
-std::string record_essentials(const Answer& listed) {
-    std::string text;
-    for (const auto line : std::views::split(listed.text, '\n')) {
-        const JsonValue read = json_of({line.begin(), line.end()});
-        text += fields_text(read, {"index", "record", "later"});
-        text += fields_text(member_of(read, "result"), {"outcome", "ug"});
-    }
-    return text;
-}
 
 // A leaf has the code of a refusal, but not its explanation. So that is taken only from a trusted
 // node.
@@ -57,14 +46,6 @@ Problem recorded_refusal(const ledger::Leaf& leaf, const JsonValue& trusted_repl
 }
 
 }  // namespace
-
-Problem nodes_disagree() {
-    return {
-        503,
-        "node_unavailable",
-        tr("two nodes must give the same answer, but they differ or cannot be reached")
-    };
-}
 
 Answer decided_dry_run(Answer answer) {
     if (answer.is_undecided() || answer.code() == "command_expired") {
@@ -197,28 +178,8 @@ Answer NodeClient::get(std::string_view target, const tools::Fields& fields) {
     return pool_.ask_trusted(getting(target, fields));
 }
 
-Answer NodeClient::get_agreed(
-    std::string_view target,
-    const std::function<std::string(const Answer&)>& essentials,
-    const std::optional<tools::Fields>& fields
-) {
-    const NodePool::Request request =
-        fields ? getting(target, *fields)
-               : [&](tools::Remote& remote) { return remote.get(target); };
-    if (!needs_agreement()) {
-        return pool_.ask_trusted(request);
-    }
-    const auto ask = [&](const std::string& url) { return pool_.ask(url, request); };
-    for (int attempt = 0; attempt < agreement_attempts_max; ++attempt) {
-        Poll poll = poll_nodes(pool_.trusted_urls(), 2, ask, essentials);
-        if (!poll.agreeing.empty()) {
-            return std::move(poll.agreeing.front());
-        }
-        if (poll.decided < 2) {
-            break;
-        }
-    }
-    return answer_from(nodes_disagree());
+Answer NodeClient::get_public(std::string_view target) {
+    return pool_.ask_trusted([&](tools::Remote& remote) { return remote.get(target); });
 }
 
 Answer NodeClient::get_with_token(std::string_view target, const std::string& token) {
@@ -338,21 +299,12 @@ JsonValue NodeClient::read(std::string_view target) {
 }
 
 client::Batch NodeClient::read_batch(const std::string& id) {
-    const Answer batch = get_agreed("/v1/activities/" + id, [](const Answer& each) {
-        return batch_essentials(each.json);
-    });
-    if (!batch.ok()) {
-        throw batch.problem();
-    }
-    return client::read_batch(batch.json, rules());
+    return client::read_batch(read("/v1/activities/" + id), rules());
 }
 
 std::vector<BatchRecord> NodeClient::read_records(const std::string& batch) {
-    const Answer listed = get_agreed(
-        "/v1/activities/" + batch + "/records",
-        record_essentials,
-        tools::Fields{{"Accept", "application/x-ndjson"}}
-    );
+    const Answer listed =
+        get("/v1/activities/" + batch + "/records", {{"Accept", "application/x-ndjson"}});
     if (listed.code() == "pruned") {
         return {};
     }

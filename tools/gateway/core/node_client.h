@@ -29,9 +29,6 @@ struct ProvenBatch;
 
 namespace tanji::gateway {
 
-// 503 `node_unavailable`.
-Problem nodes_disagree();
-
 class NodeClient {
 public:
     NodeClient(NodePool& pool, std::string key_file);
@@ -63,6 +60,8 @@ public:
 
     // Returns any status. `fields` are added to the credential, or replace its purpose.
     Answer get(std::string_view target, const tools::Fields& fields = {});
+    // The same without a credential.
+    Answer get_public(std::string_view target);
     // A GET with a member's bearer token. A token is valid only at the node that made it, so this
     // asks the first trusted node, and never fails over.
     Answer get_with_token(std::string_view target, const std::string& token);
@@ -70,22 +69,8 @@ public:
     // member, the node would also read each batch's records.
     tools::Remote anonymous() const;
 
-    // Whether a single node's word is not enough for a reconciliation: the gateway is careful, and
-    // has several nodes without `trusted_nodes`.
-    bool needs_agreement() const {
-        return is_careful && !pool_.names_trusted() && pool_.urls().size() > 1;
-    }
-    // Like get(). If agreement is needed, the answer is 503 unless two nodes give the same
-    // status and `essentials`. If `fields` is nullopt, it sends no credential.
-    Answer get_agreed(
-        std::string_view target,
-        const std::function<std::string(const Answer&)>& essentials,
-        const std::optional<tools::Fields>& fields = tools::Fields()
-    );
-
     // The body of a successful GET. Otherwise throws its problem().
     JsonValue read(std::string_view target);
-    // This and read_records() use get_agreed().
     client::Batch read_batch(const std::string& id);
     // Calls `take` for each element of a list, page by page.
     void each(const std::string& target, const std::function<void(const JsonValue&)>& take);
@@ -126,7 +111,6 @@ public:
     }
 
     TimeS command_seconds = 120;
-    bool is_careful = false;
 
 private:
     friend class AgreedClient;

@@ -39,15 +39,14 @@ std::string node_url(const std::string& url) {
     return url.substr(0, url.find_last_not_of('/') + 1);
 }
 
-NodePool::NodePool(const Urls& urls, const std::optional<Urls>& trusted)
-    : names_trusted_(trusted.has_value()) {
+NodePool::NodePool(const Urls& urls, const Urls& trusted) {
     for (const std::string& listed : urls) {
         if (const std::string url = node_url(listed); !contains(urls_, url)) {
             urls_.push_back(url);
             Node& node = nodes_.emplace_back();
             node.url = url;
             node.position = urls_.size();
-            node.is_trusted = !trusted || std::ranges::count(*trusted, url, node_url) > 0;
+            node.is_trusted = std::ranges::count(trusted, url, node_url) > 0;
         }
     }
 }

@@ -1,7 +1,7 @@
 // The nodes of the settings: which of them the member trusts, which are in use, and the connections
 // to them. A node is out of use while it has another history (ledger_watch.h) or the others outvote
 // its clock (clock.h). One that fails is away, and is asked last until a probe finds it ready.
-// Without the setting `trusted_nodes`, all are trusted. Any thread may call the pool. An answer
+// Any thread may call the pool. An answer
 // is a single node's word, so only the clients of node_client.h and agreed_client.h can ask.
 
 #pragma once
@@ -40,12 +40,10 @@ public:
     // More threads than these get no response instead of waiting for a node.
     static constexpr std::size_t callers_max = 512;
 
-    NodePool(const Urls& urls, const std::optional<Urls>& trusted);
+    NodePool(const Urls& urls, const Urls& trusted);
 
     // All nodes of the settings, each once.
     const Urls& urls() const { return urls_; }
-    // Whether the settings have `trusted_nodes`.
-    bool names_trusted() const { return names_trusted_; }
     bool is_trusted(const std::string& url) const;
     // The first trusted node of the settings.
     std::string first_trusted() const;
@@ -135,7 +133,6 @@ private:
     void check_if_doubtful(Node& node, const tools::Reply& reply, TreeSize certified_before);
 
     Urls urls_;
-    bool names_trusted_;
     std::list<Node> nodes_;
     std::function<void()> check_ledger_;
 

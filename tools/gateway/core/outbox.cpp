@@ -456,10 +456,8 @@ std::optional<Answer> Outbox::send_command(const Row& row, Reach reach) {
     if (std::cmp_less_equal(not_after, clock_ms())) {
         const std::string target = fmt::format("/v1/commands/{}?not_after={}", id, not_after);
         constexpr std::array<std::string_view, 2> fields{"status", "leaf_index"};
-        const auto status_of = [](const Answer& each) { return each.json.text_in("status"); };
-        answer = reach == Reach::all_nodes && !node.needs_agreement()
-                     ? gateway_.agreed().get(target, fields)
-                     : node.get_agreed(target, status_of);
+        answer =
+            reach == Reach::all_nodes ? gateway_.agreed().get(target, fields) : node.get(target);
         if (answer.json.text_in("status") == "expired") {
             return expired_unexecuted();
         }

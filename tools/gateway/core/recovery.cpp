@@ -58,7 +58,6 @@ constexpr std::size_t losses_listed_max = 10'000;
 using RecoveryEpoch = std::pair<std::string, TimeS>;
 
 struct RecoverySetup {
-    bool is_careful = false;
     std::string settings_file;
     std::vector<RecoverySteps> steps;
     LostPeriod before_start;  // from the database's last sign of life until this process started
@@ -110,7 +109,7 @@ void need_known_ledger(Gateway& gateway) {
     if (const auto suspension = nodes.suspension()) {
         throw Problem(503, "node_unavailable", *suspension);
     }
-    if (nodes.is_out_of_contact() || (is_careful(gateway) && !is_confirmed)) {
+    if (nodes.is_out_of_contact() || !is_confirmed) {
         throw Answer().problem();
     }
 }
@@ -128,7 +127,7 @@ bool is_reconciled(Gateway& gateway, std::string_view part) {
 
 void remind_of_recovery(Gateway& gateway) {
     const RecoveryReport report = recovery_status(gateway).report;
-    if (report.waiting.empty() && !recovery_hold(gateway)) {
+    if (report.waiting.empty() && !open_restore(gateway)) {
         end_alarm(gateway, "recovery_open");
         return;
     }
@@ -241,20 +240,12 @@ void note_absence(Gateway& gateway, TimeS since) {
 
 // --- For parts ---
 
-bool is_careful(Gateway& gateway) {
-    return gateway.state<RecoverySetup>().is_careful;
-}
-
 std::optional<LostPeriod> last_restore(Gateway& gateway) {
     return last_restore_mark.read(gateway.db());
 }
 
 std::optional<LostPeriod> open_restore(Gateway& gateway) {
     return open_restore_mark.read(gateway.db());
-}
-
-std::optional<LostPeriod> recovery_hold(Gateway& gateway) {
-    return is_careful(gateway) ? open_restore(gateway) : std::nullopt;
 }
 
 std::optional<LostPeriod> open_rewind(Gateway& gateway) {
@@ -368,9 +359,8 @@ void need_reconciled(Gateway& gateway, std::string_view part) {
 
 // --- For the program ---
 
-void add_recovery(Gateway& gateway, FieldReader& settings, const std::filesystem::path& file) {
+void add_recovery(Gateway& gateway, const std::filesystem::path& file) {
     auto& setup = gateway.state<RecoverySetup>();
-    setup.is_careful = settings.boolean("careful_recovery", false);
     setup.settings_file = absolute(file).lexically_normal().string();
     gateway.describe("recovery_open", [&setup] { return Json(setup.is_open.load()); });
     gateway.daily("recovery", [&gateway] { remind_of_recovery(gateway); });

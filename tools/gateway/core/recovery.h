@@ -93,21 +93,17 @@ void note_absence(Gateway& gateway, TimeS since);
 
 // --- For parts ---
 
-// The setting `careful_recovery`. Without it, a loss raises alarms, but causes no refusal or wait.
-bool is_careful(Gateway& gateway);
 // The latest period that the database has lost, also if its recovery is finished.
 std::optional<LostPeriod> last_restore(Gateway& gateway);
-// That period, while its recovery is open.
+// That period, while its recovery is open. What the database had before its `until` may be
+// outdated, and waits for a person.
 std::optional<LostPeriod> open_restore(Gateway& gateway);
-// The same if the gateway is careful. What the database had before
-// its `until` may be outdated, and waits for a person.
-std::optional<LostPeriod> recovery_hold(Gateway& gateway);
 // The period that the ledger has lost, while its recovery is open.
 std::optional<LostPeriod> open_rewind(Gateway& gateway);
 // When the open recovery, of database or ledger, was detected.
 std::optional<TimeS> recovery_open_since(Gateway& gateway);
-// When an older release last ran on this database; 0 if none did. Such a release may have left
-// batches without a row, so older ones prove no loss.
+// Since when every batch of this gateway has a row; 0 if from its first day. Older batches without
+// one prove no loss.
 TimeS watched_since(Gateway& gateway);
 // Keeps a line for `recover` about something that stays lost, such as a sale's ID, until the
 // recovery is finished. REQUIRES: it names no person or account.
@@ -140,8 +136,8 @@ struct ReconciliationDue : Problem {
 
 // --- For the program ---
 
-// Reads the setting, and registers the daily reminder. REQUIRES: before the parts are added.
-void add_recovery(Gateway& gateway, FieldReader& settings, const std::filesystem::path& file);
+// Registers the daily reminder. REQUIRES: before the parts are added.
+void add_recovery(Gateway& gateway, const std::filesystem::path& file);
 // `last_alive` is when an instance last ran on this database, if one has. REQUIRES: the core's
 // schema is current.
 void start_recovery(Gateway& gateway, std::optional<TimeS> last_alive);

@@ -84,8 +84,9 @@ struct Gateway::Core {
 // The names of API keys' scopes.
 const std::vector<std::string>& api_scopes();
 
-// A TOML document as JSON. Values that JSON lacks, such as dates, become text. Throws Failure.
-JsonValue settings_from_toml(std::string_view text, const std::string& file);
+// A TOML file as JSON, without its retired keys. Adds a note if one of those is overruled. Values
+// that JSON lacks, such as dates, become text. Throws Failure.
+JsonValue read_settings_file(const std::string& file, std::vector<Message>& notes);
 
 // The payload of a peer message, or null if the envelope is not one with a single signature.
 JsonValue read_peer_message(const ledger::Envelope& envelope);

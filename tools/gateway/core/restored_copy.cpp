@@ -16,7 +16,6 @@ const FlagMark unconfirmed_copy_mark{"recovery.unconfirmed"};
 
 struct RestoredCopy {
     std::filesystem::path settings_file;
-    bool is_careful = false;  // the setting `careful_copies`
     std::atomic<bool> may_wait = true;
 };
 
@@ -29,10 +28,7 @@ std::string own_place(Gateway& gateway) {
 
 }  // namespace
 
-void add_restored_copy(
-    Gateway& gateway, FieldReader& settings, const std::filesystem::path& settings_file
-) {
-    gateway.state<RestoredCopy>().is_careful = settings.boolean("careful_copies", false);
+void add_restored_copy(Gateway& gateway, const std::filesystem::path& settings_file) {
     gateway.state<RestoredCopy>().settings_file = absolute(settings_file);
     gateway.on_start([&gateway] {
         if (is_unconfirmed_copy(gateway)) {
@@ -71,15 +67,14 @@ void note_own_place(Gateway& gateway) {
 
 void hold_copy_if_moved(Gateway& gateway) {
     const auto places = places_mark.read(gateway.db());
-    const bool is_careful = gateway.state<RestoredCopy>().is_careful;
-    if (is_careful && places && !contains(*places, own_place(gateway))) {
+    if (places && !contains(*places, own_place(gateway))) {
         unconfirmed_copy_mark.set(gateway.db());
     }
 }
 
 bool is_unconfirmed_copy(Gateway& gateway) {
     auto& copy = gateway.state<RestoredCopy>();
-    if (copy.may_wait && (!copy.is_careful || !unconfirmed_copy_mark.is_set(gateway.db()))) {
+    if (copy.may_wait && !unconfirmed_copy_mark.is_set(gateway.db())) {
         copy.may_wait = false;
     }
     return copy.may_wait;

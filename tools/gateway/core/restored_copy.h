@@ -1,8 +1,8 @@
 // Keeps a backup that is started beside the real gateway from acting in its name. The database
 // lists the places where its gateway has run: a machine and a settings file. A backup that is
-// restored anywhere else may be a rehearsal. So with `careful_copies` it runs no job, sends nothing
-// from its outbox and adds no dated backup, until a person confirms the loss with `recover --begin`
-// or `--finish`. It still answers requests, because callers reach only the real gateway.
+// restored anywhere else may be a rehearsal. So it runs no job, sends nothing from its outbox and
+// adds no dated backup, until a person confirms the loss with `recover --begin` or `--finish`.
+// It still answers requests, because callers reach only the real gateway.
 //
 // Another tool's copy has no backup's mark, and counts as a move.
 
@@ -15,9 +15,7 @@
 namespace tanji::gateway {
 
 // REQUIRES: before the parts are added.
-void add_restored_copy(
-    Gateway& gateway, FieldReader& settings, const std::filesystem::path& settings_file
-);
+void add_restored_copy(Gateway& gateway, const std::filesystem::path& settings_file);
 // Adds this place to the list. REQUIRES: the gateway is about to serve.
 void note_own_place(Gateway& gateway);
 // Begins the wait, unless the list has this place or is empty. REQUIRES: the database is a backup

@@ -2,6 +2,7 @@
 // FieldReader validates it like a request and reports every unknown or invalid setting at once.
 
 #include "ledger/base/text.h"
+#include "node/retired/retired_keys.h"
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/daily_limits.h"
 #include "tools/gateway/core/database_watch.h"
@@ -17,6 +18,7 @@
 
 #include <sstream>
 
+#include <fmt/ranges.h>
 #include <toml++/toml.h>
 
 namespace tanji::gateway {
@@ -69,10 +71,10 @@ bool is_http_url(const std::string& url) {
            api::Client::open({.url = server, .ca_file = {}});
 }
 
-std::optional<NodePool::Urls> read_trusted_nodes(FieldReader& in, const NodePool::Urls& nodes) {
+NodePool::Urls read_trusted_nodes(FieldReader& in, const NodePool::Urls& nodes) {
     NodePool::Urls trusted = in.texts("trusted_nodes");
     if (!in.has("trusted_nodes")) {
-        return std::nullopt;
+        return nodes.empty() ? nodes : NodePool::Urls{nodes.front()};
     }
     const auto is_listed = [&](const std::string& url) {
         return std::ranges::count(nodes, node_url(url), node_url) > 0;
@@ -109,12 +111,13 @@ std::map<std::string, ApiKey> read_api_keys(FieldReader& settings, DefaultPointL
             in.error("name", tr("must not contain a blank if the key has the scope logins"));
         }
         const bool moves_points = contains(key.scopes, "refund") || contains(key.scopes, "reserve");
-        limit.is_used = limit.is_used || (moves_points && !in.has("points_a_day"));
+        if (in.has("points_a_day")) {
+            key.limits["points"] = in.integer("points_a_day", 0, FieldReader::integer_max);
+        } else if (moves_points) {
+            limit.is_used = true;
+        }
         for (const auto& [what, usual] :
-             {std::pair("points", limit.points),
-              {"tickets", 5'000},
-              {"users", 1'000},
-              {"codes", 1'000}}) {
+             {std::pair("tickets", 5'000), {"users", 1'000}, {"codes", 1'000}}) {
             key.limits[what] =
                 in.integer(fmt::format("{}_a_day", what), 0, FieldReader::integer_max, usual);
         }
@@ -139,6 +142,21 @@ std::optional<TimeS> parse_clock_time(std::string_view text) {
     const unsigned minute = parse_int<unsigned>(text.substr(3)).value_or(60);
     return hour < 24 && minute < 60 ? std::optional<TimeS>(3'600 * hour + 60 * minute)
                                     : std::nullopt;
+}
+
+toml::table read_toml_file(const std::string& file) {
+    const auto decoded = decode_text(tools::read_file(file, settings_bytes_max));
+    if (!decoded) {
+        tools::fail(tools::Cause::usage, with_subject(file, decoded.error()));
+    }
+    try {
+        return toml::parse(*decoded);
+    } catch (const toml::parse_error& error) {
+        // The library's description can quote a secret.
+        const auto [line, column] = error.source().begin;
+        const Message what = tr("{} is not valid TOML at line {}, column {}", file, line, column);
+        tools::fail(tools::Cause::usage, with_cause(what, find_mistyped(*decoded, line, column)));
+    }
 }
 
 void finish_settings(FieldReader& settings, const std::string& file) try {
@@ -179,25 +197,21 @@ const std::vector<std::string>& api_scopes() {
     return scopes;
 }
 
-JsonValue settings_from_toml(std::string_view text, const std::string& file) {
-    const auto decoded = decode_text(text);
-    if (!decoded) {
-        tools::fail(tools::Cause::usage, with_subject(file, decoded.error()));
+JsonValue read_settings_file(const std::string& file, std::vector<Message>& notes) {
+    toml::table root = read_toml_file(file);
+    if (const auto overruled = drop_retired_keys(SettingsKind::gateway, root); !overruled.empty()) {
+        notes.push_back(
+            tr("note: these settings are ignored, because their protections are always on: {}. "
+               "Delete them from {}",
+               fmt::format("{}", fmt::join(overruled, ", ")),
+               file)
+        );
     }
-    try {
-        return json_from_toml(toml::parse(*decoded));
-    } catch (const toml::parse_error& error) {
-        // The library's description can quote a secret.
-        const auto [line, column] = error.source().begin;
-        const Message what = tr("{} is not valid TOML at line {}, column {}", file, line, column);
-        tools::fail(tools::Cause::usage, with_cause(what, find_mistyped(*decoded, line, column)));
-    }
+    return json_from_toml(root);
 }
 
 Gateway::Gateway(const std::filesystem::path& settings_file, std::vector<Part> parts)
-    : settings_json_(
-          settings_from_toml(tools::read_file(settings_file, settings_bytes_max), settings_file)
-      ),
+    : settings_json_(read_settings_file(settings_file, notes_)),
       settings_(settings_json_),
       core_(std::make_unique<Core>()) {
     Core& core = *core_;
@@ -244,12 +258,11 @@ Gateway::Gateway(const std::filesystem::path& settings_file, std::vector<Part> p
     const std::string token_secret = settings_.text_or("token_secret", "", url_bytes_max);
 
     core.adding = "core";
-    add_recovery(*this, settings_, settings_file);
-    add_restored_copy(*this, settings_, settings_file);
+    add_recovery(*this, settings_file);
+    add_restored_copy(*this, settings_file);
     add_database_watch(*this, settings_file);
     add_ledger_watch(*this);
     add_ledger_pin(*this, settings_);
-    node_->is_careful = is_careful(*this);
     core.parts = std::move(parts);
     for (const Part& part : core.parts) {
         FieldReader in = section(part.name);
@@ -310,7 +323,7 @@ void Gateway::choose_secrets() {
         core_->token_secret = mac({"tokens"});
         return;
     }
-    // A database with only the first mark is from a release that signed with the literal value.
+    // A database with only the first mark has tokens that the literal value signed.
     const Mark<std::string> token_mark{"token_secret"};
     const auto token_check = token_mark.read(*db_);
     const auto is_marked = [&] { return token_check == token_mac({"check"}); };

@@ -312,7 +312,7 @@ bool GrantRun::send(bool with_lists) try {
         "SELECT tag, account, points, reason, is_listed FROM grants WHERE state = 'waiting'"
         " AND is_listed <= $1 AND points <= $2 AND is_restored <= $4"
         " ORDER BY is_listed, received LIMIT $3",
-        {with_lists, left, ledger::batch_records_max, !recovery_hold(gateway_)}
+        {with_lists, left, ledger::batch_records_max, !open_restore(gateway_)}
     );
     std::vector<Row> grants;
     std::vector<std::string> tags;

@@ -331,7 +331,7 @@ private:
                         "revoke the key that signed it, and then the batch",
                         id);
         const Day backup_day = day_of(grant_time_marked(gateway_, grant_comparison_mark));
-        if (is_own && !recovery_hold(gateway_) && setup_.stop_campaigns(backup_day)) {
+        if (is_own && !open_restore(gateway_) && setup_.stop_campaigns(backup_day)) {
             text =
                 tr("{}. Campaigns were stopped, because their spending is unknown: request new "
                    "ones under Budget and campaigns",
@@ -350,7 +350,7 @@ private:
 };
 
 void report_restored_grants(Gateway& gateway, RecoveryReport& report) {
-    const GrantTotal held = recovery_hold(gateway) ? restored_grants(gateway.db()) : GrantTotal();
+    const GrantTotal held = open_restore(gateway) ? restored_grants(gateway.db()) : GrantTotal();
     if (held.count > 0) {
         report.waiting.push_back(
             tr("{} grants with {} points, unpaid since the backup or the lost period",
@@ -420,9 +420,7 @@ void delete_old_grants(Gateway& gateway) {
 
 std::optional<BatchState> settle_grant_batch(Gateway& gateway, const std::string& id) {
     NodeClient& node = gateway.node();
-    const Answer reply = node.get_agreed("/v1/activities/" + id, [](const Answer& each) {
-        return batch_essentials(each.json) + fields_text(each.json, {"method", "points"});
-    });
+    const Answer reply = node.get("/v1/activities/" + id);
     if (reply.status == 404) {
         alarm_missing_grants(gateway, id);
         return std::nullopt;

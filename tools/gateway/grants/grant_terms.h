@@ -49,9 +49,8 @@ class GrantSetup {
 public:
     std::string programme;
     Bytes secret;
-    TimeS single_s = 0;           // the interval between batches of single grants
-    TimeS list_s = 0;             // and of listed ones
-    bool welcomes_guests = true;  // an operator also welcomes accounts that are not its users'
+    TimeS single_s = 0;  // the interval between batches of single grants
+    TimeS list_s = 0;    // and of listed ones
     // The part `campaigns` sets these two. The first stops the campaigns that may have paid since
     // this day, and returns whether there were any. The second charges a grant that the database
     // had lost to its campaign, if it has one.

@@ -25,9 +25,8 @@ constexpr std::size_t grant_id_bytes_max = 128;
 constexpr std::size_t short_name_digits = Salt::length;  // two of them fill a salt
 
 constexpr std::string_view grants_example = R"([grants]
-programme = "green-points"
+programme = {programme}
 secret = "grant.secret"     # back it up, and never change it
-welcome_guests = false      # an operator pays welcomes only to its own users
 )";
 
 // The keyed hashes of the account, and of everything with which its user could sign up again:
@@ -157,7 +156,7 @@ Json take_grants(Gateway& gateway, const Call& call) {
     gateway.db().transaction([&] {
         results.clear();
         Amount room = terms ? room_for_grants(gateway.db(), *terms, count > 1) : 0;
-        const auto lost = recovery_hold(gateway);
+        const auto lost = open_restore(gateway);
         for (NamedGrant& named : grants) {
             // It may repeat a lost grant, whose revocation has yet to be repeated.
             named.grant.is_restored = lost && named.grant.time < lost->until;
@@ -222,7 +221,6 @@ void add_grants(Gateway& gateway, FieldReader& in) {
     }
     setup.single_s = in.integer("single_seconds", 0, 3'600, 60);
     setup.list_s = in.integer("list_seconds", 0, 86'400, 3'600);
-    setup.welcomes_guests = in.boolean("welcome_guests", true);
     gateway.on_start([&gateway, file = gateway.secret_path(in, "secret")] {
         check_grant_setup(gateway, file);
     });
@@ -325,7 +323,7 @@ std::string_view give_grant(
         return "queue_full";
     }
     if (gateway.has("wallet") && grant.reason == "welcome") {
-        if (!user && !gateway.state<GrantSetup>().welcomes_guests) {
+        if (!user) {  // otherwise each operator would welcome the account
             return "account_unknown";
         }
         if (was_welcomed(gateway, grant.account, user)) {

@@ -23,8 +23,8 @@ namespace {
 bool may_be_lost_file(Gateway& gateway, const DeliveryRow& file) {
     constexpr TimeS repeats_s = 31 * TimeS{86'400};
     const auto restore = last_restore(gateway);
-    return is_careful(gateway) && restore && now() < restore->until + repeats_s &&
-           file.state == "held" && (file.has(Doubt::rides_shifted) || file.has(Doubt::same_name));
+    return restore && now() < restore->until + repeats_s && file.state == "held" &&
+           (file.has(Doubt::rides_shifted) || file.has(Doubt::same_name));
 }
 
 constexpr std::size_t listed_max = 100;
@@ -330,7 +330,7 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
         // A person who has seen the preview may give rides up, unless the file repairs none.
         const bool repairs_none = pairs.empty() && result.is_too_late();
         const bool accepts_loss = !repairs_none && (!digest.empty() || call.approval);
-        if (replaced != 0 && result.loses_rides() && !accepts_loss && is_careful(gateway)) {
+        if (replaced != 0 && result.loses_rides() && !accepts_loss) {
             const Message remedy = repairs_none
                                        ? tr("To give them up, withdraw the old delivery instead")
                                        : tr("To give them up, send the preview's digest");

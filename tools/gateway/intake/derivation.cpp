@@ -352,18 +352,6 @@ void raise_ride_alarms(Gateway& gateway, const PageResult& result, const std::st
            "with "
            "another number. The first ride stays: to change it, cancel it or replace its delivery")
     );
-    alarm_if(
-        result.doubts.contains("stale"),
-        "rows_stale",
-        tr("a file restored values that had been corrected. If it is an old export, withdraw it. "
-           "With rides.strict, such rows do not count")
-    );
-    alarm_if(
-        result.doubts.contains("too_fast") || result.doubts.contains("same_times"),
-        "rides_impossible",
-        tr("rides were taken although they are too fast, or overlap others of their person. With "
-           "rides.strict, they earn nothing")
-    );
 }
 
 NewRows derive_due(Gateway& gateway, std::size_t pages_max) {

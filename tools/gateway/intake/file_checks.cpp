@@ -170,19 +170,14 @@ FileFindings examine_file(
         .rides = totals.tagged,
         .late_rides = late,
         .is_last_day_late = late > 0 && delivery.last_day <= today() - report_within_days(gateway),
+        .reused_numbers = totals.reused,
         .ignores_mode = intake.summary().ignores_mode,
         .namesake = namesake ? namesake->id : 0,
         .is_namesake_shifted = namesake && is_shifted(db, *namesake, delivery),
         .rows_only_in_namesake = namesake ? count_facts(db, namesake->id) - totals.shared : 0,
         .has_dated_name = has_date_in_name(file.name),
         .is_replacement = delivery.replaces != 0,
-        .is_careful = is_careful(gateway),
     };
-    // `tanji import --via --yes` refuses an upload with a doubt. Older scripts rely on it taking
-    // these files, unless `strict` is on.
-    if (!file.is_held || setup.settings.is_strict) {
-        found.reused_numbers = totals.reused;
-    }
     if (setup.rules(gateway, delivery.scene)->is_of_meters()) {
         found.renamed_meter_line = RenamedMeters(db, delivery).first_line();
     }
@@ -230,7 +225,7 @@ std::vector<Suspicion> find_doubts(const FileFindings& file) {
                file.rows_only_in_namesake));
     }
     const bool is_old = 2 * file.late_rides > file.rides || file.is_last_day_late;
-    if (is_old && !file.is_replacement && file.is_careful) {
+    if (is_old && !file.is_replacement) {
         add(Doubt::rides_late,
             tr("{} of its rides are past the reporting deadline. If it repairs the times of an "
                "earlier delivery, it must replace it",
@@ -238,7 +233,7 @@ std::vector<Suspicion> find_doubts(const FileFindings& file) {
     }
     const std::int64_t lowered = file.changes.taken_back;
     const std::int64_t people = file.changes.people_taken_from;
-    if (file.is_replacement && file.changes.loses_rides() && file.is_careful) {
+    if (file.is_replacement && file.changes.loses_rides()) {
         add(Doubt::takes_back, file.changes.loss_text());
     } else if (people >= people_losing_min && 10 * lowered >= file.rides) {
         add(Doubt::takes_back, tr("it lowers or revokes {} rides of {} people", lowered, people));

@@ -30,8 +30,7 @@ struct FileFindings {
     std::int64_t rows_only_in_namesake = 0;
     bool has_dated_name = false;
     bool is_replacement = false;
-    Preview changes = {};     // if it were taken
-    bool is_careful = false;  // the setting `careful_recovery`
+    Preview changes = {};  // if it were taken
 };
 
 // REQUIRES: the facts are stored, and do not count yet.

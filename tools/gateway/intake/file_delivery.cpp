@@ -2,7 +2,6 @@
 
 #include "ledger/base/crypto.h"
 #include "tools/gateway/core/alarms.h"
-#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/intake/file_checks.h"
 #include "tools/gateway/intake/pairing.h"
@@ -86,10 +85,8 @@ public:
         }
         is_inherited_ = is_in_ride_files(gateway_, rules_, file_.path);
         begin();
-        const bool may_replace =
-            !is_repeated_ && (file_.is_held || delivery_.replaces != 0 || is_careful(gateway_));
         const bool is_stored =
-            intake_.store(delivery_, is_repeated_, namesake_ ? namesake_->id : 0, may_replace);
+            intake_.store(delivery_, is_repeated_, namesake_ ? namesake_->id : 0);
         // If the clock has jumped ahead, rows were refused as too late.
         if (!is_stored || !file_.is_complete() || gateway_.nodes().is_clock_wrong()) {
             return {};
@@ -190,9 +187,8 @@ private:
     }
 
     void choose_state(const std::vector<Suspicion>& suspicions) {
-        const bool is_strict = gateway_.state<RideSetup>().settings.is_strict;
         const bool is_asked = file_.is_held || needs_manager();
-        const bool is_held = is_asked || stays_held_ || (!suspicions.empty() && is_strict);
+        const bool is_held = is_asked || stays_held_ || !suspicions.empty();
         delivery_.state = is_held ? "held" : "live";
         std::ranges::transform(suspicions, std::back_inserter(delivery_.doubts), &Suspicion::doubt);
         // An earlier doubt alone would make `tanji import --via --yes` refuse a repaired upload.
@@ -245,12 +241,12 @@ private:
             if (file_.is_held) {
                 return;  // its sender sees the doubts in the preview
             }
-            const Message outcome =
-                is_live
-                    ? tr("It was taken as delivery {}, because rides.strict is off", delivery_.id)
-                    : how_to_decide(delivery_.id);
             for (const auto& [doubt, detail] : suspicions) {
-                alarm(doubt_word(doubt), detail + Message(". ", "。") + outcome, !is_live);
+                alarm(
+                    doubt_word(doubt),
+                    detail + Message(". ", "。") + how_to_decide(delivery_.id),
+                    true
+                );
             }
             if (delivery_.rows > 0) {
                 delivery_mark.write(db_, now());

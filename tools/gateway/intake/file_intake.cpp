@@ -68,10 +68,7 @@ bool FileIntake::may_be_known(const Fact& fact) {
     return known->second && filter_->may_have(fact.tag);
 }
 
-bool FileIntake::store(
-    const DeliveryRow& delivery, bool is_repeated, facts::DeliveryId namesake, bool keeps_late_rows
-) {
-    keeps_late_rows_ = keeps_late_rows;
+bool FileIntake::store(const DeliveryRow& delivery, bool is_repeated, facts::DeliveryId namesake) {
     delivery_ = delivery.id;
     is_inherited_ = delivery.as_of == before_inherited;
     is_repeated_ = is_repeated;
@@ -232,9 +229,9 @@ void FileIntake::flush(bool is_last) {
     std::ranges::sort(collected_, {}, &Collected::line);
     find_reused_numbers();
     const auto is_repeat = [&](const Collected& row) {
-        // A strict gateway applies a cancellation also if the same file has its ride.
-        const bool is_apart = row.is_cancellation && valuer_.is_strict();
-        const bool repeats = row.tag != 0 && !seen_.insert(is_apart ? ~row.tag : row.tag);
+        // A cancellation also applies if the same file has its ride.
+        const bool repeats =
+            row.tag != 0 && !seen_.insert(row.is_cancellation ? ~row.tag : row.tag);
         if (repeats && !row.account.is_zero()) {
             totals_.refused.add(row.line, "repeated");
         }
@@ -284,7 +281,7 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
         shared = 0;
         FactPage page(gateway_);
         RideIntake intake(gateway_, page, valuer_, is_repeated_);
-        if (keeps_late_rows_) {
+        if (!is_repeated_) {
             intake.keep_late_rows();
         }
         intake.load(rows);

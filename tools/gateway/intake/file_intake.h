@@ -1,7 +1,7 @@
 // Stores the rows of one file as facts of one delivery. For a large file, a Bloom filter of fixed
 // size discards most unlinked cards before their rows are parsed. The others are collected, up to a
 // bound, and written in the order of accounts, a page in each transaction. The first row with a
-// number counts, and only with `strict` can a row of the same file cancel it.
+// number counts, unless a row of the same file cancels it.
 
 #pragma once
 
@@ -43,12 +43,7 @@ public:
 
     const tools::FileSummary& summary() const { return rows_.summary(); }
     // False if the gateway is stopping. Throws 503 `event_key_missing`; earlier pages stay stored.
-    bool store(
-        const DeliveryRow& delivery,
-        bool is_repeated,
-        facts::DeliveryId namesake,
-        bool keeps_late_rows
-    );
+    bool store(const DeliveryRow& delivery, bool is_repeated, facts::DeliveryId namesake);
     Totals& totals() { return totals_; }
 
 private:
@@ -83,7 +78,6 @@ private:
     facts::DeliveryId namesake_ = 0;
     bool is_repeated_ = false;
     bool is_inherited_ = false;
-    bool keeps_late_rows_ = false;
 
     // Of links' cards, and the known tags of `days_`. Without it, all pass.
     std::optional<DigestFilter> filter_;

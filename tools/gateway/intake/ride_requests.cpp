@@ -199,7 +199,6 @@ private:
             changed[change.tag] = result_of(change);
             all_.changes.push_back(std::move(change));
         }
-        all_.doubts.merge(result.doubts);
         all_.new_rows.merge(result.new_rows);
         return changed;
     }

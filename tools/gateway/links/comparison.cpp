@@ -278,7 +278,7 @@ private:
     // Whether a person has finished a recovery since the last complete comparison.
     bool is_loss_confirmed() const {
         return compared_mark.of(peer_).read(gateway_.db()) == compare_all &&
-               !recovery_hold(gateway_);
+               !open_restore(gateway_);
     }
 
     // A peer that has lost its role must still report the endings of the links that it has.
@@ -411,10 +411,9 @@ private:
         std::set<std::string> to_end;
         std::set<std::string> older;  // than this database, which may be empty by mistake
         for (const std::string& id : lost) {
-            const bool is_older = page.live.at(id) < gateway_.since();
-            if (is_confirmed || (!is_older && !is_careful(gateway_))) {
+            if (is_confirmed) {
                 to_end.insert(id);
-            } else if (is_older) {
+            } else if (page.live.at(id) < gateway_.since()) {
                 older.insert(id);
             }
         }
@@ -670,7 +669,7 @@ void report_lost_links(Gateway& gateway, RecoveryReport& report) {
 }  // namespace
 
 bool has_untold_losses(Gateway& gateway, const std::string& peer) {
-    return recovery_hold(gateway) || compared_mark.of(peer).read(gateway.db()) == compare_all;
+    return open_restore(gateway) || compared_mark.of(peer).read(gateway.db()) == compare_all;
 }
 
 void compare_links_with(Gateway& gateway, const std::string& peer) {

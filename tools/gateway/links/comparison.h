@@ -10,8 +10,8 @@
 //   only raises an alarm.
 // - A comparison stops at 2,000 other unknown links, or after five minutes without progress, and
 //   resumes after a pause. Only as many pages count as progress as this gateway's links fill.
-// - A careful gateway ends lost links only after a person has finished its recovery. So a backup
-//   that is started for a rehearsal ends none.
+// - Lost links end only after a person has finished the recovery. So a backup that is started
+//   for a rehearsal ends none.
 
 #pragma once
 

@@ -141,8 +141,7 @@ Json issue_ticket(Gateway& gateway, Call& call) {
         );
         if (!call.approval && !is_confirmed) {
             const Message mismatch = note_card_shape(gateway.db(), digest, card.shape, scenes);
-            const bool is_strict = gateway.state<RideSetup>().settings.is_strict;
-            need(mismatch.empty() || !call.staff || !is_strict, 409, "card_shape", mismatch);
+            need(mismatch.empty() || !call.staff, 409, "card_shape", mismatch);
         }
         audit_object(gateway, call, link);
         gateway.charge(call, "tickets");
@@ -337,20 +336,15 @@ LinkStart plan_link_start(
 
 // Bonuses and caps count by account, so a card that moves freely could collect them many times.
 // `links` are those of links_of_card(), including the ended ones.
-void need_move_allowed(
-    Gateway& gateway, const std::vector<CardLink>& links, const std::string& account
-) {
-    const std::int64_t moves_max = gateway.state<RideSetup>().settings.moves_a_month;
-    if (moves_max == 0 || links.empty() || links.front().account.hex() == account) {
+void need_move_allowed(const std::vector<CardLink>& links, const std::string& account) {
+    if (links.empty() || links.front().account.hex() == account) {
         return;
     }
-    std::int64_t moves = 0;
     for (std::size_t later = 0; later + 1 < links.size(); ++later) {
         const bool is_move = links[later].account != links[later + 1].account;
-        moves += is_move && links[later].since > now() - moves_counted_s ? 1 : 0;
-    }
-    if (moves >= moves_max) {
-        throw link_refusal("too_many_moves");
+        if (is_move && links[later].since > now() - moves_counted_s) {
+            throw link_refusal("too_many_moves");
+        }
     }
 }
 
@@ -402,7 +396,7 @@ TimeS store_link(
     db.run("DELETE FROM tickets WHERE card = $1 AND by_staff = 1", {card});
     const std::vector<CardLink> links = links_of_card(db, card);
     if (ticket.integer("by_staff") == 0) {
-        need_move_allowed(gateway, links, consent.account);
+        need_move_allowed(links, consent.account);
     }
     const LinkStart start = plan_link_start(gateway, peer, consent, former, links);
     if (start.continued) {
@@ -508,7 +502,7 @@ CardLink link_of_peer(Gateway& gateway, const PeerCall& call) {
         find_card_links(gateway.db(), "WHERE id = $1 AND peer = $2", {id, call.from});
     if (links.empty()) {
         need(
-            !recovery_hold(gateway) && !is_succession_due(gateway, call.from),
+            !open_restore(gateway) && !is_succession_due(gateway, call.from),
             409,
             "recovery_open",
             tr("the provider is restoring its data")

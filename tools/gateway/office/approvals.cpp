@@ -17,7 +17,7 @@ const Mark<std::int64_t> restored_cases_mark{"office.restored_cases"};
 
 // Requests up to this case wait, because a restore may have undone their approval or rejection.
 std::int64_t last_held_case(Gateway& gateway) {
-    return recovery_hold(gateway) ? restored_cases_mark.read_or_default(gateway.db()) : 0;
+    return open_restore(gateway) ? restored_cases_mark.read_or_default(gateway.db()) : 0;
 }
 
 void hold_requests(Gateway& gateway, const LostPeriod& /*lost*/) {

@@ -66,7 +66,6 @@ constexpr std::string_view audit_details_columns =
 constexpr std::string_view office_example =
     R"([office]  # invite its first staff with: tanji-gateway staff invite
 listen = "127.0.0.1:8471"
-careful_staff = true  # refuses trivial passwords, and protects the last administrator
 # origin = "https://office.internal.example"  # as staff open it, behind your TLS proxy
 # node = "https://node.example"  # your node, as their browsers reach it
 # share_with = ["bureau"]  # the peers whose offices show your daily figures
@@ -117,7 +116,6 @@ void add_office(Gateway& gateway, FieldReader& in) {
     }
     const std::string node = read_origin(in, "node", gateway.nodes().first_trusted());
     settings.is_demo = in.boolean("demo", false);
-    settings.has_careful_staff = in.boolean("careful_staff", false);
     settings.tickets_a_day = in.integer("tickets_a_day", 0, 1'000'000, 100);
     gateway.open_office(
         in,

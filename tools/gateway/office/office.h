@@ -21,7 +21,6 @@ inline constexpr std::int64_t office_page_rows = 50;
 struct OfficeSettings {
     std::string origin;  // empty without the section
     bool is_demo = false;
-    bool has_careful_staff = false;  // the setting `careful_staff`
     std::int64_t tickets_a_day = 0;  // of one person
 };
 

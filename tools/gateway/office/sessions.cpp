@@ -113,12 +113,12 @@ Json log_in_staff(Gateway& gateway, const Call& call) {
     return session;
 }
 
-std::string read_new_password(FieldReader& in, const std::string& login, bool refuses_trivial) {
+std::string read_new_password(FieldReader& in, const std::string& login) {
     std::string password = in.text("password");
     const auto begins_character = [](char c) { return (c & 0xC0) != 0x80; };
     if (std::ranges::count_if(password, begins_character) < password_characters_min) {
         in.error("password", tr("must have at least {} characters", password_characters_min));
-    } else if (refuses_trivial && is_trivial_password(password, login)) {
+    } else if (is_trivial_password(password, login)) {
         in.error(
             "password",
             tr("is too easy to guess: avoid repetitions, sequences, common words and your login")
@@ -134,7 +134,7 @@ Json change_password(Gateway& gateway, const Call& call) {
     const Row person = db.one("SELECT * FROM staff WHERE id = $1", {number}).value();
     FieldReader in = call.fields();
     const std::string current = in.text("current");
-    const std::string password = read_new_password(in, person.text("login"), true);
+    const std::string password = read_new_password(in, person.text("login"));
     in.finish();
     const std::string counter = fmt::format("password {}", number);
     db.transaction([&] { charge_login_attempt(gateway, counter, failures_of_login_max); });
@@ -175,8 +175,7 @@ Json enrol_staff(Gateway& gateway, const Call& call) {
     const bool is_first = person->is_null("login");
     const std::string login = is_first ? read_login(in) : person->text("login");
     const std::string name = is_first ? in.text("name", 64) : person->text("name");
-    const std::string password =
-        read_new_password(in, login, gateway.state<OfficeSettings>().has_careful_staff);
+    const std::string password = read_new_password(in, login);
     const Bytes secret = from_hex(in.hex("secret", 40)).value();
     const auto step = step_of_code(secret, in.text("code", 16), now());
     if (!step) {

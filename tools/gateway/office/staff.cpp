@@ -145,10 +145,6 @@ std::string new_invitation_code() {
     return random_id().substr(0, 12);
 }
 
-bool read_allow_last(Gateway& gateway, FieldReader& in) {
-    return in.boolean("allow_last", !gateway.state<OfficeSettings>().has_careful_staff);
-}
-
 // Returns whether only this person can log in with the role, and throws unless that is allowed.
 // REQUIRES: inside a transaction.
 bool check_last_of_role(Gateway& gateway, std::int64_t number, StaffRoles role, bool is_allowed) {
@@ -200,7 +196,7 @@ Json invite_new_staff(Gateway& gateway, const Call& call) {
 
 Json reset_staff(Gateway& gateway, const Call& call) {
     FieldReader in = call.fields();
-    const bool allows_last = read_allow_last(gateway, in);
+    const bool allows_last = in.boolean("allow_last", false);
     in.finish();
     Invitation invitation;
     gateway.db().transaction([&] {
@@ -222,7 +218,7 @@ Json reset_staff(Gateway& gateway, const Call& call) {
 Json change_roles(Gateway& gateway, const Call& call) {
     FieldReader in = call.fields();
     const StaffRoles roles = read_roles(in);
-    const bool allows_last = read_allow_last(gateway, in);
+    const bool allows_last = in.boolean("allow_last", false);
     in.finish();
     gateway.db().transaction([&] {
         const Row person = staff_in_path(gateway, call);
@@ -248,7 +244,7 @@ Json change_roles(Gateway& gateway, const Call& call) {
 // Disabling needs no approval, so that a stolen login ends at once.
 Json disable_at_once(Gateway& gateway, const Call& call) {
     FieldReader in = call.fields();
-    const bool allows_last = read_allow_last(gateway, in);
+    const bool allows_last = in.boolean("allow_last", false);
     in.finish();
     const std::int64_t number = staff_in_path(gateway, call).integer("id");
     need(
@@ -281,7 +277,7 @@ void add_first_invitations(Gateway& gateway, FieldReader& in) {
     gateway.on_start([&gateway, digests] {
         gateway.db().transaction([&] {
             gateway.db().lock("staff");
-            const bool may_be_used = is_careful(gateway) && last_restore(gateway);
+            const bool may_be_used = last_restore(gateway).has_value();
             if (may_be_used || gateway.db().one("SELECT id FROM staff LIMIT 1")) {
                 return;
             }
@@ -295,9 +291,6 @@ void add_first_invitations(Gateway& gateway, FieldReader& in) {
 // Sessions end for good, because their logout may be lost. So do the first invitations of a
 // database that replaces a lost one.
 void hold_staff(Gateway& gateway, const LostPeriod& lost) {
-    if (!is_careful(gateway)) {
-        return;
-    }
     Database& db = gateway.db();
     for (const Row& person :
          db.all("SELECT id, login FROM staff WHERE password IS NOT NULL OR invitation IS NOT NULL"
@@ -330,7 +323,7 @@ void report_held_staff(Gateway& gateway, RecoveryReport& report) {
     }
     const std::string& origin = gateway.state<OfficeSettings>().origin;
     report.office = tr("Staff work in the office, the gateway's web pages at {}", origin);
-    if (!logins.empty() && recovery_hold(gateway)) {
+    if (!logins.empty() && open_restore(gateway)) {
         const Message list(fmt::to_string(fmt::join(logins, ", ")));
         report.waiting.push_back(
             tr("the logins of these staff, with their roles in brackets (a number stands for an "
@@ -399,7 +392,7 @@ std::optional<Staff> find_staff(Gateway& gateway, std::int64_t number) {
 
 bool is_staff_held(Gateway& gateway, std::int64_t number) {
     return gateway.db().one("SELECT id FROM held_staff WHERE id = $1", {number}) &&
-           recovery_hold(gateway);
+           open_restore(gateway);
 }
 
 Json staff_json(Gateway& gateway, std::int64_t number) {

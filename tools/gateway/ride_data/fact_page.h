@@ -88,7 +88,6 @@ struct PageResult {
     };
 
     std::vector<RideChange> changes;
-    std::set<std::string_view> doubts;
     // The statements that were derived for the first time, by delivery and outcome. An entry
     // counts only if it has no exit.
     std::map<std::pair<facts::DeliveryId, std::string>, Rows> new_rows;
@@ -169,7 +168,6 @@ private:
         bool is_open = false;
     };
 
-    bool is_strict() const override { return valuer_->is_strict(); }
     facts::Delivery delivery(facts::DeliveryId id) override;
     facts::Valuation value(const facts::Trip& trip) override;
     const facts::KnownRide* known(const std::string& tag) override;
@@ -206,7 +204,7 @@ private:
     std::vector<std::pair<const facts::Fact*, facts::Statement*>> statements_about(
         const facts::Ride& ride
     );
-    bool backdate_repeats(const facts::Derived& derived);
+    bool backdate_repeats(const facts::RidesByTag& derived);
     void check_order(const StoredRide& stored, const facts::Ride& ride, bool is_restated);
 
     Gateway& gateway_;

@@ -71,9 +71,6 @@ const FactPage::RepeatPeriod& FactPage::repeat_period() {
 }
 
 std::optional<facts::Stamp> FactPage::repeats_since(const Fact& fact) {
-    if (!is_careful(gateway_)) {
-        return std::nullopt;
-    }
     if (const CardLink* const of_fact = link(fact.link);
         of_fact != nullptr && of_fact->resumed >= std::max(fact.end, now() - resumed_repeats_s)) {
         return 0;
@@ -141,9 +138,9 @@ std::vector<std::pair<const Fact*, facts::Statement*>> FactPage::statements_abou
 
 // Returns whether it has backdated any. A request keeps its time, because only a file can be
 // accepted as the newest if it does correct a ride back.
-bool FactPage::backdate_repeats(const facts::Derived& derived) {
+bool FactPage::backdate_repeats(const facts::RidesByTag& derived) {
     bool has_backdated = false;
-    for (const auto& [tag, each] : derived.rides) {
+    for (const auto& [tag, each] : derived) {
         const StoredRide* const stored = ride(tag);
         const std::string& values = each.valuation.values;
         if (stored == nullptr || !stored->is_wanted() || values.empty() ||
@@ -181,7 +178,7 @@ void FactPage::check_order(const StoredRide& stored, const facts::Ride& ride, bo
         return;
     }
     std::optional<facts::Stamp> since = repeats_since(*ride.fact);
-    if (!since && is_careful(gateway_) && was_stated_in_recovery(ride)) {
+    if (!since && was_stated_in_recovery(ride)) {
         since = repeat_period().since;
     }
     if (!since) {

@@ -367,17 +367,16 @@ PageResult FactPage::derive(RideValuer& valuer, const std::set<UserId>* accounts
         std::ranges::copy_if(facts, std::back_inserter(repairable), [](const Fact* fact) {
             return fact->kind != Fact::Kind::entry && is_repairable(fact->outcome);
         });
-        facts::Derived derived = facts::derive(facts, earlier_meter_days(facts), *this);
+        facts::RidesByTag derived = facts::derive(facts, earlier_meter_days(facts), *this);
         if (backdate_repeats(derived)) {
             derived = facts::derive(facts, earlier_meter_days(facts), *this);
         }
-        result.doubts.merge(derived.doubts);
         for (const Fact* const fact : facts) {
             if (!fact->tag.empty()) {
-                derived.rides.try_emplace(fact->tag);
+                derived.try_emplace(fact->tag);
             }
         }
-        for (const auto& [tag, ride] : derived.rides) {
+        for (const auto& [tag, ride] : derived) {
             apply(tag, ride, result);
         }
         for (Fact* const fact : facts) {
@@ -407,7 +406,7 @@ std::map<std::size_t, std::string> FactPage::find_lowering(
     std::vector<Fact*> all;
     std::ranges::transform(facts, std::back_inserter(all), [](Fact& fact) { return &fact; });
     std::map<std::size_t, std::string> lowering;
-    for (const auto& [tag, each] : facts::derive(all, {}, *this).rides) {
+    for (const auto& [tag, each] : facts::derive(all, {}, *this)) {
         const facts::KnownRide* const before = known(tag);
         const bool is_valid =
             !each.valuation.values.empty() || each.valuation.reason == "meter_silent";

@@ -129,7 +129,7 @@ void pair_moved_rides(Database& db, const std::map<std::string, std::string>& un
 // The tags of new rides that may be lost records under other tags. A gate ride's tag changes with
 // its times, and another ride's only with its number. A wrong time zone adds less than a day.
 std::set<std::string> find_duplicates(Gateway& gateway, std::span<const DueRide> due) {
-    const auto restore = is_careful(gateway) ? last_restore(gateway) : std::nullopt;
+    const auto restore = last_restore(gateway);
     std::map<std::string, std::vector<const DueRide*>> by_shape;
     for (const DueRide& ride : due) {
         if (restore && ride.wanted && !ride.counted && ride.ended < restore->until + tools::day_s) {
@@ -192,35 +192,29 @@ void doubt_rides(Database& db, TimeS time, std::span<const LostChange> changes) 
     write_holds(db, holds);
 }
 
-// Without the setting they get rows too, so that the review can pair them. `ended + 0` keeps the
-// planner from the index that has all rides.
+// `ended + 0` keeps the planner from the index that has all rides.
 void doubt_skipped_rides(Gateway& gateway, TimeS last_entry) {
     constexpr std::string_view sql =
-        "INSERT INTO ride_holds (tag, is_doubted) SELECT tag, CAST($2 AS BIGINT) FROM rides"
+        "INSERT INTO ride_holds (tag, is_doubted) SELECT tag, 1 FROM rides"
         " WHERE {} AND COALESCE(wanted, '') <> COALESCE(sent, counted, '')"
         " AND ended + 0 <= $1 ON CONFLICT DO NOTHING";
     Database& db = gateway.db();
-    db.run(fmt::format(sql, "state = 'new'"), {last_entry, is_careful(gateway)});
+    db.run(fmt::format(sql, "state = 'new'"), {last_entry});
     for (const Row& batch :
          db.all("SELECT id FROM ride_batches WHERE state IN ('sending', 'submitted')")) {
-        db.run(
-            fmt::format(sql, "batch = $3 AND state = 'sent'"),
-            {last_entry, is_careful(gateway), batch.text("id")}
-        );
+        db.run(fmt::format(sql, "batch = $2 AND state = 'sent'"), {last_entry, batch.text("id")});
     }
 }
 
 void hold_rides_between(Gateway& gateway, TimeS first, TimeS last) {
-    if (is_careful(gateway)) {
-        HeldPeriods periods = held_periods_mark.read_or_default(gateway.db());
-        periods.emplace_back(first, last);
-        held_periods_mark.write(gateway.db(), periods);
-        gateway.db().run("UPDATE ride_holds SET is_released = 0 WHERE is_released = 1");
-    }
+    HeldPeriods periods = held_periods_mark.read_or_default(gateway.db());
+    periods.emplace_back(first, last);
+    held_periods_mark.write(gateway.db(), periods);
+    gateway.db().run("UPDATE ride_holds SET is_released = 0 WHERE is_released = 1");
 }
 
 bool may_hold_rides(Gateway& gateway) {
-    return recovery_hold(gateway) || has_ride_holds(gateway.db()) ||
+    return open_restore(gateway) || has_ride_holds(gateway.db()) ||
            held_periods_mark.read(gateway.db());
 }
 
@@ -314,7 +308,7 @@ std::map<std::string, RideHold> held_rides(Gateway& gateway, std::span<const Due
         holds = read_holds(db, tags_of(due));
         duplicates = find_duplicates(gateway, due);
     }
-    const std::optional<LostPeriod> open = recovery_hold(gateway);
+    const std::optional<LostPeriod> open = open_restore(gateway);
     for (const auto& [first, last] : held_periods_mark.read_or_default(db)) {
         for (const DueRide& ride : due) {
             if (ride.wanted && ride.wanted != ride.counted && ride.ended >= first &&
@@ -328,8 +322,7 @@ std::map<std::string, RideHold> held_rides(Gateway& gateway, std::span<const Due
         const StoredHold hold = holds.contains(ride.tag) ? holds.at(ride.tag) : StoredHold();
         if (hold.is_contested) {
             held[ride.tag] = RideHold::contested;
-        } else if (hold.is_doubted ||
-                   (is_careful(gateway) && ride.wanted && hold.has_undone(*ride.wanted))) {
+        } else if (hold.is_doubted || (ride.wanted && hold.has_undone(*ride.wanted))) {
             held[ride.tag] = RideHold::until_restated;
         } else if (!hold.is_released && duplicates.contains(ride.tag)) {
             held[ride.tag] = RideHold::duplicate;

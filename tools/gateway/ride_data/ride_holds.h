@@ -10,8 +10,6 @@
 // 5. it may be the *duplicate* of a lost record: it is new and looks like one that no delivery
 //    states, or it ended in the period of a lost batch whose records the node has pruned.
 //
-// Without `careful_recovery`, only the second holds, and only for what the backup wanted.
-//
 // Once a ride agrees with the ledger, it is not doubted, and the undone values that its facts have
 // stated are free again. Only a person ends a contest. All that writes REQUIRES a transaction,
 // after lock_facts().

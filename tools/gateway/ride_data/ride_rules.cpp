@@ -48,6 +48,13 @@ void load_ride_map(
         tools::fail("rides.methodology or the map must name a methodology of the ledger");
     }
     const ledger::Methodology& methodology = rules.methodology = load_methodology(&remote, ref);
+    if (settings.operator_name.empty() && about.operator_name == "?") {
+        tools::fail(
+            "{} names no carrier: set rides.operator to a code of your own. Providers with the "
+            "same code lose rides to each other",
+            name
+        );
+    }
     std::vector<Message> warnings;
     const std::string folder = settings.map.parent_path().string();
     const tools::MapAnswers answers{.operator_name = settings.operator_name};

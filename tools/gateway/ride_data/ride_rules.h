@@ -45,9 +45,7 @@ struct RideSettings {
     std::filesystem::path event_keys;
     std::filesystem::path inbox;  // empty: there is none
     TimeS inbox_quiet_s = 0;
-    Amount daily_grams = 0;          // of one person; riders above it get batches of their own
-    bool is_strict = false;          // it refuses what release 0.3.0 took
-    std::int64_t moves_a_month = 0;  // of a card or meter to another account; 0: no limit
+    Amount daily_grams = 0;  // of one person; riders above it get batches of their own
 
     bool has_patterns() const;
     // Null if no scene has this name.

@@ -10,9 +10,7 @@ RideValuer::Scene::Scene(RideRulesPtr loaded)
     : rules(std::move(loaded)),
       evaluator(rules->import, rules->versions, rules->factors) {}
 
-RideValuer::RideValuer(Gateway& gateway)
-    : db_(gateway.db()),
-      is_strict_(gateway.state<RideSetup>().settings.is_strict) {
+RideValuer::RideValuer(Gateway& gateway) : db_(gateway.db()) {
     for (const RideRulesPtr& rules : gateway.state<RideSetup>().all_rules(gateway)) {
         scenes_.try_emplace(rules->scene.key, rules);
     }

@@ -21,7 +21,6 @@ public:
     // REQUIRES: outside a transaction, because it may ask a node.
     explicit RideValuer(Gateway& gateway);
 
-    bool is_strict() const { return is_strict_; }
     // Null if the settings no longer have this scene.
     const RideRules* rules(const std::string& scene) const;
 
@@ -54,7 +53,6 @@ private:
     );
 
     Database& db_;
-    bool is_strict_;
     std::map<std::string, Scene> scenes_;
     std::map<std::string, std::optional<tools::DistanceTable>> tables_;  // by file
     std::optional<std::map<std::string, std::string>> aliases_;

@@ -24,6 +24,7 @@
 #include "tools/gateway/rides/held_rides.h"
 #include "tools/gateway/rides/summary.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/base/format.h"
 #include "tools/lib/client/suggested_limits.h"
 #include "tools/lib/rides/names.h"
 #include "tools/lib/rides/record_maker.h"
@@ -41,10 +42,9 @@ constexpr TimeS verdict_poll_s = 300;
 
 constexpr std::string_view rides_example = R"([rides]
 map = "rides.toml"          # what the columns of your files mean
-programme = "green-points"
+programme = {programme}
 event_keys = "event-keys"   # a folder with the ledger's event keys
 terms = "consent.txt"
-strict = true               # holds suspect files, and refuses impossible rides
 grams_a_person_and_day = {grams}  # the verifier's value
 inbox = "inbox"             # under systemd, other users can only reach /var/spool/tanji-gateway
 files = ["*.csv", "*.tsv", "*.txt", "*.json", "*.jsonl", "*.xml", "*.xlsx", "*.gz", "*.zip"]
@@ -56,9 +56,9 @@ constexpr std::string_view event_keys_note =
 
 constexpr std::string_view ride_map_example =
     R"(# Replace this with the output of `tanji import --make-map FILE`.
-methodology = "{}"
-operator = {}
-zone = "Asia/Shanghai"
+methodology = {}
+operator = {}  # your carrier's code, which no other provider uses
+zone = "{}"  # of times without an offset
 
 [columns]
 account = "card"
@@ -67,14 +67,12 @@ start = "start"
 end = "end"
 {})";
 
-// For the section's methodology if it is built in, and otherwise for rides with a distance.
-std::string example_ride_map(const JsonValue* section) {
-    const std::string name = section != nullptr ? section->text_in("operator") : "";
-    const std::string carrier = Json(name.empty() ? "SZMC" : name).text();
+// The inputs and keys of a built-in methodology, and otherwise those of rides with a distance.
+std::string example_ride_inputs(std::string_view methodology) {
     constexpr std::string_view column = "\n[inputs.{0}]\ncolumn = \"{0}\"\nunit = \"{1}\"\n";
     for (const tools::BuiltinMap& document : tools::ready_documents()) {
         const auto read = ledger::read_methodology(document.text);
-        if (read && section != nullptr && read->ref == section->text_in("methodology")) {
+        if (read && read->ref == methodology) {
             std::string inputs;
             for (const ledger::Input& each : read->inputs) {
                 inputs += each.min == each.max
@@ -86,11 +84,29 @@ std::string example_ride_map(const JsonValue* section) {
                     inputs += fmt::format("\n[keys.{0}]\ncolumn = \"{0}\"\n", key.name);
                 }
             }
-            return fmt::format(ride_map_example, read->ref, carrier, inputs);
+            return inputs;
         }
     }
-    const std::string distance = fmt::format(column, "distance_m", "m");
-    return fmt::format(ride_map_example, "metro-shenzhen@1", carrier, distance);
+    return fmt::format(column, "distance_m", "m");
+}
+
+// What the section does not say is "?", which the gateway refuses.
+std::string example_ride_map(const JsonValue* section) {
+    const auto stated = [&](std::string_view name) {
+        const std::string text = section != nullptr ? section->text_in(name) : "";
+        return text.empty() ? "?" : text;
+    };
+    const std::string methodology = stated("methodology");
+    const int zone = tools::ledger_zone();
+    return fmt::format(
+        ride_map_example,
+        Json(is_slug(methodology) ? methodology + "@1" : methodology).text(),
+        Json(stated("operator")).text(),
+        fmt::format(
+            "{}{:02}:{:02}", zone < 0 ? '-' : '+', std::abs(zone) / 60, std::abs(zone) % 60
+        ),
+        example_ride_inputs(methodology)
+    );
 }
 
 // The example map takes the section's operator, so that `tanji import` names rides alike.
@@ -268,7 +284,7 @@ SceneSettings read_scene(Gateway& gateway, FieldReader& in, const SceneSettings*
         .quality = in.text_or("quality", "", 1),
         .files = files,
         .marker = in.has("marker") ? in.word("marker", inbox_markers()) : "",
-        .is_pinned = !in.boolean("follow_versions", false) && is_ref(methodology),
+        .is_pinned = !in.boolean("follow_versions", true) && is_ref(methodology),
     };
 }
 
@@ -280,8 +296,6 @@ RideSettings read_ride_settings(Gateway& gateway, FieldReader& in) {
         .inbox_quiet_s = in.integer("inbox_quiet_s", 0, tools::day_s, 60),
         .daily_grams =
             in.integer("grams_a_person_and_day", 1, 1'000'000'000, tools::default_grams_a_day),
-        .is_strict = in.boolean("strict", false),
-        .moves_a_month = in.integer("moves_a_month", 0, 1'000, 0),
     };
     for (FieldReader& other : in.objects("scene")) {
         SceneSettings scene = read_scene(gateway, other, &settings.scenes.front());
@@ -385,7 +399,8 @@ void add_rides(Gateway& gateway, FieldReader& in) {
     add_reject_routes(gateway);
     add_upload_routes(gateway);
     add_ride_handlers(gateway);
-    gateway.describe("strict", [&setup] { return Json(setup.settings.is_strict); });
+    // The previous release's `tanji import` bypasses a gateway that does not say this.
+    gateway.describe("strict", [] { return Json(true); });
 
     add_recovery_steps(
         gateway,

@@ -161,7 +161,7 @@ void alarm_waiting_coupon(Gateway& gateway, const JsonValue& order) {
 
 void serve_coupon_order(Gateway& gateway, CouponOffer& offer, const JsonValue& order) {
     bool is_served = false;
-    if (wants_coupon(order) && recovery_hold(gateway)) {
+    if (wants_coupon(order) && open_restore(gateway)) {
         if (offer.unserved == 0) {  // once a round, because each alarm is a transaction
             alarm_waiting_coupon(gateway, order);
         }
@@ -254,7 +254,7 @@ void update_coupon_pause(Gateway& gateway, const std::string& id, const JsonValu
     const auto is_due = [&](const client::Offer& offer) {
         if (has_codes || !suits_coupons(offer)) {
             return pause_of(offer.terms, clock_ms()) == client::Pause::for_codes &&
-                   !recovery_hold(gateway);
+                   !open_restore(gateway);
         }
         return flag_of(published, "open") && offer.terms.opens_at <= clock_ms() &&
                required_amount(member_of(published, "stock"), "remaining") > 0;
@@ -374,10 +374,8 @@ void repeat_lost_coupon_sale(Gateway& gateway, const Row& coupon) {
 }
 
 bool is_coupon_sold(Gateway& gateway, const Row& coupon) {
-    const Answer voucher = gateway.node().get_agreed(
-        "/v1/vouchers/" + seal_coupon(gateway, coupon, "").commitment.hex(),
-        [](const Answer& each) { return each.code(); }
-    );
+    const Answer voucher =
+        gateway.node().get("/v1/vouchers/" + seal_coupon(gateway, coupon, "").commitment.hex());
     if (!voucher.ok() && voucher.code() != "not_found") {
         throw voucher.problem();
     }
@@ -481,7 +479,7 @@ void report_coupon_recovery(Gateway& gateway, RecoveryReport& report) {
     if (offers.empty()) {
         return;
     }
-    if (recovery_hold(gateway)) {
+    if (open_restore(gateway)) {
         report_waiting_coupons(gateway, offers, report);
     }
     report.untraced.push_back(with_screen(

@@ -36,10 +36,10 @@ constexpr std::size_t offer_title_bytes = 128;
 constexpr std::size_t offer_terms_bytes = 100'000;
 
 // A client that sends other nulls too writes every unset field as null, as Java's do.
-bool asks_to_remove_limit(const JsonValue& body, bool has_careful_nulls) {
+bool asks_to_remove_limit(const JsonValue& body) {
     const auto is_null = [](const JsonMember& field) { return field.value.is_null(); };
     return body.find("limit") != nullptr && body.find("limit")->is_null() &&
-           (!has_careful_nulls || std::ranges::count_if(*body.object(), is_null) == 1);
+           std::ranges::count_if(*body.object(), is_null) == 1;
 }
 
 // Sets the terms that the request names, and returns whether it names any.
@@ -137,8 +137,8 @@ Json publish_own_offer(Gateway& gateway, Call& call, const std::string& programm
     });
 }
 
-Json change_own_offer(Gateway& gateway, Call& call, bool has_careful_nulls) {
-    const bool removes_limit = asks_to_remove_limit(call.body, has_careful_nulls);
+Json change_own_offer(Gateway& gateway, Call& call) {
+    const bool removes_limit = asks_to_remove_limit(call.body);
     FieldReader in = call.fields();
     client::OfferRevise checked;
     const bool revises = read_term_changes(in, removes_limit, checked);
@@ -239,10 +239,7 @@ void add_offer_routes(Gateway& gateway, const std::string& programme) {
     const auto publish = [&gateway, programme](Call& call) {
         return publish_own_offer(gateway, call, programme);
     };
-    const bool has_careful_nulls = gateway.section("shop").boolean("careful_nulls", false);
-    const auto change = [&gateway, has_careful_nulls](Call& call) {
-        return change_own_offer(gateway, call, has_careful_nulls);
-    };
+    const auto change = [&gateway](Call& call) { return change_own_offer(gateway, call); };
     gateway.route("POST /v1/offers", "offers", publish, offer_staff);
     gateway.route("POST /v1/offers/{offer}", "offers", change, offer_staff);
 }

@@ -325,16 +325,18 @@ void add_shop(Gateway& gateway, FieldReader& section) {
     route("POST /v1/redemptions/confirm", "sell", confirm_by_code);
     route("POST /v1/redemptions/{id}/release", "sell", release_own_redemption);
     route("GET /v1/redemptions/{id}", "sell", show_own_redemption);
-    DefaultPointLimit& limit = gateway.state<DefaultPointLimit>();
-    std::int64_t staff_points = limit.points;
+    std::optional<Amount> staff_points;
     if (gateway.has("office")) {
         FieldReader office = gateway.section("office");
-        limit.is_used = limit.is_used || !office.has("refund_points_a_day");
-        staff_points = office.integer("refund_points_a_day", 0, 1'000'000'000, staff_points);
+        if (office.has("refund_points_a_day")) {
+            staff_points = office.integer("refund_points_a_day", 0, 1'000'000'000);
+        } else {
+            gateway.state<DefaultPointLimit>().is_used = true;
+        }
     }
     const auto refund = [&gateway, staff_points](Call& call) {
-        if (call.staff) {
-            call.staff->key.limits["points"] = staff_points;
+        if (call.staff && staff_points) {
+            call.staff->key.limits["points"] = *staff_points;
         }
         return refund_own_sale(gateway, call);
     };
@@ -389,7 +391,7 @@ Part shop_part() {
              "redemption.refund",
              "redemption.release"},
         .example =
-            "[shop]\nprogramme = \"green-points\"  # whose points buy new offers\n"
+            "[shop]\nprogramme = {programme}  # whose points buy new offers\n"
             "# wallets = { wallet = \"https://gateway.wallet.example\" }  # get offer details\n",
         .add = add_shop,
     };

@@ -101,8 +101,7 @@ void give_goodwill(
         points_for_yuan(terms, limits.clerk_day);
     const std::string id = grant_id_of_case(gateway, row);
     // A case that a restore has lost returns with another number, so only a person can tell.
-    const bool may_repeat =
-        is_careful(gateway) && !unclaimed_grants(gateway, account, "goodwill").empty();
+    const bool may_repeat = !unclaimed_grants(gateway, account, "goodwill").empty();
     const bool is_known = state_of_grant(gateway, account, id).has_value();  // it pays nothing
     if (!is_known && (may_repeat || exceeds_account || exceeds_clerk || call.approval)) {
         const Json preview = json_object({

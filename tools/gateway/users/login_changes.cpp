@@ -113,7 +113,7 @@ Json request_rebinding(Gateway& gateway, const Call& call) {
 }
 
 void finish_rebindings(Gateway& gateway) {
-    if (recovery_hold(gateway)) {
+    if (open_restore(gateway)) {
         return;
     }
     const std::vector<Row> due = gateway.db().all(
@@ -155,7 +155,7 @@ void restart_rebinding_waits(Gateway& gateway) {
 }
 
 void report_held_rebindings(Gateway& gateway, RecoveryReport& report) {
-    if (!recovery_hold(gateway)) {
+    if (!open_restore(gateway)) {
         return;
     }
     for (const Row& row :

@@ -300,7 +300,14 @@ void release_phone(Gateway& gateway, const User& user) {
 
 void add_phone_check(Gateway& gateway, FieldReader& in) {
     PhoneCheck& check = gateway.state<PhoneCheck>();
-    check.is_required = in.boolean("phone", false);
+    check.is_required = in.boolean("phone", true);
+    if (!in.has("phone")) {
+        gateway.note(
+            tr("note: a sign-up needs a verified phone number, or `id_seen` at a counter. If your "
+               "login verifies no number, write phone = false under [wallet.login]. Otherwise "
+               "write phone = true there")
+        );
+    }
     check.wait_seconds = in.integer("phone_wait_days", 0, 1'000, default_phone_wait_days) * 86'400;
     gateway.describe("phone", [&check] { return Json(check.is_required); });
     gateway.route("POST /v1/me/phone", anyone, std::bind_front(set_own_phone, std::ref(gateway)));

@@ -273,13 +273,13 @@ std::string sample_month_of(Day day) {
     return fmt::format("{}-{:02}", date.year, date.month);
 }
 
-// A new sample that is overdue would stop the program at once, which only a careful recovery may.
+// A new sample that is overdue would stop the program at once, which only a recovery may.
 std::string require_sample(Gateway& gateway, Day signed_on) {
     Database& db = gateway.db();
     const std::string own = sample_month_of(signed_on);
     const auto sample = db.one("SELECT proof FROM samples WHERE month = $1", {own});
     const bool is_in_time =
-        sample ? sample->is_null("proof") : own >= first_month_in_time() || recovery_hold(gateway);
+        sample ? sample->is_null("proof") : own >= first_month_in_time() || open_restore(gateway);
     std::string month = is_in_time ? own : sample_month_of(today());
     db.run("INSERT INTO samples (month) VALUES ($1) ON CONFLICT DO NOTHING", {month});
     return month;

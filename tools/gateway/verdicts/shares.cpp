@@ -46,9 +46,7 @@ void delete_erased(
 void follow_erasures(Gateway& gateway, const Row& row) {
     Database& db = gateway.db();
     const std::string& id = row.text("batch");
-    const Answer batch = gateway.node().get_agreed("/v1/activities/" + id, [](const Answer& each) {
-        return batch_essentials(each.json);
-    });
+    const Answer batch = gateway.node().get("/v1/activities/" + id);
     if (!batch.ok() && batch.problem().is_retryable()) {
         throw batch.problem();
     }

@@ -144,9 +144,7 @@ private:
             add_waiting_batch(db_, batch.id, provider, batch.submitted_at.value() / ms_per_s);
             if (was_by_people) {
                 note_loss(gateway_, "verdicts", tr("your staff's verdict on batch {}", batch.id));
-                if (is_careful(gateway_)) {
-                    stop_for_lost_verdict(db_, batch.id);
-                }
+                stop_for_lost_verdict(db_, batch.id);
             }
         });
     }
@@ -172,7 +170,7 @@ void report_held_verdicts(
             tr("signing a verdict or revocation (with `tanji attest` or `tanji revoke`)")
         );
     }
-    if (!recovery_hold(gateway)) {
+    if (!open_restore(gateway)) {
         return;
     }
     std::int64_t batches = 0;
@@ -212,9 +210,7 @@ void settle_verdict(
     Gateway& gateway, const std::vector<std::string>& providers, const std::string& id
 ) {
     Database& db = gateway.db();
-    const Answer reply = gateway.node().get_agreed("/v1/activities/" + id, [](const Answer& each) {
-        return batch_essentials(each.json) + fields_text(each.json, {"method"});
-    });
+    const Answer reply = gateway.node().get("/v1/activities/" + id);
     if (reply.status == 404) {
         alarm_missing_verdict(gateway, id);
         return;

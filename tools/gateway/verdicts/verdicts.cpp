@@ -32,7 +32,6 @@ namespace tanji::gateway {
 namespace {
 
 constexpr std::string_view verdicts_example = R"([verdicts]
-strict = true                    # excludes impossible rides; false: only an alarm
 grams_a_person_and_day = {grams}
 # providers = ["metro"]          # default: all providers of the ledger
 # conflicts_percent = { metro = 2 }
@@ -48,7 +47,6 @@ struct VerdictSettings {
     std::vector<std::string> providers;  // empty: those of the ledger
     std::int64_t grams_a_person_and_day = 0;
     std::map<std::string, std::int64_t> conflicts_percent;
-    bool is_strict = false;
 };
 
 bool deviates(const DayFigures& day, const DayFigures& usual, bool is_complete) {
@@ -298,8 +296,7 @@ private:
                 examined.drawable_ug += drawable;
                 conflicts += outcome == "conflict" ? 1 : 0;
                 counting += drawable > 0 ? 1U : 0U;
-                if (drawable > 0 &&
-                    !(settings_.is_strict && std::ranges::binary_search(examined.impossible, n))) {
+                if (drawable > 0 && !std::ranges::binary_search(examined.impossible, n)) {
                     const Share share{micrograms, static_cast<std::int64_t>(n)};
                     examined.shares.add(gateway_, record.account.hex(), record.end, share);
                 }
@@ -333,7 +330,7 @@ private:
         }
         // A verdict can exclude neither all records nor more than `ranges_max` ranges.
         const std::size_t count = examined.impossible.size();
-        if (settings_.is_strict && count > 0 && (count == counting || count > ranges_max)) {
+        if (count > 0 && (count == counting || count > ranges_max)) {
             return VerdictStop{"impossible", tr("{} records are too fast or overlap", count)};
         }
         return found;
@@ -406,7 +403,7 @@ private:
              {"records", batch.count},
              {"drawable_ug", tools::json_amount(examined.drawable_ug)}}
         );
-        if (settings_.is_strict && !examined.impossible.empty()) {
+        if (!examined.impossible.empty()) {
             report.add("impossible", examined.impossible);
         }
         db_.transaction([&] {
@@ -419,13 +416,11 @@ private:
                     "impossible_rides",
                     id,
                     tr("batch {} of {} has {} records that are too fast or overlap, first record "
-                       "{}: {}",
+                       "{}: the program excludes them",
                        id,
                        provider_,
                        examined.impossible.size(),
-                       examined.impossible.front(),
-                       settings_.is_strict ? tr("the program excludes them")
-                                           : tr("they count, because verdicts.strict is not set"))
+                       examined.impossible.front())
                 );
             }
         });
@@ -603,7 +598,7 @@ void attest_waiting(Gateway& gateway, const VerdictSettings& settings) {
         verdicts_listed_mark.write(gateway.db(), size);
     }
     // A restored database may lack a sample's stop, and the records that were wrong in it.
-    if (!recovery_hold(gateway)) {
+    if (!open_restore(gateway)) {
         std::ranges::for_each(runs, &Attestation::run);
     }
 }
@@ -641,7 +636,6 @@ void add_verdicts(Gateway& gateway, FieldReader& in) {
             grams.suggested
         );
     });
-    settings.is_strict = in.boolean("strict", false);
     FieldReader percents = in.object("conflicts_percent");
     for (const std::string& provider :
          in.has("providers") ? settings.providers : percents.names()) {

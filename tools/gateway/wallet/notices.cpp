@@ -421,7 +421,7 @@ Recount read_recount(Gateway& gateway, const client::AccountView& view) {
     const std::string month = required_text(months.front(), "month");
     const Day earliest = day_from_civil(parse_date(month + "-01").value());
     // During a recovery, staff may yet repeat a lost campaign.
-    if (campaign_between(gateway.db(), "sign-up", earliest, today()) || recovery_hold(gateway)) {
+    if (campaign_between(gateway.db(), "sign-up", earliest, today()) || open_restore(gateway)) {
         const JsonValue all = gateway.node().read(target + "?batches_from=" + month);
         const JsonValue::Array& batches = required_list(all, "batches");
         const auto first = std::ranges::min_element(batches, {}, leaf_of);

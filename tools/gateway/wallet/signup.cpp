@@ -113,7 +113,7 @@ void begin_opening(Gateway& gateway, const std::string& login, bool reopens = fa
 
 // A database that replaces a lost one would give each known login a second account.
 bool are_signups_held(Gateway& gateway) {
-    const auto lost = recovery_hold(gateway);
+    const auto lost = open_restore(gateway);
     return lost && lost->from == 0;
 }
 
@@ -522,7 +522,7 @@ void add_signup(Gateway& gateway, FieldReader& in) {
     constexpr std::int64_t most = 1'000'000'000;
     gateway.state<SignupLimits>() = {
         .signups = in.integer("signups_a_day", 0, most, 10'000),
-        .signups_of_address = in.integer("signups_an_address", 0, most, 200),
+        .signups_of_address = in.integer("signups_an_address", 0, most, 2'000),
         .recoveries = in.integer("recoveries_a_day", 0, most, 100),
     };
     gateway.outbox().on("opened", [&gateway](const Answer& answer, const JsonValue& note) {

@@ -90,10 +90,10 @@ policy = "privacy-policy.txt"
 # providers = { metro = "https://app.metro.example/link" }
 # others = { beta = "https://beta.example/gateway" }  # other operators' gateways
 # pooling = { terms = "pooling.txt", reward = { zh = "…", en = "…" } }
-signups_an_address = 2000  # a day, without a verified phone number
+# signups_an_address = 2000  # a day, without a verified phone number
 
 [wallet.login]
-# phone = true  # sign-up needs a verified phone number
+phone = true  # sign-up needs a verified phone number; false if your login verifies none
 # origins = ["https://wallet.example"]
 # wechat = { appid = "wx…", secret = "…", check_texts = true }
 # oidc = { issuer = "https://id.example", client = "wallet", secret = "…", redirect = "https://wallet.example/" }

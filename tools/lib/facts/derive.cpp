@@ -8,6 +8,7 @@
 #include <deque>
 #include <optional>
 #include <ranges>
+#include <set>
 #include <tuple>
 
 namespace tanji::facts {
@@ -20,7 +21,6 @@ using Rank = std::pair<Stamp, DeliveryId>;
 struct LiveFact {
     Fact* fact = nullptr;
     Rank rank = {};
-    Rank strict_rank = {};
     std::vector<DeliveryId> deliveries = {};  // sorted
     bool is_new = false;
     bool is_decided = false;
@@ -44,8 +44,8 @@ struct Version {
     LiveFact* fact = nullptr;
     LiveFact* entry = nullptr;
 
-    std::pair<Rank, Rank> ranks(Rank LiveFact::* rank = &LiveFact::rank) const {
-        return std::minmax(fact->*rank, (entry != nullptr ? entry : fact)->*rank, std::greater());
+    std::pair<Rank, Rank> ranks() const {
+        return std::minmax(fact->rank, (entry != nullptr ? entry : fact)->rank, std::greater());
     }
     bool is_new() const { return fact->is_new || (entry != nullptr && entry->is_new); }
     TimeS start() const { return (entry != nullptr ? entry : fact)->fact->start; }
@@ -84,7 +84,7 @@ class Derivation {
 public:
     explicit Derivation(Context& context) : context_(context), meters_(context) {}
 
-    Derived run(std::span<Fact* const> facts, std::span<Fact* const> earlier) {
+    RidesByTag run(std::span<Fact* const> facts, std::span<Fact* const> earlier) {
         std::vector<LiveFact*> entries;
         for (Fact* const fact : facts) {
             fact->outcome.clear();
@@ -106,13 +106,14 @@ public:
             choose_version(each);
         }
         reject_overlaps();
+        RidesByTag rides;
         for (auto& [tag, each] : tags_) {
             finish(each);
-            derived_.rides.emplace_hint(derived_.rides.end(), tag, std::move(each.ride));
+            rides.emplace_hint(rides.end(), tag, std::move(each.ride));
         }
         live_.resize(live_count);
         set_standings(facts);
-        return std::move(derived_);
+        return rides;
     }
 
 private:
@@ -133,8 +134,7 @@ private:
                 const Rank rank = rank_of(statement);
                 const Rank arrival = statement.time < 0 ? Rank(-statement.time, rank.second) : rank;
                 first = std::min(first.value_or(arrival), arrival);
-                live.rank = std::max(live.rank, rank);
-                live.strict_rank = std::max(live.strict_rank, delivery.is_dated ? rank : Rank());
+                live.rank = std::max(live.rank, delivery.is_dated ? rank : Rank());
                 live.deliveries.push_back(statement.delivery);
                 live.is_new = live.is_new || statement.is_new || delivery.is_restated;
             }
@@ -142,8 +142,7 @@ private:
         if (!first) {
             return nullptr;
         }
-        live.strict_rank = std::max(live.strict_rank, *first);
-        live.rank = context_.is_strict() ? live.strict_rank : live.rank;
+        live.rank = std::max(live.rank, *first);
         std::ranges::sort(live.deliveries);
         return &live_.emplace_back(std::move(live));
     }
@@ -326,10 +325,8 @@ private:
             ride.valuation = context_.value(trip);
         }
         Valuation& valuation = ride.valuation;
-        if (valuation.is_too_fast && context_.is_strict()) {
+        if (valuation.is_too_fast) {
             valuation = {.reason = "too_fast"};
-        } else if (valuation.is_too_fast && !is_same) {
-            derived_.doubts.insert("too_fast");
         }
         if (is_same && valuation.values.empty()) {
             valuation = known->valuation;
@@ -428,12 +425,9 @@ private:
             const bool is_impossible =
                 fact.is_timed_journey &&
                 journeys[fact.account].overlaps(start, end, tools::overlap_tolerance_s);
-            if (is_new && (is_twin || (is_impossible && context_.is_strict()))) {
+            if (is_new && (is_twin || is_impossible)) {
                 overlapping.push_back(tag);
                 continue;
-            }
-            if (is_new && is_impossible) {
-                derived_.doubts.insert("same_times");
             }
             times.emplace(card, start, end);
             if (fact.is_gated) {
@@ -492,10 +486,6 @@ private:
                 continue;
             }
             supersede(loser, winner);
-            if (winner.is_new() &&
-                loser.ranks(&LiveFact::strict_rank) > winner.ranks(&LiveFact::strict_rank)) {
-                derived_.doubts.insert("stale");
-            }
         }
     }
 
@@ -523,7 +513,6 @@ private:
     std::deque<LiveFact> live_;
     std::map<std::string_view, TagFacts> tags_;
     MeterHistory meters_;
-    Derived derived_;
 };
 
 }  // namespace
@@ -537,7 +526,7 @@ std::int64_t Trip::basis() const {
     return static_cast<std::int64_t>(read_u64(sha256(bytes).view()) >> 1U);
 }
 
-Derived derive(std::span<Fact* const> facts, std::span<Fact* const> earlier, Context& context) {
+RidesByTag derive(std::span<Fact* const> facts, std::span<Fact* const> earlier, Context& context) {
     return Derivation(context).run(facts, earlier);
 }
 

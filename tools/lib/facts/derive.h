@@ -20,10 +20,8 @@
 #include "tools/lib/facts/fact.h"
 
 #include <map>
-#include <set>
 #include <span>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace tanji::facts {
@@ -66,8 +64,6 @@ struct KnownRide {
 class Context {
 public:
     virtual ~Context() = default;
-    // If false, the last delivery wins, and only twins and overlaps at gates are rejected.
-    virtual bool is_strict() const = 0;
     virtual Delivery delivery(DeliveryId id) = 0;
     virtual Valuation value(const Trip& trip) = 0;
     // Null unless the tag has a wanted ride.
@@ -83,15 +79,11 @@ struct Ride {
     bool is_cancelled = false;
 };
 
-struct Derived {
-    std::map<std::string, Ride, std::less<>> rides;  // by tag
-    // What a strict context would have refused: `stale`, `too_fast` or `same_times`.
-    std::set<std::string_view> doubts;
-};
+using RidesByTag = std::map<std::string, Ride, std::less<>>;
 
 // Sets each fact's outcome and each statement's standing. `earlier` has the meter days that only
 // serve as baselines, and may have those of `facts` too. REQUIRES: `facts` has all versions of its
 // tags, and all facts that they can pair or overlap with.
-Derived derive(std::span<Fact* const> facts, std::span<Fact* const> earlier, Context& context);
+RidesByTag derive(std::span<Fact* const> facts, std::span<Fact* const> earlier, Context& context);
 
 }  // namespace tanji::facts
