@@ -71,7 +71,6 @@ TEST_F(LinkTable, AProvidersLinksMakeExactlyTheDeclaredTransitions) {
         {{"end another", [&] { store_provider_ending(db, "another", "user"); }, {}},
          {"prepare", [&] { prepare_provider_ending(db, "link", 50); }, {}},
          {"erase", [&] { store_card_erasure(db, card_link(), 300); }, {}},
-         {"purge", [&] { mark_link_purged(db, "link"); }, {}},
          {"end old covers", [&] { end_old_covers(db, 300); }, {}}}
     );
     expect_transitions(

@@ -43,24 +43,13 @@ int main(int argc, char** argv) {
     top.option("--lang", &tool.language, "language of messages: zh or en").one_of({"zh", "en"});
     // `jobs` runs their jobs in this order: a ride is reported, attested, earned and spent.
     const std::vector parts{
-        gateway::links_part(),
-        gateway::card_shapes_part(),
-        gateway::rides_part(),
-        gateway::verdicts_part(),
-        gateway::grants_part(),
-        gateway::wallet_part(),
-        gateway::shop_part(),
-        gateway::reserve_part(),
-        gateway::offer_details_part(),
-        gateway::office_part(),
-        gateway::phones_part(),
-        gateway::people_part(),
-        gateway::citizen_cases_part(),
-        gateway::rebinding_part(),
-        gateway::campaigns_part(),
-        gateway::coupons_part(),
-        gateway::backups_part(),
-        gateway::today_part(),
+        gateway::links_part(),         gateway::card_shapes_part(), gateway::rides_part(),
+        gateway::verdicts_part(),      gateway::grants_part(),      gateway::wallet_part(),
+        gateway::shop_part(),          gateway::reserve_part(),     gateway::offer_details_part(),
+        gateway::office_part(),        gateway::phones_part(),      gateway::people_part(),
+        gateway::citizen_cases_part(), gateway::rebinding_part(),   gateway::campaigns_part(),
+        gateway::coupons_part(),       gateway::backups_part(),     gateway::today_part(),
+        gateway::older_data_part(),
     };
     gateway::register_gateway(top, parts);
     tools::register_manual(top, app);

@@ -22,8 +22,8 @@ constexpr Amount micro_per_cent = 10'000;
 // By programme: the last month whose reimbursements were announced.
 const Mark<std::string> reimbursed_mark{"reimbursements_announced"};
 
-// The gateway's key suffices, unless it is a till's or the node runs 0.4.0. The token's file is
-// then read each time, so a new token needs no restart.
+// The gateway's key suffices, unless it is a till's. The token's file is then read each time, so a
+// new token needs no restart.
 JsonValue read_money_view(Gateway& gateway, const std::filesystem::path& token_file) {
     NodeClient& node = gateway.node();
     need(

@@ -34,8 +34,8 @@ CREATE TABLE budget_nights (programme TEXT, day BIGINT, in_month BIGINT NOT NULL
 constexpr std::string_view prize_table =
     "CREATE TABLE prize_grants (month TEXT, tag TEXT, PRIMARY KEY (month, tag))";
 
-// Rides that were issued before this time, in milliseconds, earn no bonus. Release 0.5.0 leaves it
-// NULL.
+// Rides that were issued before this time, in milliseconds, earn no bonus. It is NULL in rows
+// that are older than this step.
 constexpr std::string_view campaign_start_column =
     "ALTER TABLE campaigns ADD COLUMN started BIGINT";
 

@@ -21,8 +21,8 @@ struct Poll {
     std::vector<std::string> outvoted;
 };
 
-// Answers agree if they have the same status, error code and content. Undecided ones agree
-// with none, because a timeout says nothing about the ledger.
+// Answers agree if they have the same status, error code and content. Undecided ones agree with
+// none, because a timeout says nothing about the ledger.
 Poll poll_nodes(
     const std::vector<std::string>& urls,
     std::size_t quorum,

@@ -128,8 +128,8 @@ public:
     bool exclusively(std::string_view name, bool waits, const std::function<void()>& work);
 
     // Runs the steps of a part's schema that this database lacks, each in one transaction. A step
-    // is statements separated by semicolons, and may only add, or replace an index. Throws if the
-    // database has more steps.
+    // is statements separated by semicolons. The previous release may run beside this one, so a
+    // step may drop or change only what that no longer uses. Throws if the database has more steps.
     void upgrade(std::string_view part, const std::vector<std::string_view>& steps);
 
     // Clears the old copies of moved rows in SQLite's file (page_gaps.h). Blocks no transaction.

@@ -24,8 +24,8 @@ void refuse_moved_database(Database& db);
 void add_database_watch(Gateway& gateway, const std::filesystem::path& settings_file);
 // Lets the start create a new database, although the gateway has run before.
 void accept_empty_database(Gateway& gateway);
-// Reads the file. Throws Failure if the gateway has run before, and its database is missing
-// or empty. REQUIRES: before anything creates the database.
+// Reads the file. Throws Failure if the gateway has run before, and its database is missing or
+// empty. REQUIRES: before anything creates the database.
 void load_write_counters(Gateway& gateway);
 // REQUIRES: all schemas are current.
 void start_database_watch(Gateway& gateway);

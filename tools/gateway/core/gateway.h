@@ -69,6 +69,7 @@ Part citizen_cases_part();
 Part rebinding_part();
 Part campaigns_part();
 Part coupons_part();
+Part older_data_part();  // REQUIRES: after the parts whose data it migrates
 
 struct ApiKey {
     std::string name;

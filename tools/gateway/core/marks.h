@@ -1,7 +1,7 @@
 // The owner of `marks`, a small key-value table that all instances share, for cursors and the times
 // of last runs. Each mark is declared once, with its type, by the module that gives it its meaning.
-// Instances of an older release read the same rows, so a mark's name and format never change. Every
-// write joins the caller's transaction.
+// Backups and the previous release have the same rows, so a mark's name and format never change.
+// Every write joins the caller's transaction.
 
 #pragma once
 

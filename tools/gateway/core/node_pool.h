@@ -1,8 +1,8 @@
 // The nodes of the settings: which of them the member trusts, which are in use, and the connections
 // to them. A node is out of use while it has another history (ledger_watch.h) or the others outvote
 // its clock (clock.h). One that fails is away, and is asked last until a probe finds it ready.
-// Any thread may call the pool. An answer
-// is a single node's word, so only the clients of node_client.h and agreed_client.h can ask.
+// Any thread may call the pool. An answer is a single node's word, so only the clients of
+// node_client.h and agreed_client.h can ask.
 
 #pragma once
 

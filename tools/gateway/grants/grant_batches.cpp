@@ -21,7 +21,7 @@
 namespace tanji::gateway {
 namespace {
 
-constexpr TimeS runs_between_comparisons = 5;  // a 0.4.0 node reads all batches for each
+constexpr TimeS runs_between_comparisons = 5;
 constexpr std::size_t probed_grants_max = 100;
 
 const Mark<TimeS> grant_run_mark{"grants.run"};

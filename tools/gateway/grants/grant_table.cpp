@@ -36,7 +36,7 @@ const BatchStates& grant_batch_states() {
 
 // A sent grant is the record `n` of `batch`. `revokes` is 1 while a requested revocation is open. A
 // batch's `issued_at` is NULL until its verdict. A welcome has `account` until that is `closed`.
-// `last_leaf` is the last one that was settled. Release 0.4.0 leaves it NULL.
+// `last_leaf` is the last one that was settled; NULL in rows that are older than it.
 std::vector<std::string_view> grant_schema() {
     return {
         R"(

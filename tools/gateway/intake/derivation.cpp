@@ -7,7 +7,6 @@
 #include "tools/gateway/ride_table/ride_values.h"
 #include "tools/lib/rides/plausibility.h"
 #include "tools/lib/rides/zone.h"
-#include "tools/lib/table/encoding.h"
 
 #include <algorithm>
 #include <set>
@@ -59,39 +58,6 @@ void count_rides(Gateway& gateway, const PageResult& result, Day first_day) {
     rides["known"] = std::max<std::int64_t>(stated - std::ssize(result.changes), 0);
     for (const auto& [word, count] : rides) {
         count_result(gateway, word, count);
-    }
-}
-
-// Release 0.3.0 kept the entries that had no exit in their file.
-void inherit_gate_entries(Gateway& gateway) {
-    Database& db = gateway.db();
-    while (!gateway.is_stopping() && db.one("SELECT link FROM gate_entries LIMIT 1")) {
-        const RideRulesPtr rules = gateway.state<RideSetup>().all_rules(gateway).front();
-        db.transaction([&] {
-            lock_facts(db);
-            FactPage page(gateway);
-            for (const Row& row : take_gate_entries(db)) {
-                const auto account = UserId::from_hex(row.text("account"));
-                const std::string station(table::trimmed(from_hex(row.text("station")).value_or(""))
-                );
-                if (!account || !rules->map->gates) {
-                    continue;
-                }
-                facts::Fact entry{
-                    .kind = facts::Fact::Kind::entry,
-                    .start = row.integer("entered"),
-                    .end = row.integer("entered"),
-                    .places = {station, station},
-                    .account = *account,
-                    .link = row.text("link"),
-                };
-                describe_by_map(entry, *rules->map);
-                mark_day_due(db, {*account, day_of(entry.end)});  // its exit may have come first
-                page.find_or_add(std::move(entry))
-                    .statements.push_back({.time = 1, .is_new = false});
-            }
-            page.save();
-        });
     }
 }
 
@@ -404,7 +370,7 @@ void retry_rejects(Gateway& gateway) {
     });
 }
 
-void repair_facts(Gateway& gateway) {
+void discard_unread_deliveries(Gateway& gateway) {
     Database& db = gateway.db();
     const auto discard_unread = [&] {
         for (const DeliveryRow& unread : find_deliveries(db, "WHERE state = 'reading'", {})) {
@@ -417,8 +383,6 @@ void repair_facts(Gateway& gateway) {
     if (find_delivery(db, "WHERE state = 'reading'", {})) {
         db.exclusively("deliveries", false, discard_unread);
     }
-    purge_ended_links(gateway);
-    inherit_gate_entries(gateway);
 }
 
 std::vector<AccountDay> days_of_delivery(

@@ -35,9 +35,8 @@ void raise_ride_alarms(Gateway& gateway, const PageResult& result, const std::st
 // Marks the days with rejected facts as due, and those with lone taps past their deadline.
 void retry_rejects(Gateway& gateway);
 
-// Repairs what a crash or release 0.3.0 has left: deliveries without a reader, open entries, and
-// the facts of links that an instance of that release has ended or erased.
-void repair_facts(Gateway& gateway);
+// Deletes the deliveries whose reader has crashed.
+void discard_unread_deliveries(Gateway& gateway);
 
 struct Preview {
     std::int64_t added = 0;  // rides

@@ -6,6 +6,7 @@
 #include "tools/gateway/intake/file_checks.h"
 #include "tools/gateway/intake/pairing.h"
 #include "tools/gateway/links/links.h"
+#include "tools/gateway/ride_table/old_rides.h"
 #include "tools/gateway/ride_table/ride_table.h"
 #include "tools/gateway/ride_table/wanted_rides.h"
 
@@ -39,9 +40,10 @@ Message how_to_decide(facts::DeliveryId id) {
     return tr("Delivery {} is held until you accept or withdraw it (/v1/deliveries/{})", id, id);
 }
 
-// Release 0.3.0 kept only a digest of each file that it had read.
-bool is_in_ride_files(Gateway& gateway, const RideRules& rules, const std::string& path) {
-    if (!rules.scene.key.empty() || !gateway.db().one("SELECT read_at FROM ride_files LIMIT 1")) {
+// Whether the file was read before deliveries were stored, so that only its digest is known.
+bool is_inherited_file(Gateway& gateway, const RideRules& rules, const std::string& path) {
+    const FileDigests digests = file_digests_mark.read_or_default(gateway.db());
+    if (!rules.scene.key.empty() || digests.empty()) {
         return false;
     }
     std::ifstream in(path, std::ios::binary);
@@ -57,9 +59,7 @@ bool is_in_ride_files(Gateway& gateway, const RideRules& rules, const std::strin
          rules.import.region,
          rules.scene.quality}
     );
-    return gateway.db()
-        .one("SELECT read_at FROM ride_files WHERE digest = $1", {digest})
-        .has_value();
+    return digests.contains(digest);
 }
 
 // The senders that wait for a held delivery.
@@ -83,7 +83,7 @@ public:
                 "column: name it under `only` or `except`"
             ));
         }
-        is_inherited_ = is_in_ride_files(gateway_, rules_, file_.path);
+        is_inherited_ = is_inherited_file(gateway_, rules_, file_.path);
         begin();
         const bool is_stored =
             intake_.store(delivery_, is_repeated_, namesake_ ? namesake_->id : 0);
@@ -453,7 +453,7 @@ private:
     bool is_repeated_ = false;
     // In the live delivery, rows of newly linked cards would count at once. So it is a replacement.
     bool is_held_repeat_ = false;
-    bool is_inherited_ = false;  // release 0.3.0 has read these bytes
+    bool is_inherited_ = false;  // see is_inherited_file()
 };
 
 }  // namespace

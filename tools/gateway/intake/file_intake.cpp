@@ -285,7 +285,7 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
             intake.keep_late_rows();
         }
         intake.load(rows);
-        // Release 0.3.0 applied these cancellations, and kept no trace of a later reinstatement.
+        // An inherited file's cancellations were applied, and a later reinstatement left no trace.
         for (OfferedRow& row : rows) {
             if (is_inherited_ && row.fact.kind == Fact::Kind::cancellation &&
                 page.ride(row.fact.tag) != nullptr) {

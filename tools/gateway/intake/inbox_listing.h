@@ -1,6 +1,6 @@
 // What is in the inbox, judged by names alone: which scenes want a file, and which markers and
-// checksums belong to it. The listing enters no hidden folder. It follows a symbolic link only as
-// release 0.3.0 did: to a file, if no scene has patterns.
+// checksums belong to it. The listing enters no hidden folder. It follows a symbolic link only to a
+// file, and only if no scene has patterns.
 
 #pragma once
 

@@ -161,25 +161,6 @@ std::int64_t reassign_card_links(
     );
 }
 
-// An ending or erasure changes the sum of the link's two times, whichever release stores it, and so
-// enters the link into the index `links_unpurged`.
-std::vector<std::string> unpurged_links(Database& db) {
-    std::vector<std::string> ids;
-    for (const Row& link :
-         db.all("SELECT id FROM links WHERE COALESCE(ended, 0) + COALESCE(erased, 0) <> purged"
-                " LIMIT 1000")) {
-        ids.push_back(link.text("id"));
-    }
-    return ids;
-}
-
-std::optional<CardLink> mark_link_purged(Database& db, const std::string& id) {
-    const std::vector<CardLink> links = update_card_links(
-        db, "UPDATE links SET purged = COALESCE(ended, 0) + COALESCE(erased, 0) WHERE id = $1", {id}
-    );
-    return links.empty() ? std::nullopt : std::optional(links.front());
-}
-
 std::vector<CardLink> end_old_covers(Database& db, TimeS ended_before) {
     return update_card_links(
         db,

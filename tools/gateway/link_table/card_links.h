@@ -101,11 +101,6 @@ std::int64_t reassign_card_links(
     Database& db, const std::string& former, const std::string& successor, std::int64_t max
 );
 
-// A page of the links that have ended or were erased since mark_link_purged().
-std::vector<std::string> unpurged_links(Database& db);
-// Returns the link as of that mark.
-std::optional<CardLink> mark_link_purged(Database& db, const std::string& id);
-
 // Ends the cover of a few of the links that ended before that time, and returns them.
 std::vector<CardLink> end_old_covers(Database& db, TimeS ended_before);
 // REQUIRES: outside a transaction.

@@ -27,9 +27,8 @@ CREATE INDEX user_links_by_change ON user_links (peer, changed, id);
 CREATE INDEX user_links_by_end ON user_links (ended) WHERE ended IS NOT NULL
 )";
 
-// For `covers_until` and `scenes`, see CardLink. For `purged`, see unpurged_links(); links that
+// For `covers_until` and `scenes`, see CardLink. For `purged`, see older_data.cpp; links that
 // ended before this step have no facts.
-// Release 0.3.0 inserts into `tickets` without naming the columns, so that table cannot grow.
 constexpr std::string_view links_schema_2 = R"(
 ALTER TABLE links ADD COLUMN covers_until BIGINT;
 ALTER TABLE links ADD COLUMN scenes TEXT;

@@ -20,7 +20,7 @@ struct SignedLink {
     UserLink link;  // with its ending at the provider
     std::string consent;
     std::string countersigner;
-    std::string text;  // of the consent. Providers of release 0.5.0 do not return it
+    std::string text;  // of the consent
 };
 
 // Removes the link from `asked`. Throws 403 unless it was there.
@@ -58,7 +58,7 @@ std::optional<std::vector<SignedLink>> ask_for_consents(
 ) {
     const Answer answer =
         gateway.outbox().ask_peer(peer, "consents", json_object({{"links", ids}}));
-    if (!answer.ok() && answer.code() != "message_unknown") {  // release 0.4.0 returns no consents
+    if (!answer.ok()) {
         return std::nullopt;
     }
     std::set<std::string> asked(ids.begin(), ids.end());

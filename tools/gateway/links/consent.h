@@ -50,7 +50,7 @@ Consent read_consent(const JsonValue& envelope, const std::optional<Hash>& ledge
 // false. It asks a node.
 std::string countersigner_of(Gateway& gateway, const Consent& consent);
 
-// A provider's `kind` of a ticket or link. One of release 0.3.0 has only cards, and names none.
+// A provider's `kind` of a ticket or link. Anything but a meter is a card.
 std::string kind_stated_in(const JsonValue& answer);
 // A provider can state any number as a time, so this limits it. A day allows for its clock.
 TimeS time_stated_in(const JsonValue& answer, std::string_view name);

@@ -35,9 +35,6 @@ inline std::string card_digest(
 // Ends the links of an account that the ledger does not know, or that is closed.
 void end_links_of_unknown_account(Gateway& gateway, std::string_view account);
 
-// Deletes the facts of the links that an instance of release 0.3.0 has ended or erased.
-void purge_ended_links(Gateway& gateway);
-
 // Applies the peers' recent endings and erasures. A peer that does not answer is an alarm. Throws
 // if it has not answered since the last start, absence or loss, because the database may then be an
 // outdated backup. REQUIRES: outside a transaction.

@@ -249,7 +249,7 @@ Json end_links_of_card(Gateway& gateway, Call& call) {
     return json_object({{"ended", ended}});
 }
 
-// A ticket of release 0.3.0 is for a card and the first scene.
+// A ticket without a row in `ticket_scenes` is for a card and the first scene.
 std::optional<Row> find_ticket(Database& db, const std::string& id) {
     return db.one(
         "SELECT id, card, hint, first_day, COALESCE(by_staff, 0) AS by_staff,"
@@ -717,27 +717,6 @@ void forget_link(Gateway& gateway, const std::string& peer, const std::string& i
         delete_cases_of_link(gateway, link.id);
     }
     purge_facts_of(gateway, named.front().account.hex());
-}
-
-// This release purges in the transaction that ends or erases a link, but 0.3.0 does not.
-void purge_ended_links(Gateway& gateway) {
-    Database& db = gateway.db();
-    for (const std::string& id : unpurged_links(db)) {
-        gateway.need_running();
-        db.transaction([&] {
-            lock_facts(db);
-            const std::optional<CardLink> link = mark_link_purged(db, id);
-            if (!link) {
-                return;
-            }
-            // Release 0.3.0 takes no lock, so a page may have added rides during its erasure.
-            if (link->erased) {
-                forget_rides(db, id, *link->erased);
-                delete_cases_of_link(gateway, id, link->kept_since());
-            }
-            purge_facts_of(gateway, link->account.hex());
-        });
-    }
 }
 
 void delete_old_provider_links(Gateway& gateway, TimeS ended_before) {

@@ -112,7 +112,7 @@ std::string hand_over_links(Gateway& gateway) {
         if (!gateway.outbox().has_peer(successor)) {
             continue;
         }
-        // An older release, or one that has yet to see the removal, would end the links as unknown.
+        // A gateway that has yet to see the removal would end the links as unknown.
         const Answer answer =
             gateway.outbox().ask_peer(successor, "succession", json_object({{"member", former}}));
         if (answer.ok() && flag_of(answer.json, "is_successor")) {

@@ -24,7 +24,7 @@ std::int64_t advance_mark(
     return next;
 }
 
-// Releases up to 0.6.0 store only the first doubt, as `reason`.
+// A row without `doubts` has only the first one, as `reason`.
 std::vector<Doubt> stored_doubts(const Row& row) {
     std::vector<Doubt> doubts;
     std::istringstream words(row.text(row.is_null("doubts") ? "reason" : "doubts"));

@@ -62,7 +62,7 @@ std::optional<DeliveryRow> find_delivery(
 );
 
 inline constexpr facts::Stamp stamps_per_s = 1'000'000;
-// The `as_of` of a file that release 0.3.0 has read. The inherited rides are newer.
+// The `as_of` of a file in `file_digests_mark`. The inherited rides are newer.
 inline constexpr facts::Stamp before_inherited = -1;
 
 // Runs `work` while no other thread or instance reads a file or decides on a delivery.

@@ -6,8 +6,7 @@
 // A FactPage is a unit of work over some account days. It also loads all that their rides depend
 // on: other versions of their tags, adjacent days, and a meter's earlier days. save() then writes
 // the facts, the rides and the deliveries' balances together. If something else has written a
-// ride's `wanted`, such as release 0.3.0, a page inherits that value as a fact when it first loads
-// the ride, so no migration is needed.
+// ride's `wanted`, a page inherits that value as a fact when it first loads the ride.
 //
 // A page deletes the facts that may not stay: those of erased rides, those of ended links that
 // support no sent ride, and rejected ones after their deadline. If such a fact decides its tag, all

@@ -10,9 +10,6 @@ void delete_unsent_rides(Database& db, const std::string& link, std::string_view
     const std::string uncovered =
         "AND ended + 0 > COALESCE((SELECT covers_until FROM links WHERE id = $1), 0)"
         " AND $2 NOT LIKE '%,' || COALESCE(scene, '') || ',%' ";
-    if (kept_scenes.empty()) {
-        db.run("DELETE FROM gate_entries WHERE link = $1", {link});
-    }
     for (const Row& deleted : db.all(
              for_rides_of_link(
                  "DELETE FROM rides",
@@ -51,12 +48,10 @@ std::int64_t count_unsent_rides(Database& db, const std::string& link, TimeS unt
 }
 
 void forget_rides(Database& db, const std::string& link, TimeS until) {
-    db.run("DELETE FROM gate_entries WHERE link = $1 AND entered <= $2", {link, until});
     erase_selected_rides(db, for_rides_of_link("", "AND ended + 0 <= $2"), {link, until});
 }
 
 void move_rides(Database& db, const std::string& link, const std::string& successor) {
-    db.run("UPDATE gate_entries SET link = $2 WHERE link = $1", {link, successor});
     db.run(for_rides_of_link("UPDATE rides SET link = $2"), {link, successor});
     db.run(
         "INSERT INTO cap_checks (account) SELECT account FROM links WHERE id = $1"

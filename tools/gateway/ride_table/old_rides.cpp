@@ -30,7 +30,10 @@ void delete_ride_batches_before(Database& db, TimeS sent_before) {
 }
 
 void delete_file_digests_before(Database& db, TimeS read_before) {
-    db.run("DELETE FROM ride_files WHERE read_at < $1", {read_before});
+    FileDigests digests = file_digests_mark.read_or_default(db);
+    if (std::erase_if(digests, [&](const auto& file) { return file.second < read_before; }) > 0) {
+        file_digests_mark.write(db, digests);
+    }
 }
 
 }  // namespace tanji::gateway

@@ -3,8 +3,10 @@
 
 #pragma once
 
+#include "tools/gateway/core/marks.h"
 #include "tools/gateway/ride_table/ride_table.h"
 
+#include <map>
 #include <optional>
 #include <string>
 
@@ -18,7 +20,10 @@ std::optional<TimeS> delete_page_of_rides(
 );
 // Keeps those that have no verdict, or can be corrected.
 void delete_ride_batches_before(Database& db, TimeS sent_before);
-// Deletes the digests of the files that release 0.3.0 has read.
+
+// When each file was read that is older than the table `deliveries`, by its digest.
+using FileDigests = std::map<std::string, TimeS>;
+inline const Mark<FileDigests, PairsFormat<FileDigests>> file_digests_mark{"rides.file_digests"};
 void delete_file_digests_before(Database& db, TimeS read_before);
 
 }  // namespace tanji::gateway

@@ -54,12 +54,11 @@ RideState ride_state_of(const Row& row) {
 //
 // A batch of another program has `is_own` 0. Each command that concerns a batch adds a leaf to it
 // on the ledger: `leaves` and `followed` are how many it had when its charges and its revocations
-// were last copied, and `changed` is when the gateway last learnt of one. Only release 0.3.0 adds
-// rows to `gate_entries` and `ride_files`.
+// were last copied, and `changed` is when the gateway last learnt of one. For `gate_entries` and
+// `ride_files`, see older_data.cpp.
 //
 // `cap_changes.earliest` is the start of the account's earliest changed record, as the ten digits
 // in its values. If it is empty, or the account is in `cap_checks`, any month may have changed.
-// These are two tables because an instance of release 0.6.0 leaves an existing row unchanged.
 std::vector<std::string_view> ride_schema() {
     return {
         R"(

@@ -53,14 +53,6 @@ void rebase_rides(Database& db, std::span<const DerivedRide> rides) {
     );
 }
 
-std::vector<Row> take_gate_entries(Database& db) {
-    return db.all(
-        "DELETE FROM gate_entries WHERE (link, entered) IN (SELECT link, entered FROM gate_entries"
-        " LIMIT 1000) RETURNING link, entered, station,"
-        " (SELECT account FROM links WHERE id = link) AS account"
-    );
-}
-
 // Both rides of a pair change in one statement, so that each reads the other's old columns.
 void exchange_ride_records(Database& db, std::span<const RidePair> pairs) {
     std::vector<SqlValues> rows;

@@ -32,9 +32,6 @@ struct DerivedRide {
 void store_wanted_rides(Database& db, std::span<const DerivedRide> rides);
 // Stores only `basis` and `checksum`, for rides whose facts have changed but give the same values.
 void rebase_rides(Database& db, std::span<const DerivedRide> rides);
-// Deletes and returns a page of the gate entries without an exit that release 0.3.0 has kept. Each
-// row has `link`, `entered`, `station` and `account`.
-std::vector<Row> take_gate_entries(Database& db);
 
 struct RidePair {
     std::string tag;

@@ -421,7 +421,7 @@ void add_rides(Gateway& gateway, FieldReader& in) {
 
     // This comes before the inbox, so that files which are delivered again count as new statements.
     gateway.every_round("rides_reconcile", [&gateway] { reconcile_if_due(gateway, "rides"); });
-    gateway.every_round("rides_tidy", [&gateway] { repair_facts(gateway); });
+    gateway.every_round("rides_tidy", [&gateway] { discard_unread_deliveries(gateway); });
     if (!setup.settings.inbox.empty()) {
         const auto inbox = std::make_shared<RideInbox>(gateway);
         gateway.every_round("rides_inbox", [inbox] { inbox->read_files(); });

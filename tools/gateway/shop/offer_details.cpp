@@ -308,15 +308,8 @@ void follow_withheld_offers(Gateway& gateway) {
     }
     const std::string first = "/v1/offers?withheld=true&consistency=local" +
                               (gateway.has("wallet") ? "" : "&merchant=" + gateway.member());
-    const auto get = [&](const std::string& target) {
-        const Answer page = gateway.node().get(target);
-        if (!page.ok() && page.code() != "query_invalid") {  // as from a node of release 0.6.0
-            throw page.problem();
-        }
-        return page.ok() ? page.json : json_of(R"({"data":[],"next":null})");
-    };
     std::map<std::string, TimeMs> wanted;
-    tools::each_element(first, get, [&](const JsonValue& offer) {
+    gateway.node().each(first, [&](const JsonValue& offer) {
         wanted[text_of(offer, "offer")] =
             required_number(offer, "withheld_until") + details_clock_skew_ms;
     });

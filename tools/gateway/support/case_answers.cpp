@@ -42,8 +42,9 @@ std::string goodwill_counter(Gateway& gateway, const std::string& account, Day d
     return "goodwill_month:" + gateway.mac({"goodwill", account, std::to_string(first)});
 }
 
-// The account's goodwill points of this calendar month, including those not yet paid. Release 0.4.0
-// keeps no counter, so the answers are added up too. A restore has lost both for unclaimed grants.
+// The account's goodwill points of this calendar month, including those not yet paid. A stored
+// answer may have no counter, so answers are added up too. A restore has lost both for unclaimed
+// grants.
 Amount goodwill_of_month(Gateway& gateway, const std::string& account) {
     const Day first = today() - civil_from_day(today()).day + 1;
     const auto given = gateway.db().one(

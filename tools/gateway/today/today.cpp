@@ -53,7 +53,6 @@ void ask_for_summary(Gateway& gateway, const std::string& peer) {
     const std::string_view state = summary                                 ? "answers"
                                    : answer.ok()                           ? "invalid"
                                    : answer.code() == "summary_not_shared" ? "not_shared"
-                                   : answer.code() == "message_unknown"    ? "older"
                                    : answer.code() == "peer_unknown"       ? "refuses"
                                                                            : "silent";
     store_source(gateway, peer, state, summary);
@@ -194,7 +193,7 @@ private:
     }
 
     // These stay also when their alarms' cases are closed. Peers learn only of the alarms, because
-    // released gateways refuse a summary with other kinds.
+    // a gateway refuses a summary with other kinds.
     void add_database_items() {
         if (const auto since = recovery_open_since(gateway_)) {
             add(json_of(TodayItem{"recovery_open", gateway_.member()}.add(*since).json()));

@@ -14,13 +14,10 @@ namespace {
 
 // A token's content has five lines: the login or the account of a key, the union login, the sealed
 // phone number, the key, and a nonce, so that no later login repeats a token that has ended.
-// Release 0.5.0 reads and writes only the first three, and a single line under another purpose.
-// A partner's token has its API key as the key. It has a purpose of its own, because an instance of
-// that release would not restrict it.
+// A partner's token has its API key as the key, and a purpose of its own.
 constexpr std::string_view token_prefix = "tw1.";
 constexpr std::string_view token_purpose = "extended token";
 constexpr std::string_view partner_purpose = "partner token";
-constexpr std::string_view single_line_purpose = "token";
 constexpr std::string_view key_login_prefix = "key ";
 constexpr std::string_view stale_line = "stale";  // in place of the union login
 constexpr TimeS key_check_seconds = 60;
@@ -119,7 +116,6 @@ Session session_of(Gateway& gateway, std::string_view token) {
         token.starts_with(token_prefix) ? token.substr(token_prefix.size()) : "";
     auto read = check_credential(gateway, token_purpose, text);
     read = read ? read : check_credential(gateway, partner_purpose, text);
-    read = read ? read : check_credential(gateway, single_line_purpose, text);
     if (!read) {
         throw token_invalid();
     }

@@ -67,8 +67,8 @@ struct Session {
     std::string union_login = {};  // see bindings.cpp; only if the login had no account
     bool is_fresh = true;          // the provider authenticated the person when it began
     std::string phone = {};        // the number that the provider has verified; see phones.h
-    std::string key = {};  // the phone's, after a login with it. Tokens of release 0.5.0 lack it
-    std::string api_key = {};  // identifies the one that vouched for a partner's login
+    std::string key = {};          // the phone's, after a login with it
+    std::string api_key = {};      // identifies the one that vouched for a partner's login
 };
 // Throws 401 `token_invalid`, also for a token that has ended (tokens.h).
 Session session_of(Gateway& gateway, std::string_view token);

@@ -191,11 +191,6 @@ void delete_old_shares(Gateway& gateway) {
         after = has_more ? page.back().text("batch") : "";
         erasure_cursor_mark.write(db, json_object({{date, after}}));
     }
-    db.run("DELETE FROM verdict_shares");
-    while (!gateway.is_stopping() &&
-           db.run("DELETE FROM verdict_people WHERE (day, person) IN "
-                  "(SELECT day, person FROM verdict_people LIMIT 5000)") > 0) {
-    }
 }
 
 }  // namespace tanji::gateway

@@ -16,9 +16,9 @@ const StateMachine<VerdictState>& verdict_states() {
 }
 
 // `scene` is the methodology's slug. `leaves` and `erased` count what the shares in `verdict_parts`
-// reflect; `leaves` is NULL before that, and in rows of 0.3.0. `told` is the day of the last alarm.
-// `verdict_figures` caches sums of issued shares. Only release 0.3.0 adds rows to `verdict_shares`,
-// `verdict_people` and `verdict_days`.
+// reflect; `leaves` is NULL before that. `told` is the day of the last alarm.
+// `verdict_figures` caches sums of issued shares. For `verdict_shares`, `verdict_people` and
+// `verdict_days`, see older_data.cpp.
 std::vector<std::string_view> verdict_schema() {
     return {
         R"(

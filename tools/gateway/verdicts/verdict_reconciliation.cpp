@@ -223,7 +223,7 @@ void settle_verdict(
     if (batch.state == "submitted" || is_issued_row(row)) {
         return;
     }
-    // 0.3.0 also recomputed grants.
+    // A stored report of a grant does not count, because its grantor attests it.
     const bool is_recomputed = row && !row->text("report").empty() && !is_grant(reply.json);
     if (!batch.issued_at || (!is_recomputed && !is_of_providers(reply.json, providers))) {
         forget_verdict_batch(db, id);

@@ -148,36 +148,7 @@ void erase_user(Gateway& gateway, const User& user, TimeMs requested_at) {
     );
 }
 
-void delete_office_data(Gateway& gateway, const User& user) {
-    release_phone(gateway, user);
-    forget_login_changes(gateway, user.account);
-    delete_cases_of_account(gateway, user.account);
-    delete_support_code(gateway.db(), user.account);
-    forget_in_campaigns(gateway, user.account);
-}
-
-// An instance of release 0.3.0 erases and deletes users without knowing these tables.
-void delete_leftovers(Gateway& gateway) {
-    for (const Row& row : gateway.db().all(
-             "SELECT DISTINCT account, erased FROM (SELECT account, opened AS at FROM cases "
-             "UNION ALL SELECT account, at FROM messages "
-             "UNION ALL SELECT account, NULL FROM phones UNION ALL SELECT account, NULL FROM "
-             "recovered_keys) AS kept LEFT JOIN users USING (account) "
-             "WHERE account IS NOT NULL AND (erased IS NULL OR at < erased / 1000) LIMIT 10000"
-         )) {
-        gateway.need_running();
-        const User user{.account = row.text("account"), .name = {}, .login = {}};
-        gateway.db().transaction([&] {
-            if (row.is_null("erased")) {
-                delete_office_data(gateway, user);
-            } else {
-                delete_cases_of_account(gateway, user.account, row.integer("erased") / ms_per_s);
-            }
-        });
-    }
-}
-
-// Release 0.4.0 deletes a user without this, and a link can come back from its provider later.
+// A link can come back from its provider after its user was deleted.
 void forget_closed_accounts(Gateway& gateway) {
     for (const Row& row : gateway.db().all(
              "SELECT DISTINCT account FROM (SELECT account FROM user_links WHERE ended > 0"
@@ -550,6 +521,14 @@ void review_users(Gateway& gateway) {
 
 }  // namespace
 
+void delete_office_data(Gateway& gateway, const User& user) {
+    release_phone(gateway, user);
+    forget_login_changes(gateway, user.account);
+    delete_cases_of_account(gateway, user.account);
+    delete_support_code(gateway.db(), user.account);
+    forget_in_campaigns(gateway, user.account);
+}
+
 void add_notice_jobs(Gateway& gateway) {
     // The cursor is set before the first user can sign up, so that none of their notices is missed.
     gateway.on_start([&gateway] {
@@ -568,10 +547,7 @@ void add_notice_jobs(Gateway& gateway) {
     );
     gateway.every_round("notices", [&gateway] { follow_notices(gateway); });
     gateway.every_round("reviews", [&gateway] { review_users(gateway); });
-    gateway.daily("leftovers", [&gateway] {
-        delete_leftovers(gateway);
-        forget_closed_accounts(gateway);
-    });
+    gateway.daily("leftovers", [&gateway] { forget_closed_accounts(gateway); });
 }
 
 }  // namespace tanji::gateway

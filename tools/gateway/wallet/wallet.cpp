@@ -48,8 +48,7 @@ CREATE INDEX pool_commands_by_account ON pool_commands (account)
 
 constexpr std::string_view pooling_times = "ALTER TABLE pool_commands ADD COLUMN received BIGINT";
 
-// See users/bindings.cpp. The cascade is for older instances on PostgreSQL, which delete only the
-// user.
+// See users/bindings.cpp.
 constexpr std::string_view login_tables = R"(
 CREATE TABLE other_logins (login TEXT PRIMARY KEY,
     account TEXT NOT NULL REFERENCES users ON DELETE CASCADE, way TEXT NOT NULL,

@@ -36,6 +36,8 @@ bool withdraw_pooling(Database& db, const std::string& account);
 // These delete a closed account's claim code, and its pooling consent and assignments.
 void delete_claim_code(Database& db, const std::string& account);
 void delete_pooling_data(Database& db, const std::string& account);
+// Deletes what the office knows of a closed account. REQUIRES: inside a transaction.
+void delete_office_data(Gateway& gateway, const User& user);
 
 // The month and place on the newest board that ranks the account, or null.
 Json newest_board_place(Database& db, const std::string& account);
