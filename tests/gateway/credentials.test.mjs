@@ -30,7 +30,7 @@ describe('credentials', () => {
     await owner.logIn();
     stranger = await person({ cards: [] });
     const user = `u${fresh()}`;
-    await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true });
+    await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true, id_seen: true });
     values = { id: owner.links.metro, user, batch: fresh(), month: new Date().toISOString().slice(0, 7), offer: 'coffee' };
   });
 

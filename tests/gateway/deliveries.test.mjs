@@ -1,8 +1,8 @@
-// What a strict provider's gateway does with wrong, late and repeated files, and what its staff can see and undo.
+// What a provider's gateway does with wrong, late and repeated files, and what its staff can see and undo.
 // Distances are multiples of 10 km, which give exactly 467 points.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { afterEach, beforeEach, describe, test } from 'node:test';
+import { afterEach, describe, test } from 'node:test';
 import { city, fresh, metro, until } from './city.mjs';
 import { report } from './people.mjs';
 import {
@@ -19,7 +19,7 @@ const trip = (me, km, hour = 8, ago = 2) => {
 };
 
 const stations = (text) => fs.writeFileSync(`${metro.folder}/metro-distances.csv`, `from,to,km\n${text}\n`);
-const useGates = () => (stations('罗湖,国贸,10\n国贸,老街,10'), metro.restart({ rides: { map: 'metro-gates', strict: true } }));
+const useGates = () => (stations('罗湖,国贸,10\n国贸,老街,10'), metro.restart({ rides: { map: 'metro-gates' } }));
 const tap = (me, time, station, ago = 2) => `${me.cards?.metro ?? me},${dayOf(ago)} ${time}:00,${station.replace(/^>/, '地铁入站,').replace(/^</, '地铁出站,')}`;
 const taps = (...rows) => `card_no,deal_date,deal_type,station\n${rows.join('\n')}\n`;
 
@@ -36,7 +36,6 @@ async function take(text, name) {
 }
 
 describe('deliveries', () => {
-  beforeEach(() => metro.restart({ rides: { strict: true } }));
   afterEach(async () => {
     for (const held of (await metro.ok('/v1/deliveries?state=held')).data) await decide(held.delivery, 'withdraw');
     await issue();
@@ -45,7 +44,7 @@ describe('deliveries', () => {
   });
 
   test('every row has an outcome, and the routes show no card', async () => {
-    await useMap((map) => `${map}[only]\nstatus = ["ok"]\n`, { strict: true });
+    await useMap((map) => `${map}[only]\nstatus = ["ok"]\n`);
     const all = await riders(1, { days: 30 });
     const [ann] = all;
     await metro.sql(`UPDATE links SET since = 0 WHERE id = '${ann.links.metro}'`);
@@ -91,17 +90,6 @@ describe('deliveries', () => {
     await decide(old.delivery, 'accept', { newest: true });
     await issue();
     await havePoints(all, 50);
-  });
-
-  test('without strict, the last file wins, impossible rides count, and both are alarms', async () => {
-    await metro.restart();
-    const all = await riders(1);
-    const ride = trip(all[0], 40);
-    for (const rides of [[ride], [withKm(ride, 10)], [ride, trip(all[0], 170, 12)]]) await take(csvOf(rides));
-    await issue();
-    await havePoints(all, 210);
-    await hears(/restored values that had been corrected/);
-    await hears(/taken although they are too fast/);
   });
 
   test('replacing a file in the wrong time zone does what its preview says', async () => {
@@ -176,47 +164,44 @@ describe('deliveries', () => {
     const all = await riders(1);
     const text = csvOf([{ ...trip(all[0], 10), distance_m: 20 }]);
     const first = await take(text);
-    await useMap((map) => map.replace('unit = "m"', 'unit = "km"'), { strict: true });
+    await useMap((map) => map.replace('unit = "m"', 'unit = "km"'));
     assert.deepEqual([(await take(text)).replaces, (await read(first.delivery)).state], [first.delivery, 'withdrawn']);
     await issue();
     await havePoints(all, 20);
   });
 
-  for (const strict of [true, false]) {
-    test(`shared ride numbers are ${strict ? 'held' : 'an alarm'}, and the repaired map pays each ride once`, async () => {
-      await useMap((map) => map, { strict });
-      const all = await riders(2);
-      const [ann, bo] = all;
-      const [a, b, c, d] = [fresh(), fresh(), fresh(), fresh()];
-      const row = (me, hour, number, bus) => ({ ...trip(me, 10, hour), number, bus });
-      const file = (...rows) => csvOf(rows, Object.keys(rows[0]));
-      const first = file(row(ann, 6, a, 1), row(ann, 6, a, 1), row(ann, 7, b, 1));
-      assert.equal((await take(first)).reason, null, 'identical rows');
+  test('shared ride numbers are held, and the repaired map pays each ride once', async () => {
+    const all = await riders(2);
+    const [ann, bo] = all;
+    const [a, b, c, d] = [fresh(), fresh(), fresh(), fresh()];
+    const row = (me, hour, number, bus) => ({ ...trip(me, 10, hour), number, bus });
+    const file = (...rows) => csvOf(rows, Object.keys(rows[0]));
+    const first = file(row(ann, 6, a, 1), row(ann, 6, a, 1), row(ann, 7, b, 1));
+    assert.equal((await take(first)).reason, null, 'identical rows');
+    await issue();
+    const files = [
+      file(row(bo, 8, a, 2), { ...row(bo, 9, b, 2), card: newCard() }),
+      file(row(ann, 10, c, 1), row(bo, 10, c, 2), row(bo, 12, d, 1), row(bo, 14, d, 2)),
+    ];
+    for (const [n, text] of files.entries()) {
+      const { state, reason, delivery } = await take(text);
+      assert.deepEqual([state, reason], ['held', 'number_reused']);
+      await hears(RegExp(`2 rows have the number of another ride, first in line ${n + 2}.*columns.number.*elivery ${delivery}\\b`));
+    }
+    await issue();
+    await havePoints(all, 20, 0);
+    await useMap((map) => map.replace('"number"', '["bus", "number"]'));
+    await take(file(row(ann, 7, b, 1)));
+    await hears(/files of the same days were read with another columns.number/);
+    for (const again of [files, [first]]) {
+      for (const text of again) assert.equal((await take(text)).state, 'live');
       await issue();
-      const files = [
-        file(row(bo, 8, a, 2), { ...row(bo, 9, b, 2), card: newCard() }),
-        file(row(ann, 10, c, 1), row(bo, 10, c, 2), row(bo, 12, d, 1), row(bo, 14, d, 2)),
-      ];
-      for (const [n, text] of files.entries()) {
-        const { state, reason, delivery } = await take(text);
-        assert.deepEqual([state, reason], [strict ? 'held' : 'live', 'number_reused']);
-        await hears(RegExp(`2 rows have the number of another ride, first in line ${n + 2}.*columns.number.*elivery ${delivery}\\b`));
-      }
-      await issue();
-      await havePoints(all, ...(strict ? [20, 0] : [10, 20]));
-      await useMap((map) => map.replace('"number"', '["bus", "number"]'), { strict });
-      await take(file(row(ann, 7, b, 1)));
-      await hears(/files of the same days were read with another columns.number/);
-      for (const again of [files, [first]]) {
-        for (const text of again) assert.equal((await take(text)).state, 'live');
-        await issue();
-        await havePoints(all, 30, 40);
-      }
-    });
-  }
+      await havePoints(all, 30, 40);
+    }
+  });
 
   test("a corrected card or time is taken, but another card's refund is held, and its request is an alarm", async () => {
-    await useMap((map) => `${map}[only]\nstatus = ["ok"]\n`, { strict: true });
+    await useMap((map) => `${map}[only]\nstatus = ["ok"]\n`);
     const all = await riders(2);
     const [ann, bo] = all;
     const number = fresh();

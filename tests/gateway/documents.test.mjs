@@ -209,7 +209,7 @@ describe('caps', () => {
     await newest();
     assert.deepEqual(await versionOf(rides[0]), []);
     assert.deepEqual(await versionOf(withKm(rides[0], 20)), ['metro-shenzhen@2']);
-    await metro.restart({ rides: { methodology: 'metro-shenzhen@1' } });
+    await metro.restart({ rides: { methodology: 'metro-shenzhen@1', follow_versions: false } });
     assert.deepEqual(await versionOf(rides[1]), ['metro-shenzhen@1']);
 
     await decide('methodology.withdraw', { methodology: 'metro-shenzhen@1', from: Math.floor(Date.now() / 1000) + 60, reason: 'no caps' });
@@ -222,7 +222,7 @@ describe('caps', () => {
     await metro.sql("DELETE FROM marks WHERE name LIKE 'rides.withdrawn%'");
     await metro.restart();
     assert.deepEqual(await versionOf(rides[1]), ['metro-shenzhen@2'], 'the refused ride');
-    await metro.restart({ rides: { methodology: 'metro-shenzhen@1', follow_versions: true } });
+    await metro.restart({ rides: { methodology: 'metro-shenzhen@1' } });
     assert.deepEqual(await versionOf(withKm(rides[1], 30)), ['metro-shenzhen@2']);
     await haveBalances(all, 934 + 1401 + 467);
   });

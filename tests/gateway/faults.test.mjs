@@ -187,7 +187,7 @@ describe('faults', () => {
     const preview = () => wallet.post('/v1/me/links/preview', { ticket: `metro.${fresh()}` }, { bearer: me.token, ...first });
     const pages = Array.from({ length: 140 }, () => preview().finally(() => answered++));
     const user = `u${fresh()}`;
-    await wallet.ok('/v1/users', { user, policy: (await wallet.ok('/v1/gateway')).policy.digest, over_14: true });
+    await wallet.ok('/v1/users', { user, policy: (await wallet.ok('/v1/gateway')).policy.digest, over_14: true, id_seen: true });
     const orders = Array.from({ length: 70 }, () => wallet.post('/v1/redemptions', { user, offer: 'shop.none', order: 'a' }, first));
     await until(() => held >= 64 && answered >= 12 && wallet.node.seen.filter(({ path }) => path.startsWith('/v1/offers/')).length >= 48);
     assert.deepEqual([(await ask('/v1/me')).status, await isReady(wallet), held, answered], [200, true, 64, 12]);

@@ -58,7 +58,7 @@ describe('a launch in China', { skip }, () => {
     pages = await import('../../api/pages/test/browser.mjs');
     inWeChat = await import('../../api/js/test/phone/host.mjs');
     host = await inWeChat.hostSample(await inWeChat.buildKit(city.folder), { nodes: [city.url], gateway: wallet.url, policy: city.policy, providers: [], isSynthetic: true }, chromium, city.port());
-    await city.startNode(footer, 'api.public_text=organisations', `api.cors_origins=["${host.origin}"]`, `api.gateways.wallet=${wallet.url}`);
+    await city.startNode(footer, `api.cors_origins=["${host.origin}"]`, `api.gateways.wallet=${wallet.url}`);
     await wallet.restart({ wallet: { login: { origins: [city.url, host.origin] } } });
     me = await person({ cards: [] });
     await grant([me.account], 20_000);

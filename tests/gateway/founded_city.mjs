@@ -12,9 +12,11 @@ const origin = 'https://wallet.example';
 console.info = console.error; // the provider's notices
 
 const secret = readFileSync(`${operator}/oidc.secret`, 'utf8').trim();
+const numberOf = (login) => `+86170${`${createHash('sha256').update(login).digest().readUInt32BE()}`.padStart(8, '0').slice(-8)}`;
 const provider = new Provider('https://id.example', {
   clients: [{ client_id: 'wallet', client_secret: secret, redirect_uris: [`${origin}/`] }],
-  findAccount: (_context, accountId) => ({ accountId, claims: () => ({ sub: accountId }) }),
+  findAccount: (_context, accountId) => ({ accountId, claims: () => ({ sub: accountId, phone_number: numberOf(accountId), phone_number_verified: true }) }),
+  claims: { openid: ['sub'], phone: ['phone_number', 'phone_number_verified'] },
   jwks: { keys: [generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' })] },
   cookies: { keys: [randomUUID()] },
 });

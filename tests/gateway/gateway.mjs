@@ -39,6 +39,7 @@ export class Gateway {
   /** Resolves when the instances are ready. Null before the first use. */
   #started = null;
   #turn = 0;
+  restores = 0;
 
   static async create(member, { types, scopes, files }) {
     const gateway = Object.assign(new Gateway(), { member, scopes, folder: `${folder}/${member}` });
@@ -210,15 +211,21 @@ export class Gateway {
   backup = () => this.wake().then(() => this.database.backup());
 
   /** It stops cleanly, and so saves its write counters: a killed gateway may or may not notice the restore. */
-  async restore(backup) {
+  async restore(backup, { finishes = true } = {}) {
     await this.stop();
     await this.database.restore(backup);
+    this.restores += 1;
     await this.start();
+    if (finishes) await this.finishRecovery();
   }
 
+  finishRecovery = () => this.run('recover --finish --yes');
+
+  /** Its recovery stays open. */
   async loseDatabase() {
     await this.kill();
     await this.database.clear();
+    await this.run('recover --begin');
     await this.start();
   }
 }

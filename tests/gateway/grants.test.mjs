@@ -19,7 +19,7 @@ const pay = async () => assert.deepEqual(await wallet.runJobs('grants'), [], wal
 const refusal = ({ status, body }) => `${status} ${body.code}`;
 const alarms = (kind) => wallet.log().split('\n').filter((line) => line.includes(`alarm ${kind}:`));
 const isUpload = ({ path }) => path.startsWith('/v1/activities');
-const atCounter = async (user = `u${fresh()}`) => wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true });
+const atCounter = async (user = `u${fresh()}`) => wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true, id_seen: true });
 const close = (account, key = city.key('wallet'), instruction = sha256('form')) => city.apply('account.close', { account, forfeit: true, instruction }, key);
 
 /** An account of which the gateway has no user. */
@@ -135,6 +135,7 @@ describe('grants', () => {
     assert.deepEqual([alarms('grants_foreign'), alarms('grants_restored')], [[], []]);
 
     await wallet.loseDatabase();
+    await wallet.finishRecovery();
     assert.deepEqual(await give({ ...list[1], points: 500 }), ['conflict']);
     assert.deepEqual(new Set(await sendAll()), new Set(['known']));
     await pay();

@@ -8,7 +8,7 @@ import path from 'node:path';
 import { afterEach, describe, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { chat, city, fresh, metro, run, sha256 } from './city.mjs';
-import { ride } from './people.mjs';
+import { longRideMs, ride } from './people.mjs';
 import { columns, csvOf, daysAgo, deliver, hears, inbox, localTime, newCard, riders, withKm } from './providing.mjs';
 
 const files = ['*.csv', '*.gz', '*.zip'];
@@ -44,7 +44,7 @@ async function begin(rides) {
   const [me] = await riders(1);
   await metro.sql('DELETE FROM unmatched_cards'); // other suites link cards of other shapes
   let hours = 0;
-  me.trip = (km) => ride(me.cards.metro, km * 1000, daysAgo(2) + hours++ * 3_600_000);
+  me.trip = (km) => ride(me.cards.metro, km * 1000, daysAgo(2) + hours++ * 3_600_000, longRideMs);
   const [{ last }] = await metro.sql('SELECT COALESCE(MAX(id), 0) AS last FROM deliveries');
   const heard = chat.of('metro').length;
   const since = (what) => metro.sql(`SELECT ${what} FROM deliveries WHERE id > ${last} ORDER BY name, id`);
@@ -113,7 +113,7 @@ describe('inbox', () => {
   });
 
   test('checksums and counts go with their file, and hold it if they disagree', async () => {
-    const { csv, taken } = await begin({ files, strict: true, marker: '.ok' });
+    const { csv, taken } = await begin({ files, marker: '.ok' });
     const [a, b, c, d] = [csv(2), csv(2), csv(2), csv(2)];
     put({ 'a.csv': a, 'a.csv.md5': `${md5(a)}  a.csv\n`, 'a.sha256': sha256(a).toUpperCase(), 'a.OK': '2\n' });
     put({ 'b.csv': b, 'b.csv.md5': `MD5 (b.csv) = ${md5(a)}\n`, 'b.csv.ok': '' });
@@ -132,7 +132,7 @@ describe('inbox', () => {
   });
 
   test('a checksum file agrees or holds its file, and a late one is an alarm', async () => {
-    const { csv, taken, alarms } = await begin({ files, strict: true });
+    const { csv, taken, alarms } = await begin({ files });
     const forms = {
       openssl: (text) => `SHA2-256(openssl.csv)= ${sha256(text)}\n`,
       certutil: (text) => `SHA256 hash of file:\r\n${sha256(text).replace(/../g, '$& ')}\r\nCertUtil: completed.\r\n`,

@@ -30,7 +30,7 @@ const named = async (name) => (await metro.ok('/v1/deliveries')).data.filter((ea
 
 describe('interrupted deliveries', () => {
   // No round of jobs repairs anything before the kill.
-  beforeEach(() => (writeStations(), metro.restart({ round_ms: 3_600_000, rides: { map: 'metro-gates', strict: true } })));
+  beforeEach(() => (writeStations(), metro.restart({ round_ms: 3_600_000, rides: { map: 'metro-gates' } })));
   afterEach(async () => {
     await issue();
     await city.reset();

@@ -19,7 +19,8 @@ const url = (env.TANJI_NODE = `http://127.0.0.1:${nodePort}`);
 
 await run(`${programs}/tanjid`, [
   ...['cluster', 'new', '--members', members[0], '--guests', members.slice(1).join(), '--out', 'ledger'],
-  ...['--origin', 'log.example/city', '--loopback', '--port', nodePort, '--rules', process.env.TANJI_FOUNDING_RULES ?? 'latest', '--scheme', 'sz-ph'],
+  ...['--origin', 'log.example/city', '--loopback', '--port', nodePort, '--scheme', 'sz-ph'],
+  ...(process.env.TANJI_FOUNDING_RULES ? ['--rules', process.env.TANJI_FOUNDING_RULES] : []),
   ...roles.flatMap((role) => ['--role', role]),
 ]);
 const files = fs.readdirSync(`${folder}/ledger`, { recursive: true }).map((name) => `${folder}/ledger/${name}`);

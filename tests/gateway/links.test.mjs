@@ -196,8 +196,7 @@ describe('links', () => {
     assert.deepEqual([links.length, links.filter(({ ended }) => !ended).length], [4, 1]);
   });
 
-  test('with moves_a_month, a card moves once, also after an unlinking, and then only by a clerk', async () => {
-    await metro.restart({ rides: { moves_a_month: 1 } });
+  test('a card moves once a month, also after an unlinking, and then only by a clerk', async () => {
     const card = freshCard();
     for (const me of [li, li, wang]) assert.equal((await me.link('metro', card)).status, 200);
     assert.equal(refusal(await li.link('metro', card)), '409 too_many_moves');
@@ -231,7 +230,7 @@ describe('links', () => {
 
   test('a counter links and ends with a paper form, also for a child', async () => {
     const [user, card] = [`child-${fresh()}`, freshCard()];
-    await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: false, guardian: sha256('guardian') });
+    await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: false, id_seen: true, guardian: sha256('guardian') });
     const [ticket, path] = [await ticketFor('metro', card), `/v1/users/${user}/links`];
     const { terms } = await wallet.ok(`${path}/preview`, { ticket });
     assert.equal(refusal(await wallet.post(path, { ticket, terms })), '400 fields_invalid');
@@ -258,7 +257,7 @@ describe('links', () => {
     const own = { ...wallet.settings.wallet, policy: `${wallet.folder}/policy.txt`, pooling: undefined };
     await metro.restart({ key: 'both.key', peers: { metro: metro.url }, wallet: own, api_key });
     const [user, card] = [fresh(), freshCard()];
-    await metro.ok('/v1/users', { user, policy: sha256(policyText), over_14: true });
+    await metro.ok('/v1/users', { user, policy: sha256(policyText), over_14: true, id_seen: true });
     const path = `/v1/users/${user}/links`;
     const { id } = await metro.ok(path, { ticket: await ticketFor('metro', card), terms: sha256(consentText), paper: sha256('form') });
     assert.deepEqual(await results(ride(card, 3000)), ['accepted']);

@@ -1,9 +1,11 @@
 // Logins at providers that differ from the usual, several logins of one account, and what alarms and `check` say of them.
 import assert from 'node:assert/strict';
 import { afterEach, describe, test } from 'node:test';
-import { chat, city, fresh, hooks, lacks, openId, policyText, sdk, sha256, until, wallet, weChat } from './city.mjs';
+import { chat, city, fresh, hooks, lacks, openId, policyText, sdk, sha256, until, wallet, weChat, withoutPhoneCheck } from './city.mjs';
 import { startGlewlwyd } from './glewlwyd.mjs';
 import { overHttp, phone } from './people.mjs';
+
+withoutPhoneCheck();
 
 const acceptance = { policy: sha256(policyText), over_14: true };
 const restartWith = (login) => wallet.restart({ wallet: { login } });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { afterEach, describe, test } from 'node:test';
 import { chat, city, fresh, hooks, launch, metro, openId, request, run, shop, until, wallet } from './city.mjs';
-import { freshCard, person } from './people.mjs';
+import { freshCard, person, report, ride } from './people.mjs';
 
 const refusal = ({ status, body }) => `${status} ${body.code}`;
 const restock = (options) => shop.post('/v1/offers/coffee', { restock: 1 }, options);
@@ -54,7 +54,7 @@ describe('operation', () => {
     assert.equal(fs.statSync(`${cwd}/gateway.sqlite`).mode & 0o77, 0);
     assert.match(fs.readFileSync(`${cwd}/gateway.sqlite`, 'latin1'), /offer\.restock/);
     await gateway('check', { cwd });
-    await city.tanji(`key revoke ${cwd}/gateway.key --reason retired`, { by: 'shop' });
+    await city.tanji(`key revoke ${cwd}/gateway.key --reason rotated`, { by: 'shop' });
   });
 
   test("init writes every part that the member's roles allow, and warns of a long recovery", async () => {
@@ -104,13 +104,44 @@ describe('operation', () => {
     assert.match(await gateway('check', { cwd }), /cannot open the accounts of wallet/);
     edit(/^# others .*/m, `others = { wallet = "${wallet.url}" }`);
     assert.match(await gateway('check', { cwd }), /ready to run/);
-    edit('points_a_day = 100000', 'points_a_day = 9999');
+    edit('# points_a_day = 100000', 'points_a_day = 9999');
     assert.match(await gateway('check', { cwd }), /stop at 9999 points a day.* points_a_day = 100000 /);
 
     await typesOf('third', '--part rides');
     await metro.restart({ peers: undefined, rides: { terms: `${cwd}/consent.txt` } });
     assert.match(metro.log(), /warning: no card can be linked.*\n.*consent.txt is still the draft/);
-    for (const name of ['gateway', 'second']) await city.tanji(`key revoke ${cwd}/${name}.key --reason retired`, { by: 'metro' });
+    for (const name of ['gateway', 'second']) await city.tanji(`key revoke ${cwd}/${name}.key --reason rotated`, { by: 'metro' });
+  });
+
+  test("init's provider must name its own carrier and methodology", async () => {
+    const cwd = `${city.folder}/${fresh()}`;
+    const state = (line) => fs.appendFileSync(`${cwd}/gateway.toml`, `${line}\n`);
+    await gateway(`init --member bike --part rides --out ${cwd}`);
+    await city.tanji(`key add ${cwd}/gateway.request.json`, { by: 'bike' });
+    assert.match(await gateway('check', { cwd, status: 2 }), /must name a methodology/);
+    state('methodology = "bike-demo"\nregion = "440300"');
+    assert.match(await gateway('check', { cwd, status: 2 }), /rides.toml names no carrier: set rides.operator/);
+    state('operator = "BLUE"');
+    await gateway('check', { cwd });
+    await city.tanji(`key revoke ${cwd}/gateway.key --reason rotated`, { by: 'bike' });
+  });
+
+  test('retired settings still open, and turn no protection off', async () => {
+    const ignored = /note: these settings are ignored, because their protections are always on: careful_recovery, rides.strict\./;
+    await metro.restart({ careful_recovery: false, careful_copies: true, rides: { strict: false, moves_a_month: 1 } });
+    assert.match(metro.log(), ignored);
+    assert.match(await metro.run('check'), ignored);
+    const me = await person();
+    assert.deepEqual((await report('metro', [ride(me.cards.metro, 150_000)])).results, ['invalid']);
+  });
+
+  test('check says that sign-ups need a number, until the settings decide it', async () => {
+    const step = /note: a sign-up needs a verified phone number.*write phone = false under \[wallet.login\]/;
+    await wallet.start();
+    assert.match(await wallet.run('check'), step);
+    await wallet.restart({ wallet: { login: { phone: false } } });
+    assert.doesNotMatch(await wallet.run('check'), step);
+    assert.equal((await person()).login.phone, null);
   });
 
   test('one refusal names every wrong setting, and quotes no value', async () => {
@@ -205,14 +236,6 @@ describe('operation', () => {
     await shop.sql("UPDATE schema_steps SET steps = steps - 1 WHERE part = 'core'");
     assert.match(output, /a newer tanji-gateway has upgraded the schema/);
     assert.equal(status, 2);
-  });
-
-  test('no schema step drops, renames or changes anything but an index', () => {
-    const folder = `${city.root}/tools/gateway`;
-    const sources = fs.readdirSync(folder, { recursive: true }).filter((name) => /\.(cpp|h)$/.test(name));
-    const text = sources.map((name) => fs.readFileSync(`${folder}/${name}`, 'utf8')).join();
-    assert.match(text, /CREATE TABLE outbox/);
-    assert.equal(/\b(DROP(?! INDEX)|RENAME|ALTER COLUMN)\b.*/.exec(text)?.[0], undefined);
   });
 
   test('it reconnects when PostgreSQL ends its connections', { skip: !city.isPostgres }, async () => {

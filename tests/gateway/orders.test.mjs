@@ -152,7 +152,7 @@ describe('orders of deliveries', () => {
 
   test('any cut and order gives the same rides, and withdrawals and accepts keep every balance exact', async () => {
     fs.writeFileSync(`${metro.folder}/line.csv`, ['from,to,km', ...stations.slice(1).map((to, n) => `${stations[n]},${to},1`)].join('\n'));
-    await useMap((map) => map.slice(0, map.indexOf('column = ')) + layouts, { strict: true });
+    await useMap((map) => map.slice(0, map.indexOf('column = ')) + layouts);
     const { taps, trips, corrections } = generate();
     const results = [];
     for (const parts of [1, 3]) {

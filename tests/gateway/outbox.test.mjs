@@ -95,7 +95,7 @@ describe('the outbox', () => {
   });
 
   once('the next node takes over when one loses its answer', async (key) => {
-    await shop.restart({ nodes: [shop.node.url, city.url] });
+    await shop.restart({ nodes: [shop.node.url, city.url], trusted_nodes: [shop.node.url, city.url] });
     shop.node.intercept = async (asked, forward) => {
       const reply = await forward();
       return isCommand(asked) ? null : reply;

@@ -28,7 +28,7 @@ const answer = (body, status = 200) => ({ status, body });
 /** The peer withholds its first list until it has something to show. */
 async function forgetComparison(gateway, peer) {
   lie(peer, { endings: () => answer({}, 503) });
-  await gateway.restart({ careful_recovery: true });
+  await gateway.restart();
   await gateway.sql(`DELETE FROM marks WHERE name = 'links.compared ${peer.member}'`);
 }
 

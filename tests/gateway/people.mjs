@@ -18,7 +18,7 @@ export async function phone(surroundings = {}) {
   let stored;
   const store = { get: () => stored, set: (text) => void (stored = text) };
   const me = {
-    ...{ openid: `o${fresh()}`, cards: {}, links: {}, operator: wallet },
+    ...{ openid: `o${fresh()}`, cards: {}, links: {}, operator: wallet, sharesNumber: true },
     wallet: await sdk.open({ nodes: [city.url], policy: city.policy, request: overHttp, random: randomBytes, store, ...surroundings }),
 
     get account() {
@@ -26,7 +26,9 @@ export async function phone(surroundings = {}) {
     },
 
     async logIn(openid = me.openid) {
-      const reply = await me.operator.post('/v1/logins', { login: 'wechat', code: weChat.code(openid) }, { as: null });
+      const hasNumber = me.sharesNumber && me.operator.settings.wallet?.login?.phone !== false;
+      const proof = hasNumber ? weChat.login(openid) : { login: 'wechat', code: weChat.code(openid) };
+      const reply = await me.operator.post('/v1/logins', proof, { as: null });
       if (reply.status === 200) Object.assign(me, { openid, login: reply.body, token: reply.body.token });
       return reply;
     },
@@ -88,10 +90,16 @@ export async function people(count, { points = 0, ...options } = {}) {
   return all;
 }
 
-/** A ride of 25 minutes, for POST /v1/rides. */
-export function ride(card, distance_m, end = Date.now()) {
-  const text = (ms) => new Date(ms).toISOString().replace(/\.\d+/, '');
-  return { card, number: fresh(), start: text(end - 1_500_000 - (ridesMade++ % 240) * 1000), end: text(end), distance_m };
+/** How long a ride of up to 120 km may take on the metro. */
+export const longRideMs = 2_413_000;
+
+/**
+ * A ride for POST /v1/rides. Up to 15 km, it is short enough to overlap no other ride, because many end just after
+ * their card was linked.
+ */
+export function ride(card, distance_m, end = Date.now(), ms = distance_m > 15_000 ? longRideMs : 300_000 - (ridesMade++ % 120) * 1000) {
+  const text = (time) => new Date(time).toISOString().replace(/\.\d+/, '');
+  return { card, number: fresh(), start: text(end - ms), end: text(end), distance_m };
 }
 
 // A card has only one ride with the same start and end, so the starts differ.

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { chat, city, fresh, metro, sha256, until } from './city.mjs';
-import { people, report, ride } from './people.mjs';
+import { longRideMs, people, report, ride } from './people.mjs';
 
 export const dayMs = 86_400_000;
 export const localTime = (ms) => new Date(ms + 8 * 3_600_000).toISOString().slice(0, 19).replace('T', ' ');
@@ -11,13 +11,19 @@ export const inbox = `${metro.folder}/inbox`;
 let cardsMade = 0;
 export const newCard = () => `77${String(++cardsMade * 7919).padStart(9, '0')}`;
 
-/** People whose cards count from `days` ago on. `trip` makes one of their rides. */
+/** People whose cards count from `days` ago on. `trip` makes one of their rides, which overlaps no other. */
 export async function riders(count, { days = 3, provider = 'metro', cards = [] } = {}) {
   const all = await people(count, { cards: [] });
   for (const [n, me] of all.entries()) {
     const reply = await me.link(provider, cards[n] ?? newCard(), { first_day: localTime(daysAgo(days)).slice(0, 10) });
     assert.equal(reply.status, 200, reply.text);
-    me.trip = (km, ago = 1) => ride(me.cards[provider], km * 1000, daysAgo(ago));
+    const ends = [];
+    me.trip = (km, ago = 1) => {
+      let end = daysAgo(ago);
+      while (ends.some((other) => Math.abs(other - end) < longRideMs)) end -= longRideMs;
+      ends.push(end);
+      return ride(me.cards[provider], km * 1000, end, longRideMs);
+    };
   }
   return all;
 }

@@ -57,7 +57,7 @@ describe('daily limits', () => {
   test("refused refunds and reservations leave the API key's points", async () => {
     const buyer = await person({ cards: [], points: 200 });
     const { redemption } = await shop.ok('/v1/redemptions/confirm', { code: (await buyer.buy()).code });
-    const { user } = await wallet.ok('/v1/users', { user: fresh(), ...accepted });
+    const { user } = await wallet.ok('/v1/users', { user: fresh(), ...accepted, id_seen: true });
     const charged = async () => [await used(shop, 'points:all'), await used(wallet, 'points:all')];
     const before = await charged();
     for (const gateway of [shop, wallet]) passDryRuns(gateway);

@@ -5,7 +5,7 @@ import { city, metro } from './city.mjs';
 import { dayOf, enters, factsOf, gateFile, gateRide, lastDelivery, leaves, readFile, writeStations } from './gates.mjs';
 import { havePoints, issue, riders } from './providing.mjs';
 
-const restart = () => metro.restart({ rides: { map: 'metro-gates', strict: true } });
+const restart = () => metro.restart({ rides: { map: 'metro-gates' } });
 const days = async (me) => [...new Set((await factsOf(me)).map((row) => row.day))].length;
 
 test('old facts go, and their rides stay as they are until they are corrected', async () => {

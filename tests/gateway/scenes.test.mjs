@@ -28,7 +28,7 @@ value = 5000
 
 const settings = (bus = {}, power = {}) => ({
   rides: {
-    ...{ name: 'metro', map: 'metro-gates', strict: true, grams_a_person_and_day: 100_000, files: ['szt*'] },
+    ...{ name: 'metro', map: 'metro-gates', grams_a_person_and_day: 100_000, files: ['szt*'] },
     scene: [
       { name: 'bus', map: 'bus.toml', files: ['szt*'], ...bus },
       { name: 'power', map: 'state-grid-daily', terms: 'meter.txt', files: ['power*'], ...power },

@@ -1,8 +1,10 @@
 // The SDK's client of the gateway, over the adapter for mini-programs.
 import assert from 'node:assert/strict';
 import { afterEach, describe, test } from 'node:test';
-import { city, fresh, request, sdk, wallet, weChat } from './city.mjs';
+import { city, fresh, request, sdk, wallet, weChat, withoutPhoneCheck } from './city.mjs';
 import { freshCard, phone, ticketFor } from './people.mjs';
+
+withoutPhoneCheck();
 
 /** Like wx.request. `seen` sees each request with its reply, and drops the reply by returning false. */
 const hostRequest = (seen) => async ({ url, method, header, data, success, fail }) => {

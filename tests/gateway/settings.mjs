@@ -53,7 +53,6 @@ export const members = {
       wallet: {
         policy: 'policy.txt',
         pooling: { terms: 'pooling.txt', reward: { zh: '每 10 千克换一张地铁票', en: 'A metro ticket per 10 kg' } },
-        signups_an_address: 10_000,
         login: {
           origins: [openId.origin, ledger.url],
           wechat: { url: weChat.url, appid: weChat.appid, secret: weChat.secret },

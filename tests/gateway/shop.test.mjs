@@ -152,7 +152,7 @@ describe('shop', () => {
 
   test('after its answer is deleted, a key reports its outcome only to the same request', async () => {
     const user = `u${fresh()}`;
-    const { account } = await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true });
+    const { account } = await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true, id_seen: true });
     await grantPoints([account], 600);
     const reserve = (quantity, options) => wallet.post('/v1/redemptions', { user, offer: 'shop.coffee', quantity, order: 'a' }, options);
     const release = ({ redemption }, options) => shop.post(`/v1/redemptions/${redemption}/release`, {}, options);
@@ -202,6 +202,7 @@ describe('shop', () => {
     await until(() => hooksOf(sale).length === 4);
 
     await shop.loseDatabase();
+    await shop.finishRecovery();
     assert.equal(refusal(await refund(sale, { points: 10 }, late)), '409 already_executed');
     assert.equal((await show(sale)).refunded, 30);
   });
@@ -284,7 +285,7 @@ describe('shop', () => {
 
   test('a counter reserves for an account without keys, within its limit, and for no other account', async () => {
     const user = `u${fresh()}`;
-    const { account } = await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true });
+    const { account } = await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true, id_seen: true });
     await grantPoints([account], 700);
     await wallet.restart({ api_key: [...wallet.settings.api_key, wallet.apiKey('counter', ['reserve'], { points_a_day: 500 })] });
     const order = { user, offer: 'shop.coffee', quantity: 2, order: '柜台 3' };

@@ -5,7 +5,7 @@ import { generateKeyPairSync, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { Webhook } from 'standardwebhooks';
 import { Proxy, request, serve } from './http.mjs';
-import { fresh, port } from './machine.mjs';
+import { fresh, port, sha256 } from './machine.mjs';
 import { checkWebhook } from './specification.mjs';
 
 const outsidePort = port();
@@ -89,6 +89,11 @@ export const weChat = {
     const code = fresh();
     phoneCodes.set(code, { openid, purePhoneNumber, countryCode, end: Date.now() + 300_000 });
     return code;
+  },
+  /** A login that shares the person's number, which follows from the openid. */
+  login(openid) {
+    const number = `17${`${parseInt(sha256(openid).slice(0, 12), 16)}`.slice(-8)}7`;
+    return { login: 'wechat', code: weChat.code(openid), phone_code: weChat.phoneCode(openid, number) };
   },
   /** Replace it as another server's `force_refresh` does. */
   accessToken: fresh(),

@@ -47,7 +47,7 @@ describe('story', () => {
 
   test("a person without a phone earns and buys at a counter, within the governors' limit", async () => {
     const [user, card] = [`u${fresh()}`, freshCard()];
-    await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true });
+    await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true, id_seen: true });
     const ticket = await ticketFor('metro', card);
     const { terms } = await wallet.ok(`/v1/users/${user}/links/preview`, { ticket });
     await wallet.ok(`/v1/users/${user}/links`, { ticket, terms, paper: sha256('form 17') });
@@ -69,7 +69,7 @@ describe('story', () => {
 
   test("a phone's owner buys while the operator's gateway is down, and no API key spends their points", async () => {
     const user = `u${fresh()}`;
-    await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true });
+    await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true, id_seen: true });
     const { code } = await wallet.ok('/v1/claim-codes', { user });
     const wang = await phone();
     await wang.logIn();

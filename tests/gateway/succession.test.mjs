@@ -86,14 +86,14 @@ describe('a succession', () => {
     await changeProgramme({ budgets: ['bike', 'shop', 'wallet'].map((member) => ({ member, day: '10000', month: '10000' })) });
     for (const operator of [bike, shop, wallet]) {
       members[operator.member].types = members.wallet.types;
-      const section = { policy: `${wallet.folder}/policy.txt`, signups_an_address: 100, login: wallet.defaults.wallet.login };
-      Object.assign(operator.defaults, { wallet: section, peers: { metro: metro.url }, careful_recovery: true });
+      const section = { policy: `${wallet.folder}/policy.txt`, login: wallet.defaults.wallet.login };
+      Object.assign(operator.defaults, { wallet: section, peers: { metro: metro.url } });
       for (const name of ['rides', 'shop']) delete operator.defaults[name];
       operator.defaults.api_key = [operator.apiKey('all', ['jobs', 'metrics'])];
       await addGrantRole(operator.member);
       addGrantSection(operator);
       await addGrantKey(operator);
-      await operator.restart(operator === shop ? { grants: { welcome_guests: false } } : operator === wallet ? { webhook: undefined } : {});
+      await operator.restart(operator === wallet ? { webhook: undefined } : {});
     }
     registry.key = await city.addServiceKey('registry', `${city.folder}/registry.key`, ['account.open']);
     metro.defaults.peers = { bike: bike.url, shop: shop.url, wallet: wallet.url, registry: wallet.url };
@@ -104,8 +104,8 @@ describe('a succession', () => {
     await everybodyRides(...riders);
   });
 
-  test('another operator pays an account no welcome, or one if its settings allow guests', async () => {
-    assert.deepEqual([await welcome(bike, stays), await welcome(shop, stays)], ['issued', 'account_unknown']);
+  test('another operator pays an account no welcome', async () => {
+    assert.deepEqual([await welcome(bike, stays), await welcome(shop, stays)], ['account_unknown', 'account_unknown']);
     assert.deepEqual([await welcome(wallet, moved), await welcome(wallet, moved)], ['issued', 'already_welcomed']);
     for (const me of [stays, moved]) book(me, 300);
     assert.ok(!JSON.stringify(await wallet.sql('SELECT * FROM grant_welcomes')).includes(moved.account));
@@ -152,7 +152,7 @@ describe('a succession', () => {
     backup = await metro.backup();
   });
 
-  test('links wait for a successor of an older release, which would end them as unknown', async () => {
+  test('links wait for a successor that does not accept them', async () => {
     shop.front.intercept = ({ text }, forward) => (verbOf(text) === 'succession' ? { status: 404, body: { code: 'message_unknown' } } : forward());
     await metro.restart();
     assert.deepEqual(await metro.runJobs('successions'), []);

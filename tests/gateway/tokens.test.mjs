@@ -1,7 +1,5 @@
 // When a citizen's token ends before its hour is over: by signing out, and with its key.
 import assert from 'node:assert/strict';
-import { createHmac } from 'node:crypto';
-import fs from 'node:fs';
 import { afterEach, describe, test } from 'node:test';
 import { city, fresh, openId, sdk, wallet } from './city.mjs';
 import { overHttp, person, phone } from './people.mjs';
@@ -22,15 +20,6 @@ async function byOpenId(user) {
   const { url, attempt } = await wallet.ok('/v1/logins/begin', { login: 'oidc' }, { as: null });
   const { searchParams: back } = new URL(await openId.authorize(url, user));
   return { login: 'oidc', code: back.get('code'), state: back.get('state'), attempt };
-}
-
-/** As release 0.5.0 made it, without a key or nonce. */
-function oldToken(line, expires) {
-  const withLength = (word) => [Buffer.from(word.length.toString(16).padStart(16, '0'), 'hex'), Buffer.from(word)];
-  const mac = (key, ...words) => createHmac('sha256', key).update(Buffer.concat(words.flatMap(withLength))).digest('hex');
-  const secret = mac(Buffer.from(fs.readFileSync(`${wallet.folder}/gateway.secret`, 'utf8'), 'hex'), 'tokens');
-  const content = Buffer.from(line).toString('base64url');
-  return `tw1.${content}.${expires}.${mac(secret, 'credential', 'wallet', 'token', content, `${expires}`)}`;
 }
 
 describe('tokens', () => {
@@ -79,13 +68,5 @@ describe('tokens', () => {
     wallet.node.seen = [];
     for (let n = 0; n < 10; n++) assert.equal(await read(token), '200');
     assert.equal(wallet.node.seen.filter(({ path }) => path === `/v1/accounts/${me.account}`).length, wallet.instances.length);
-  });
-
-  test('a token of release 0.5.0 works until it expires or signs out', async () => {
-    const me = await person({ cards: [] });
-    const [expiring, leaving] = [0, 1].map((n) => oldToken(`key ${me.account}`, Math.floor(Date.now() / 1000) + 3000 + n));
-    assert.deepEqual([await read(expiring), await change(expiring), await signOut(leaving), await read(leaving)], ['200', '200', '200', '401 token_invalid']);
-    await city.advance(3001);
-    assert.equal(await read(expiring), '401 token_invalid');
   });
 });

@@ -199,7 +199,6 @@ describe('uploads', () => {
   });
 
   test('--yes names all doubts about a file', async () => {
-    await metro.restart({ rides: { strict: true } });
     const [ann, bo] = await riders(2);
     const first = ann.trip(10);
     const file = saved(`共3笔记录\n${csvOf([first, { ...bo.trip(10), number: first.number }])}`);
@@ -207,7 +206,6 @@ describe('uploads', () => {
   });
 
   test('--yes does not accept a file that a check holds, nor discard one that the inbox holds', async () => {
-    await metro.restart({ rides: { strict: true } });
     const [ann] = await riders(1);
     const trips = [ann.trip(10), ann.trip(20, 2)];
     const name = `metro-20270609-${fresh().slice(0, 4)}.csv`;
@@ -260,7 +258,7 @@ describe('uploads', () => {
     assert.ok(!fs.existsSync(parts));
   });
 
-  test('a plain import refuses beside a strict gateway of its methodology, and otherwise warns', async () => {
+  test('a plain import refuses beside a gateway of its methodology, and otherwise warns', async () => {
     const file = saved(csvOf([ride(newCard(), 10_000)]));
     const salt = `${cwd}/salt.hex`;
     fs.writeFileSync(salt, fresh() + fresh(), { mode: 0o600 });
@@ -269,8 +267,6 @@ describe('uploads', () => {
     const plain = (state) => run(tanji, words, { cwd, status: 2, env: { ...city.env, ...(state && { XDG_STATE_HOME: state }) } });
     const [goesOn, stops] = [/has a service key.*add --yes/s, /gateway_strict: .* --via http/];
     await via(file, ['--dry-run'], 8);
-    assert.match(await plain(), goesOn);
-    await metro.restart({ rides: { strict: true } });
     assert.match(await plain(), stops, 'the gateway that --via used');
 
     assert.match(await plain(`${cwd}/state`), goesOn, 'no address is known');

@@ -209,7 +209,7 @@ describe('verdicts', () => {
     await verifier.sql(`DELETE FROM verdict_batches WHERE id = '${id}'`);
   });
 
-  test('it excludes impossible rides if it is strict, and otherwise only raises an alarm', async () => {
+  test('it excludes impossible rides, but not from a correction', async () => {
     const [fast, twin, tapper] = accounts.slice(20);
     const mixed = () => [
       record(fast, 20_000, { lasts: 61 }),
@@ -218,16 +218,14 @@ describe('verdicts', () => {
       ...[600, 900].map((later) => record(tapper, 1000, { lasts: 1800, later })),
     ];
     const [old] = mixed();
-    const lenient = await submit([old, ...mixed().slice(1)]);
-    await signs(lenient);
-    assert.deepEqual((await verdictOf(lenient)).except, []);
-    await until(() => chat.of('verifier').some((line) => line.includes(`${lenient} of metro has 2 records`) && line.includes('they count')));
+    const byStaff = await submit([old]);
+    await decide(byStaff, 'accept');
 
-    await verifier.restart({ verdicts: { strict: true } });
-    const [strict, correction] = [await submit(mixed()), await submit([{ ...old, inputs: ['19000'] }], { corrects: lenient })];
-    await signs(strict, correction);
-    assert.deepEqual([(await verdictOf(strict)).except, (await verdictOf(correction)).except], [[[0, 0], [2, 2]], []]);
-    assert.equal((await sharesOf(strict)).length, 2);
+    const [partly, correction] = [await submit(mixed()), await submit([{ ...old, inputs: ['19000'] }], { corrects: byStaff })];
+    await signs(partly, correction);
+    assert.deepEqual([(await verdictOf(partly)).except, (await verdictOf(correction)).except], [[[0, 0], [2, 2]], []]);
+    assert.equal((await sharesOf(partly)).length, 2);
+    await until(() => chat.of('verifier').some((line) => line.includes(`${partly} of metro has 2 records`) && line.includes('excludes them')));
     const onlyImpossible = await submit(mixed().slice(0, 1));
     await stops([onlyImpossible], 'impossible', /1 records are too fast or overlap/);
     await decide(onlyImpossible, 'reject');
@@ -264,11 +262,14 @@ describe('verdicts', () => {
       `UPDATE verdict_batches SET scene = NULL, leaves = NULL, correctable_until = NULL WHERE id = '${issued}'`,
       `INSERT INTO verdict_batches (id, provider, state, submitted, ug, report) VALUES ('${checked}', 'metro', 'checked', ${seconds()}, 1, '{}')`,
       'INSERT INTO verdict_people VALUES (1, 1, 1)',
+      "INSERT INTO verdict_shares VALUES ('old', 1, 1, 1)",
+      "DELETE FROM marks WHERE name LIKE 'older_data %'",
     ]) await verifier.sql(statement);
+    await verifier.restart();
     const over = [await submit([far(0)]), await submit([far(1)])];
     await run();
     assert.deepEqual(await Promise.all([checked, ...over].map(stateOf)), ['issued', 'submitted', 'submitted']);
-    assert.deepEqual(await verifier.sql('SELECT ug FROM verdict_people'), []);
+    assert.deepEqual(await verifier.sql('SELECT ug FROM verdict_people UNION SELECT ug FROM verdict_shares'), []);
     for (const batch of over) await decide(batch, 'reject');
   });
 

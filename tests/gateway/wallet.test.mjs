@@ -2,8 +2,10 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { afterEach, describe, test } from 'node:test';
-import { base64, chat, city, envelopeOf, fresh, hooks, metro, openId, policyText, sha256, until, wallet, weChat } from './city.mjs';
+import { base64, chat, city, envelopeOf, fresh, hooks, metro, openId, policyText, sha256, until, wallet, weChat, withoutPhoneCheck } from './city.mjs';
 import { grant, people, person, phone } from './people.mjs';
+
+withoutPhoneCheck();
 
 const policy = sha256(policyText);
 const anonymous = (path, body, options) => wallet.post(path, body, { as: null, ...options });

@@ -285,27 +285,24 @@ describe('wallet app', () => {
     assert.equal((await me.app.order(redemption)).state, 'failed');
   });
 
-  test('a follower can decline checkpoints, also at a node that refuses the parameter', async () => {
-    for (const isKnown of [true, false]) {
-      const asked = [];
-      const request = (method, url, ...rest) => {
-        if (url.includes('/v1/events')) asked.push(url.includes('&checkpoints=false'));
-        if (!isKnown && url.includes('checkpoints=')) return Promise.resolve({ status: 400, body: '{"code":"query_invalid"}' });
-        return overHttp(method, url.replace('&checkpoints=false', ''), ...rest);
-      };
-      const me = await phone({ request });
-      await me.logIn();
-      await me.create();
-      const [declined, all] = [[], []];
-      const stops = [me.wallet.follow(({ type }) => declined.push(type), { checkpoints: false })];
-      await until(() => asked.length > Number(!isKnown));
-      assert.deepEqual(asked.slice(0, 2 - isKnown), isKnown ? [true] : [true, false]);
-      stops.push(me.wallet.follow(({ type }) => all.push(type)));
-      await until(async () => (await earn(me, 1000)) && declined.length && all.includes('checkpoint.certified'));
-      stops.forEach((stop) => stop());
-      assert.ok(!declined.includes('checkpoint.certified'));
-      assert.equal(asked.filter(Boolean).length > 1, isKnown);
-    }
+  test('a follower can decline checkpoints', async () => {
+    const asked = [];
+    const request = (method, url, ...rest) => {
+      if (url.includes('/v1/events')) asked.push(url.includes('&checkpoints=false'));
+      return overHttp(method, url.replace('&checkpoints=false', ''), ...rest);
+    };
+    const me = await phone({ request });
+    await me.logIn();
+    await me.create();
+    const [declined, all] = [[], []];
+    const stops = [me.wallet.follow(({ type }) => declined.push(type), { checkpoints: false })];
+    await until(() => asked.length);
+    assert.equal(asked[0], true);
+    stops.push(me.wallet.follow(({ type }) => all.push(type)));
+    await until(async () => (await earn(me, 1000)) && declined.length && all.includes('checkpoint.certified'));
+    stops.forEach((stop) => stop());
+    assert.ok(!declined.includes('checkpoint.certified'));
+    assert.ok(asked.filter(Boolean).length > 1);
   });
 
   test("a reward has its shop's details, but only the terms that the ledger names", async () => {

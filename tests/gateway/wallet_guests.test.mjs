@@ -6,11 +6,13 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { afterEach, before, describe, test } from 'node:test';
 import { sum } from './books.mjs';
-import { city, fresh, metro, sdk, sha256, shop, until, wallet, weChat } from './city.mjs';
+import { city, fresh, metro, sdk, sha256, shop, until, wallet, weChat, withoutPhoneCheck } from './city.mjs';
 import { capGrams, dateOf, nights, publishCaps, timesOn, today } from './governors.mjs';
 import { allowGrants } from './granting.mjs';
 import { ownLinkPage, secondOperator, thaw } from './guests.mjs';
 import { freshCard, overHttp, report, ticketFor } from './people.mjs';
+
+withoutPhoneCheck([wallet, secondOperator]);
 
 const setting = (name, usual) => Number(process.env[`TANJI_${name}`] ?? usual);
 const [firstSeed, seeds, steps] = [setting('SEED', 1), setting('SEEDS', 1), setting('STEPS', 12)];
@@ -307,10 +309,10 @@ describe('three apps equal independent books', () => {
     const backup = await wallet.backup();
     await history.begin();
     for (const name of ['ride', 'buyInAllApps']) await history.act(name);
-    await wallet.restore(backup);
+    await wallet.restore(backup, { finishes: false });
     await wallet.run('recover --begin');
     await wallet.runJobs();
-    await wallet.run('recover --finish --yes');
+    await wallet.finishRecovery();
     const [home, guest] = history.apps;
     await until(async () => (await guest.app.overview()).loginsWanted.includes('wechat'));
     await history.check('the restore');

@@ -1,5 +1,4 @@
 // What a wallet's screens ask of node and gateway, and that what the phone stores never hides a change.
-// One test also runs against a node of release 0.4.0, with TANJI_ONLY='release 0.4.0' and TANJI_GATEWAY.
 // TANJI_SEED and TANJI_STEPS choose the random history.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -276,20 +275,6 @@ describe('the opening of a wallet', () => {
       ...['/v1/logins', '/v1/logins/begin', '/v1/me'],
     ]);
   });
-
-  test('servers of release 0.4.0 refuse each new parameter once, and the wallet shows the same', async () => {
-    let refusals = 0;
-    const isOld = !(await city.get('/v1/openapi.json')).components.schemas.HomeParts;
-    async function asOld(method, url, ...rest) {
-      const isRefused = (isOld ? /\/me\?expand/ : /(home|me)\?expand|batches=/).test(url);
-      const answer = isRefused ? { status: 400, body: '{"code":"query_invalid"}' } : await overHttp(method, url, ...rest);
-      refusals += answer.status === 400;
-      return answer;
-    }
-    const { app } = await start({ ...commuter }, asOld);
-    await until(async () => (await app.opening()).me);
-    assert.deepEqual([await homeOf(app), await allRides(app), refusals], [shown, distances, 3]);
-  });
 });
 
 describe('the history of rides', () => {
@@ -534,7 +519,7 @@ describe('the history of rides', () => {
         live.splice(live.indexOf(trip), 1);
       },
     };
-    const withoutPeriods = altering((name, value) => (name === 'period_end' ? undefined : value)); // as release 0.5.0
+    const withoutPeriods = altering((name, value) => (name === 'period_end' ? undefined : value)); // it is optional
     for (let step = 0; step < Number(process.env.TANJI_STEPS ?? 40); step++) {
       live.sort((a, b) => b.end - a.end);
       const name = live.length < 2 ? 'severalDays' : oneOf([...Object.keys(actions), 'readMeter']);

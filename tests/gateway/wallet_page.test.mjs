@@ -2,9 +2,11 @@
 // the key as text on an iPhone, and the recovery on a second phone.
 import assert from 'node:assert/strict';
 import { afterEach, describe, test } from 'node:test';
-import { city, fresh, lacks, openId, sha256, shop, wallet } from './city.mjs';
+import { city, fresh, lacks, openId, sha256, shop, wallet, withoutPhoneCheck } from './city.mjs';
 import { run } from './machine.mjs';
 import { freshCard, report, ride, settle, ticketFor } from './people.mjs';
+
+withoutPhoneCheck();
 
 const skip = city.isPostgres || lacks('chromium');
 const redirect = `${city.url}/`;

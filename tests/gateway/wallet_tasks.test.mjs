@@ -2,11 +2,13 @@
 // A guest of another operator does the first and last few, or all with TANJI_LONG=1. TANJI_PICTURES names a folder for screenshots.
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { city, fresh, gateways, lacks, policyText, sdk, sha256, shop, until, verifier, wallet } from './city.mjs';
+import { city, fresh, gateways, lacks, policyText, sdk, sha256, shop, until, verifier, wallet, withoutPhoneCheck } from './city.mjs';
 import { secondOperator } from './guests.mjs';
 import { freshCard, person, phone as sdkPhone, report, ride, settle, ticketFor } from './people.mjs';
 import { localTime } from './providing.mjs';
 import { openWallets } from './wallets.mjs';
+
+withoutPhoneCheck([wallet, secondOperator]);
 
 const accept = ['已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }, '立即开通'];
 const records = ['我的', { web: '明细', mini: '减排记录' }];

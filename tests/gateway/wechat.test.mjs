@@ -3,9 +3,11 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { after, before, describe, test } from 'node:test';
 import { buildKit, dataOf, hostSample, idle, picture, scan, sees, tap } from '../../api/js/test/phone/host.mjs';
-import { city, consentText, envelopeOf, fresh, lacks, policyText, shop, until, wallet, weChat } from './city.mjs';
+import { city, consentText, envelopeOf, fresh, lacks, policyText, shop, until, wallet, weChat, withoutPhoneCheck } from './city.mjs';
 import { run } from './machine.mjs';
 import { freshCard, report, ride, settle, ticketFor } from './people.mjs';
+
+withoutPhoneCheck();
 
 const chromium = ['chromium-headless-shell', 'chromium']
   .flatMap((name) => process.env.PATH.split(':').map((folder) => `${folder}/${name}`))

@@ -14,7 +14,6 @@ describe('alarms and their causes', () => {
   let data;
   before(async () => {
     await verifier.stop();
-    await metro.restart({ rides: { strict: true } });
     data = await staffOf(metro, 'data');
     for (const each of (await data.ok('/v1/cases?source=alarm')).data) await data.call('POST', `/v1/cases/${each.case}/close`, {});
   });

@@ -136,7 +136,7 @@ describe('the monthly board', () => {
     assert.ok(updates > 0);
   });
 
-  test('both wallets show it, but not at an older gateway', { skip }, async (test) => {
+  test('both wallets show it', { skip }, async (test) => {
     await finishMonth();
     const inWallet = await import('../../../api/pages/test/in_wallet.mjs');
     const { buildKit, hostSample, idle, picture, sees, tap } = await import('../../../api/js/test/phone/host.mjs');
@@ -177,17 +177,6 @@ describe('the monthly board', () => {
     await tap(mini, '减排月榜');
     await Promise.all([sees(mini, `第 ${place} 名`), sees(mini, '前 40 名')]);
     await picture(mini, 'board');
-
-    wallet.front.intercept = async ({ path, method }, forward) => {
-      const reply = await forward();
-      if (path === '/v1/me/board' && method === 'GET') return { ...reply, status: 404, body: (await wallet.get('/v1/me/unknown')).body };
-      return reply.body?.has_board ? { ...reply, body: { ...reply.body, has_board: undefined } } : reply;
-    };
-    await page.reload();
-    await inWallet.shows(page, 'main', '此钱包未开通月榜');
-    await inWallet.visit(page, '');
-    await inWallet.shows(page, '[data-total]');
-    await page.getByText('减排月榜').waitFor({ state: 'detached' });
     assert.deepEqual([window.faults.filter((fault) => fault !== `asks ${wallet.url}`), host.faults], [[], []]);
   });
 

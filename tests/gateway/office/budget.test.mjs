@@ -1,4 +1,4 @@
-// What points cost: a sponsor's exact figures, the nightly totals, and the token that a node of 0.4.0 needs.
+// What points cost: a sponsor's exact figures, the nightly totals, and the token for a key that the node refuses.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { after, before, describe, test } from 'node:test';
@@ -77,7 +77,7 @@ describe('the budget', () => {
   });
 
   test('the figures come from another node while the first is down', async () => {
-    await metro.restart({ nodes: [metro.node.url, city.url] });
+    await metro.restart({ nodes: [metro.node.url, city.url], trusted_nodes: [metro.node.url, city.url] });
     metro.node.down = true;
     assert.equal((await budgetOf(metro)).money.member, 'metro');
     metro.node.reset();
@@ -152,11 +152,9 @@ describe('the budget', () => {
     await look(owner, 'budget-uneven');
     await lookOnPhone(owner, 'budget-uneven');
 
-    // A finished month has nothing of today. This answer is that of an older node.
+    // A finished month has nothing of today.
     const later = await budgetOf(wallet);
-    const [older] = later.money.programmes;
-    older.running_month = '2099-01';
-    for (const each of [older, older.all, ...older.sponsors]) for (const name of ['final_month', 'reimbursements', 'booked']) delete each[name];
+    later.money.programmes[0].running_month = '2099-01';
     await owner.page.route('**/v1/budget', (route) => route.fulfill({ json: later }));
     await owner.page.reload();
     await owner.page.getByLabel('Month').selectOption(month);

@@ -231,7 +231,8 @@ describe('cases', () => {
     assert.match(await textIn(desk, '.item[aria-current]'), /A daily limit was reached\s+Closed/);
   });
 
-  test('what an erasure or closure by release 0.3.0 leaves is deleted later', async () => {
+  test('what an erasure or closure by release 0.3.0 leaves is deleted at the first start', async () => {
+    const migrate = (gateway) => gateway.sql("DELETE FROM marks WHERE name LIKE 'older_data %'").then(() => gateway.restart());
     const [eraser, leaver] = [await personWithPhone(), await personWithPhone({ cards: [] })];
     const link = eraser.links.metro;
     await complain(leaver, { kind: 'other', text: 'Help' });
@@ -241,11 +242,11 @@ describe('cases', () => {
     for (const gateway of [wallet, metro]) await gateway.sql(`UPDATE cases SET opened = ${erased - 1} WHERE id = ${(await casesAt(gateway, link))[0].id}`);
 
     await metro.sql(`UPDATE links SET erased = ${erased} WHERE id = '${link}'`);
-    await metro.runJobs('rides_tidy');
+    await migrate(metro);
     assert.equal((await casesAt(metro, link)).length, 1);
     await wallet.sql(`UPDATE users SET erased = ${erased * 1000} WHERE account = '${eraser.account}'`);
     await wallet.sql(`DELETE FROM users WHERE account = '${leaver.account}'`);
-    assert.deepEqual(await wallet.runJobs('leftovers'), []);
+    await migrate(wallet);
     assert.deepEqual((await eraser.ask('/cases')).body.data.map(({ text }) => text), ['After']);
     assert.deepEqual(await casesAt(wallet, leaver.account), []);
     assert.deepEqual(await wallet.sql(`SELECT account FROM phones WHERE account IN ('${eraser.account}', '${leaver.account}')`), [{ account: eraser.account }]);

@@ -338,7 +338,7 @@ describe('decisions in the browser', { skip }, () => {
   });
 
   test("staff delete a counter user's number, and the command key closes and erases the account", async (test) => {
-    const { account } = await wallet.ok('/v1/users', { user: fresh(), policy: sha256(policyText), over_14: true, phone: '15900004821' });
+    const { account } = await wallet.ok('/v1/users', { user: fresh(), policy: sha256(policyText), over_14: true, id_seen: true, phone: '15900004821' });
     await grantPoints([account], 500);
     const [office, node] = [await openDecisions(test), await openNode(test)];
     async function signRequest(button) {

@@ -10,7 +10,7 @@ import { attest, havePoints, issue, riders, waitingBatches } from '../providing.
 import { look, openOffice, press, skip, textIn } from './browser.mjs';
 import { refusal, staffOf } from './office.mjs';
 
-const gates = { map: 'metro-gates', strict: true };
+const gates = { map: 'metro-gates' };
 const octets = { 'content-type': 'application/octet-stream' };
 
 async function upload(by, text, more = {}) {

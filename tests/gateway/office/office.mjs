@@ -39,6 +39,7 @@ export function askOffice(gateway, method, path, body, { token, headers } = {}) 
 class Person {
   #step = 0;
   #used = 0;
+  #restores = 0;
   password = `a long password ${fresh()}`;
   secret = randomBytes(20);
 
@@ -56,16 +57,16 @@ class Person {
   async #enter(path, more) {
     const reply = await askOffice(this.gateway, 'POST', path, { password: this.password, code: await this.nextCode(), ...more });
     assert.equal(reply.status, 200, reply.text);
-    this.#used = Date.now();
+    [this.#used, this.#restores] = [Date.now(), this.gateway.restores];
     return Object.assign(this, { token: reply.body.token, number: reply.body.staff });
   }
 
   enrol = (link, more) => this.#enter('/v1/session/enrol', { token: tokenIn(link), secret: this.secret.toString('hex'), ...more });
   logIn = () => this.#enter('/v1/session', { login: this.login });
 
-  /** Logs in again if a test has moved the clock. */
+  /** Logs in again if a test has moved the clock, or a restore has ended the session. */
   async session() {
-    if (Date.now() - this.#used > 1_500_000) await this.logIn();
+    if (Date.now() - this.#used > 1_500_000 || this.#restores !== this.gateway.restores) await this.logIn();
     return this.token;
   }
 

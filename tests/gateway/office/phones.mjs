@@ -1,4 +1,4 @@
-// People with a verified phone number. The gateway stores one also while `wallet.login.phone` is off.
+// People with a phone number that the test knows.
 import assert from 'node:assert/strict';
 import { randomInt } from 'node:crypto';
 import { wallet, weChat } from '../city.mjs';
@@ -11,7 +11,7 @@ export async function prove(me, number, countryCode) {
   const proof = { login: 'wechat', code: weChat.code(me.openid), phone_code: weChat.phoneCode(me.openid, number, countryCode) };
   const reply = await wallet.post('/v1/logins', proof, { as: null });
   assert.equal(reply.status, 200, reply.text);
-  return Object.assign(me, { number, login: reply.body, token: reply.body.token });
+  return Object.assign(me, { number, sharesNumber: false, login: reply.body, token: reply.body.token });
 }
 
 /** Like `person` of people.mjs, with `number`. */

@@ -36,13 +36,14 @@ async function byOpenId(claims) {
 describe('the phone check', () => {
   let earlier;
   before(async () => {
-    earlier = await person({ cards: [] });
-    await wallet.restart({ wallet: { login: { phone: true }, signups_an_address: 0 } }); // verified numbers do not count
+    await wallet.restart({ wallet: { login: { phone: false } } });
+    earlier = Object.assign(await person({ cards: [] }), { sharesNumber: false });
+    await wallet.restart({ wallet: { signups_an_address: 0 } }); // verified numbers do not count
   });
   after(() => city.reset());
 
   test('sign-up fails without a number, or with a used one in any spelling', async () => {
-    const without = await phone();
+    const without = Object.assign(await phone(), { sharesNumber: false });
     await without.logIn();
     assert.equal(await signUp(without), '403 phone_required');
     const number = freshNumber();

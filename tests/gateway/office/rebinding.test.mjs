@@ -13,7 +13,7 @@ import { freshNumber, personWithPhone, prove } from './phones.mjs';
 const redirect = `${city.url}/`;
 openId.otherRedirects.push(redirect);
 await openId.load();
-const settings = (login) => ({ wallet: { login: { phone: true, oidc: { redirect }, ...login } } });
+const settings = (login) => ({ wallet: { login: { oidc: { redirect }, ...login } } });
 const gatewayOf = (me) => sdk.openGateway(me.wallet, { url: wallet.url, request: overHttp });
 const lookAt = (window, name) => process.env.PICTURES && lookAtWallet(window, name);
 const pathOf = ({ account }) => `/v1/people/${account}/login`;
@@ -23,7 +23,8 @@ const toldOf = ({ account }) => hooks.of('wallet', 'login.rebinding').map(({ dat
 describe('rebinding', () => {
   let clerk, manager, numberless;
   before(async () => {
-    numberless = await person({ cards: [] });
+    await wallet.restart(settings({ phone: false }));
+    numberless = Object.assign(await person({ cards: [] }), { sharesNumber: false });
     await wallet.restart(settings());
     [clerk, manager] = [await staffOf(wallet, 'clerk'), await staffOf(wallet, 'manager')];
   });

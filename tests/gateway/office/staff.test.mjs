@@ -83,11 +83,10 @@ describe('staff', () => {
     assert.equal((await logIn(person, codeOf(person.secret, step + 1))).status, 200);
   });
 
-  test('a trivial password keeps working, but cannot be chosen, and a change ends the other sessions', async () => {
-    const person = Object.assign(personAt(office), { password: '111111111111' });
+  test('a trivial password cannot be chosen, and a change ends the other sessions', async () => {
+    const person = personAt(office);
     const { token } = await person.enrol(await invite(office, person.login, 'clerk'));
-    await office.restart({ office: { careful_staff: true } });
-    assert.match((await enrol(await invite(office, personAt(office).login, 'clerk'), person)).text, /too easy to guess/);
+    assert.match((await enrol(await invite(office, personAt(office).login, 'clerk'), Object.assign(personAt(office), { password: '111111111111' }))).text, /too easy to guess/);
     await person.logIn();
     const change = (password, current = person.password) => person.post('/v1/session/password', { current, password });
     for (const trivial of ['123456789012', 'Password@2027', 'qwertyuiopasdf', '密码'.repeat(6), `${person.login}123!`]) {
@@ -100,7 +99,6 @@ describe('staff', () => {
   });
 
   test('the last administrator or manager goes only on purpose', async () => {
-    await office.restart({ office: { careful_staff: true } });
     const [administrator, manager] = [await hire(office, 'administrator'), await hire(office, 'manager')];
     const lockOthers = (codes) => office.sql(`UPDATE staff SET wrong_codes = ${codes} WHERE id < ${administrator.number}`);
     await lockOthers(5);

@@ -20,7 +20,7 @@ describe('new stations', () => {
   before(async () => {
     writeStations();
     await verifier.stop();
-    await metro.restart({ rides: { map: 'metro-gates', strict: true } });
+    await metro.restart({ rides: { map: 'metro-gates' } });
     [data, manager] = [await staffOf(metro, 'data'), await staffOf(metro, 'manager')];
     [{ scene }] = (await data.ok('/v1/stations')).data;
   });

@@ -187,12 +187,12 @@ describe('a suspension', () => {
     const backup = await wallet.backup();
     await city.advance(1); // the gateway tells this suspension from the lifted one by the second of its end
     await suspend(cheat);
-    await wallet.restore(backup);
+    await wallet.restore(backup, { finishes: false });
     await assert.rejects(cheat.buy(), { code: 'account_frozen' });
     assert.equal(await recovery(cheat), '409 account_suspended');
     await runJobs('notices', 'reviews');
     assert.deepEqual([(await profileOf(cheat)).suspension.reason, await linkReasons(cheat)], ['other', ['closed', 'closed']]);
-    await wallet.run(['recover', '--finish', '--yes']);
+    await wallet.finishRecovery();
   });
 
   test('staff close the account, which bars its login and number', async () => {

@@ -48,7 +48,7 @@ describe('Today', () => {
     const marks = `('since', '${Math.floor(daysAgo(9) / 1000)}'), ('rides.delivered', '${Math.floor(daysAgo(3) / 1000)}')`;
     await bike.sql(`INSERT INTO marks VALUES ${marks} ON CONFLICT (name) DO UPDATE SET value = excluded.value`);
     await Promise.all([
-      metro.restart({ ...sharing, rides: { strict: true } }),
+      metro.restart(sharing),
       bike.restart(sharing),
       verifier.restart({ ...sharing, verdicts: { grams_a_person_and_day: 1000 } }),
       wallet.restart({ peers: { verifier: verifier.url, registry: bureau.url, shop: shop.url } }),
@@ -256,12 +256,12 @@ describe('Today', () => {
         { items: [], rides: { ...rides, outcomes: { issued: 2 ** 52 } } }, { items: [], rides: { ...rides, outcomes: [] } }, { items: [], more: 'x'.repeat(200_000) },
       ].map((body) => ['invalid', json(body)]),
       ['silent', json({ items: [], more: 'x'.repeat(2_000_000) })],
-      ['older', json({ code: 'message_unknown' }, 404)],
+      ['silent', json({ code: 'message_unknown' }, 404)],
     ]) {
       answerSummary(metro, () => reply);
       const answered = await todayAt(bureau);
       const { state: got, rides: figures } = memberOf(answered, 'metro');
-      assert.deepEqual([got, figures, itemsOf(answered, 'peer_silent', 'metro').length], [state, null, state === 'older' ? 0 : 1], reply.body.slice(0, 80));
+      assert.deepEqual([got, figures, itemsOf(answered, 'peer_silent', 'metro').length], [state, null, 1], reply.body.slice(0, 80));
     }
     for (const gateway of [metro, verifier]) gateway.front.reset();
   });

@@ -50,14 +50,7 @@ test('a refusal quotes no overlong name', async () => {
   assert.deepEqual(pointers(await shop.post('/v1/jobs', { ['长'.repeat(400)]: null })), ['/…']);
 });
 
-test('without careful_nulls, any null limit removes the limit', async () => {
-  const path = await publish({ limit });
-  await shop.ok(path, { price: 9, limit: null });
-  assert.equal((await city.get(path)).limit, null);
-});
-
-test('with careful_nulls, only a lone null removes it, and data staff cannot', async () => {
-  await shop.restart({ shop: { careful_nulls: true } });
+test('only a lone null removes a limit, and data staff cannot', async () => {
   const [path, staff] = [await publish({ ...forCoupons, limit }), await staffOf(shop, 'data')];
   const changeAsStaff = (body) => staff.post(path, body, { 'idempotency-key': fresh() });
   for (const change of [{ price: 9 }, { restock: 1 }]) await shop.ok(path, { ...change, limit: null });

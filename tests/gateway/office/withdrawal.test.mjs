@@ -94,7 +94,7 @@ describe('withdrawing and leaving', () => {
     assert.deepEqual((await me.ask('/messages')).body.data.map(({ kind }) => kind), Array(4).fill('withdrawn'));
 
     assert.equal(refusal(await manager.get(`/v1/people/${me.account}/closure`)), '409 account_has_keys');
-    const { account } = await wallet.ok('/v1/users', { user: fresh(), policy: sha256(policyText), over_14: true });
+    const { account } = await wallet.ok('/v1/users', { user: fresh(), policy: sha256(policyText), over_14: true, id_seen: true });
     assert.deepEqual(await manager.ok(`/v1/people/${account}/closure`), { points: 0, credits: [], has_orders: false });
   });
 

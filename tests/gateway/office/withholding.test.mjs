@@ -104,10 +104,7 @@ describe('withholding', () => {
     const first = await signingPage();
     await first.page.setInputFiles('[data-signer] input', city.keyFile('shop'));
     assert.match(await textIn(first), /Credits retired[^]*Choose a registrar's command key/);
-    assert.match(await sign(first), /this node still serves the text/);
-    await picture(first, 'withholding-ignored');
-
-    await city.startNode('api.withhold=true');
+    assert.match(await sign(first), /This node now withholds the text/);
     assert.deepEqual([await isWithheld(entries.inventory), await isWithheld(entries.gift)], [true, true]);
     assert.equal((await search(number)).match(/^#\d+/gm).length, 3);
     await look(office, 'withholding');
@@ -203,7 +200,6 @@ describe('withholding', () => {
   });
 
   test("gateways hide an offer's details and photograph under an order, and while its merchant is suspended", async () => {
-    await city.startNode('api.withhold=true');
     const image = fs.readFileSync(`${city.root}/tests/fuzz/corpus/image_fuzz/png`).toString('base64');
     await shop.ok('/v1/offers/shop.tea/details', { terms: { en: text }, image });
     const detailsAt = async (gateway) => (await gateway.ok('/v1/offer-details?offers=shop.tea', undefined, { as: null })).data;

@@ -160,7 +160,7 @@ async function expectSampleReminders() {
 }
 
 before(async () => {
-  await found({ before: () => metro.edit((text) => text.replace(/^follow_versions.*/gm, '').replace(/^methodology = .*/gm, 'methodology = "metro-shenzhen@2"')) });
+  await found({ before: () => metro.edit((text) => text.replace(/^follow_versions.*/gm, '').replace(/^methodology = .*/gm, 'methodology = "metro-shenzhen@2"\nfollow_versions = false')) });
   for (const gateway of [wallet, metro]) managers.set(gateway, await hire(gateway, 'manager'));
   me = await person();
   cityToken = await newToken('city', 365);

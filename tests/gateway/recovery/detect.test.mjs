@@ -176,15 +176,6 @@ describe('the database', () => {
     await cafe.start();
     await cafe.finish();
   });
-
-  test('without careful_recovery, a missing database is an alarm', async () => {
-    const raised = watchAlarms(cafe);
-    await cafe.loseDatabase();
-    await cafe.restart({ careful_recovery: false });
-    assert.equal((await cafe.finish()).database.from, 0);
-    assert.equal(raised('database_went_back'), 1);
-    await cafe.restart({ careful_recovery: true });
-  });
 });
 
 describe('three nodes', () => {
@@ -221,9 +212,9 @@ describe('three nodes', () => {
     invents: (batch) => ({ ...batch, id: fresh() }),
   };
   for (const [name, change] of Object.entries(lies)) {
-    test(`a node that ${name} batches changes nothing`, async () => {
+    test(`an untrusted node that ${name} batches changes nothing`, async () => {
       const before = await stored();
-      for (const liar of nodes) {
+      for (const liar of nodes.slice(1)) {
         lie(liar, /^\/v1\/activities(\?|\/\w+$)/, ({ body }) => {
           if (body.data) return answer({ ...body, data: body.data.map(change).filter(Boolean) });
           return change(body) ? answer(change(body)) : problem(404, 'not_found');
@@ -236,19 +227,19 @@ describe('three nodes', () => {
     });
   }
 
-  test('rides wait while only one node answers', async () => {
+  test('without trusted_nodes, rides wait for the first node', async () => {
     const rider = await person();
     await report(ride(rider, 10));
-    nodes[1].down = nodes[2].down = true;
+    nodes[0].down = true;
     await night();
     assert.equal(await rider.points(), 0);
-    assert.match(metro.log(), /two nodes must give the same answer/);
-    nodes[2].down = false;
+    nodes[0].down = false;
     await night();
     assert.equal(await rider.points(), 467);
   });
 
   test('a node with another root is avoided until it has the right one', async () => {
+    await metro.restart({ trusted_nodes: nodes.map((each) => each.url) });
     const raised = watchAlarms(metro);
     lie(nodes[0], /^\/log\//, ({ text }) => answer(text.replace(/^\S{43}=$/m, `${'A'.repeat(43)}=`)));
     await checkLedger(metro);
@@ -263,21 +254,7 @@ describe('three nodes', () => {
     nodes[0].reset();
     assert.equal(await isUsed(), true);
     await assertNoRecovery(metro);
-  });
-
-  test('a successor counts once two nodes serve it', async () => {
-    const ledgerOf = async (gateway) => ok(await gateway.call('/v1/gateway')).ledger;
-    const old = city.ledger;
-    await backUpNode();
-    nodes[1].down = nodes[2].down = true;
-    await successor({ restart: false });
-    await checkLedger(metro);
-    assert.equal(await ledgerOf(metro), old);
-    nodes[2].down = false;
-    await checkLedger(metro);
-    assert.equal(await ledgerOf(metro), city.ledger);
     await metro.restart({ nodes: [node] });
-    for (const each of gateways) assert.ok((await each.finish()).ledger);
   });
 });
 
@@ -312,12 +289,11 @@ describe('the ledger', () => {
     for (const each of gateways) await each.finish();
   });
 
-  test('with confirm_signers, a successor waits for `recover --ledger`', async () => {
-    await cafe.restart({ confirm_signers: true });
+  test('a successor waits for `recover --ledger`', async () => {
     const raised = watchAlarms(cafe);
     const order = await customer.reserve();
     await backUpNode();
-    await successor({ restart: false });
+    await successor({ restart: false, accepting: gateways.filter((each) => each !== cafe) });
     await checkLedger(cafe);
     assert.equal((await sell(order)).status, 503);
     assert.deepEqual([raised('ledger_diverged'), raised('ledger_went_back')], [1, 0]);
@@ -331,7 +307,6 @@ describe('the ledger', () => {
 
   test('an older copy of the node, which lacks one sale, stops the gateway until `recover --ledger`', async () => {
     const proxy = await cafe.proxy();
-    await certco.restart({ careful_recovery: false });
     const [raised, raisedAtCertco] = [cafe, certco].map(watchAlarms);
     const [kept, lost] = [await customer.reserve(), await customer.reserve()];
     const first = ok(await sell(kept));
@@ -360,7 +335,7 @@ describe('the ledger', () => {
     assert.equal(raised('ledger_diverged'), 1);
     assert.deepEqual(proxy.seen.filter((each) => each.method === 'POST'), []);
     await until(() => raisedAtCertco('ledger_diverged'));
-    await untilReadyz(certco, 200);
+    await untilReadyz(certco, 503);
 
     const status = await cafe.recover(`--ledger ${city.ledger}`);
     assert.deepEqual(lostSales(status), [lost.id]);
@@ -372,7 +347,7 @@ describe('the ledger', () => {
     await cafe.finish();
     for (const each of gateways.filter((other) => other !== cafe)) {
       await each.tool(`recover --ledger ${city.ledger} --finish --yes`);
-      await each.restart({ careful_recovery: true });
+      await untilReadyz(each, 200);
     }
   });
 });

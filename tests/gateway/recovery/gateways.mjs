@@ -26,15 +26,15 @@ class FoundedGateway {
   async configure() {
     adaptGateway(this.member);
     this.database = await databaseOf(isPostgres ? this.member : this.folder);
-    this.set({ language: 'en', careful_recovery: true, ...(isPostgres && { database: this.database.address }) });
+    this.set({ language: 'en', ...(isPostgres && { database: this.database.address }) });
     this.edit((text) => `webhook = { url = "${hooks.url(this.member)}", secret = "${hooks.secret}" }\n${text}`);
   }
 
   edit = (change) => edit(`${this.folder}/gateway.toml`, change);
 
-  /** Sets values outside the tables. `undefined` removes one. A sole entry of `nodes` is trusted, and several are alike. */
+  /** Sets values outside the tables. `undefined` removes one. New `nodes` end the founded `trusted_nodes`. */
   set(values) {
-    const trust = values.nodes && { trusted_nodes: values.nodes.length === 1 ? values.nodes : undefined };
+    const trust = values.nodes && { trusted_nodes: undefined };
     for (const [name, value] of Object.entries({ ...trust, ...values })) {
       const line = value === undefined ? '' : `${name} = ${JSON.stringify(value)}\n`;
       this.edit((text) => line + text.replace(RegExp(`^${name} *=.*\n`, 'm'), ''));

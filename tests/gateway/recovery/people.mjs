@@ -26,7 +26,7 @@ export class Citizen {
     this.openid = openid;
   }
 
-  logIn = async () => ok(await request(`${wallet.url}/v1/logins`, { body: { login: 'wechat', code: weChat.code(this.openid) } }));
+  logIn = async () => ok(await request(`${wallet.url}/v1/logins`, { body: weChat.login(this.openid) }));
 
   /** As the SDK does on every visit after the first. */
   async keyLogin() {

@@ -194,15 +194,6 @@ test('logins, invitations, approvals and rebindings of a backup wait, and its as
   assert.deepEqual([(await finance.logIn()).status, refusal(await dismissed.logIn())], [200, '401 login_refused']);
 });
 
-test('without careful_recovery, staff keep working after a restore', async () => {
-  const clerk = await hire(wallet, 'clerk');
-  wallet.set({ careful_recovery: false });
-  await wallet.restore(await wallet.backup());
-  ok(await clerk.call('/v1/session'));
-  await wallet.finish();
-  await wallet.restart({ careful_recovery: true });
-});
-
 test('after a successor, lost accounts open again, and known erasures, closures and withdrawals stay', async () => {
   const [shy, later, closer, leaver, rider] = await people(5);
   const old = [ride(shy, 10), ride(later, 10)];
@@ -210,7 +201,7 @@ test('after a successor, lost accounts open again, and known erasures, closures 
   await night();
   await backUpNode();
   const [quick, slow] = await people(2);
-  const atCounter = { user: fresh(), policy: sha256(read('city/gateway/privacy-policy.txt')), over_14: true };
+  const atCounter = { user: fresh(), policy: sha256(read('city/gateway/privacy-policy.txt')), over_14: true, id_seen: true };
   const { account } = ok(await wallet.call('/v1/users', atCounter));
   const lost = [slow, quick, rider, leaver, shy].map((me) => ride(me, 10, now() - HOUR));
   await report(...lost);

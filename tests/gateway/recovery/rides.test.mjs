@@ -271,29 +271,6 @@ test('a holder who links again before the operator knows of the loss keeps the o
   await run();
 });
 
-test('with released settings and no person, what was taken back stays so', async () => {
-  await metro.restart({ careful_recovery: undefined });
-  const all = await people(5);
-  const [lowered, cancelled, revoked, plain, unknown] = all.map((each) => ride(each, 50));
-  await report(lowered, cancelled, revoked, plain);
-  const backup = await metro.backup();
-  await report(unknown);
-  await run();
-  const repairs = [{ ...lowered, distance_m: 10_000 }, { ...cancelled, cancelled: true }];
-  await report(...repairs);
-  for (const each of [revoked, unknown]) await revoke(await recordOf(each));
-  await run();
-  await metro.restore(backup);
-  for (const repeated of [[plain], [unknown, ...repairs]]) {
-    await run();
-    await report(...repeated);
-    await run();
-    assert.deepEqual(await pointsOf(all), [467, 0, 0, 2335, 0]);
-  }
-  await metro.finish();
-  await metro.restart({ careful_recovery: true });
-});
-
 test('a successor gets lost rides, verdicts, corrections and known revocations again', async () => {
   const all = await people(6);
   const [lowered, cancelled, revoked, waiting, lost, lostAndRevoked] = all.map((each) => ride(each, 50));

@@ -1,6 +1,7 @@
 // A one-node city as `tanji found` makes it, with gateways for operator (city), provider (metro), verifier (certco)
 // and shop (cafe). WeChat, chat robot and webhook receiver are stand-ins. Tests import everything from here.
 import { approvePlan, launchCity, write } from '../founding.mjs';
+import { request, until } from '../http.mjs';
 import { chat, weChat } from '../stand_ins.mjs';
 import { cafe, certco, gateways, metro, wallet } from './gateways.mjs';
 import { at, city, members, ok, ports, replaceLedger, startNode } from './node.mjs';
@@ -77,12 +78,15 @@ export async function night() {
   return [...new Set([...failed, ...(await jobs(certco, metro, wallet, cafe))])];
 }
 
-/** Continues on a successor ledger, by default from the last `backUpNode`. */
-export async function successor({ from, restart = true } = {}) {
+/** Continues on a successor ledger, by default from the last `backUpNode`. The gateways in `accepting` are told to use it. */
+export async function successor({ from, restart = true, accepting = gateways } = {}) {
   const restarted = restart ? gateways.filter((each) => each.isUp()) : [];
   await Promise.all(restarted.map((each) => each.stop()));
   await replaceLedger(from);
   await Promise.all(restarted.map((each) => each.start()));
+  await Promise.all(accepting.map((each) => each.recover(`--ledger ${city.ledger}`)));
+  const hasFollowed = async ({ url }) => (await request(`${url}/v1/gateway`)).body.ledger === city.ledger && (await request(`${url}/readyz`)).status === 200;
+  for (const gateway of accepting) for (const instance of gateway.instances) await until(() => !gateway.isUp() || hasFollowed(instance));
 }
 
 /** The alarms in one member's chat or in all, without `no_rides`, which only this small city causes. */

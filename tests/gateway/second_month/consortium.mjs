@@ -66,7 +66,6 @@ const isReady = (member) =>
     return (await request(`${gatewayUrl(member)}/readyz`)).status === 200;
   });
 
-edit('city/gateway/gateway.toml', (text) => text.replace('# phone =', 'phone ='));
 launchNode();
 for (const member of founders.filter((each) => each in ports)) {
   adaptGateway(member);

@@ -32,7 +32,7 @@ export class Rider extends world.Citizen {
   async signUp() {
     if (this.kind !== 'counter') return ok(await this.open());
     const policy = sha256(read('city/gateway/privacy-policy.txt'));
-    this.account = ok(await wallet.call('/v1/users', { user: this.openid, over_14: true, policy })).account;
+    this.account = ok(await wallet.call('/v1/users', { user: this.openid, over_14: true, id_seen: true, policy })).account;
   }
 
   async linkCard() {
