@@ -1,6 +1,7 @@
 #include "ledger/ledger.h"
 
 #include "ledger/base/rules.h"
+#include "ledger/older_rules/older_sweeps.h"
 #include "ledger/state/execution/block_run.h"
 #include "ledger/state/execution/guards.h"
 #include "ledger/state/execution/parsed_command.h"
@@ -129,8 +130,8 @@ std::expected<Applied, MissingRecords> Ledger::apply(
     const Head after = run.close(hash_of(header));
     check_invariants(store_, state, head_, after);
     // This reads all batches. Only under older rules can a scheme's change bring one back.
-    const bool may_bring_back =
-        header.kind != BlockKind::genesis && !keep_correction_days(head_.rules);
+    const bool may_bring_back = header.kind != BlockKind::genesis &&
+                                older_rules::has_retroactive_correction_days(head_.rules);
     if (may_bring_back && touches(state, schema::all_schemes)) {
         applied.missing = missing_after(store_, state, blocks_, header.time_ms);
     }
@@ -212,7 +213,9 @@ Status Ledger::check_guards(const ParsedCommand& command, TimeMs now) const {
 
 TimeMs Ledger::time_of_next(TimeMs now) const {
     const auto snapshot = store_.snapshot();
-    return limit_sweeps(rules_in_force(*snapshot)) ? now : lapses_fit_until(*snapshot, now);
+    return older_rules::has_unlimited_sweeps(rules_in_force(*snapshot))
+               ? older_rules::lapses_fit_until(*snapshot, now)
+               : now;
 }
 
 std::shared_ptr<const View> Ledger::view() const {

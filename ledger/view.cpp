@@ -7,6 +7,7 @@
 #include "ledger/governance/terms.h"
 #include "ledger/history/horizon.h"
 #include "ledger/log/entry.h"
+#include "ledger/older_rules/upgrade.h"
 #include "ledger/state/execution/command_outcome.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "ledger/state/store/entry_list.h"
@@ -123,16 +124,10 @@ MembershipHistory View::membership_history() const {
 }
 
 std::vector<KeyRow> View::keys_of(std::string_view member) const {
-    if (let_members_change(head_.rules)) {
-        return ledger::keys_of(*reader_, member);
+    if (older_rules::has_fixed_members(head_.rules)) {
+        return older_rules::keys_in_genesis(*genesis_, member);
     }
-    // Under rules 1, members have the keys of genesis for ever, and no index lists them.
-    std::vector<KeyRow> keys;
-    std::ranges::copy_if(genesis_->keys, std::back_inserter(keys), [&](const KeyRow& key) {
-        return key.owner == member;
-    });
-    std::ranges::sort(keys, {}, [](const KeyRow& key) { return key_id(key.key); });
-    return keys;
+    return ledger::keys_of(*reader_, member);
 }
 
 // Reads only the keys of members that are not shops, because a city has thousands of shops.

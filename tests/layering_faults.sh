@@ -32,6 +32,9 @@ refuses tools/lib/rides 'void warn() { std::cerr << 1; }' 'no std::cerr in a lib
 refuses tools/lib/rides 'void stop() { std::exit(2); }' 'no exit( in a library'
 refuses tools/lib/rides '#include <CLI/CLI.hpp>' 'its home is'
 refuses node/setup '#include "tools/lib/text/message.h"' 'must not know tools/lib/text'
+check ledger/carbon/activities '#include "ledger/older_rules/exact_sums.h"'
+refuses ledger/carbon/points '#include "ledger/older_rules/exact_sums.h"' 'must not know ledger/carbon/activities'
+refuses ledger/older_rules '' 'has no rule'
 refuses tools/lib/new '' 'has no rule'
 refuses ledger/carbon/points 'double rate;' 'no double where every node must agree'
 

@@ -44,12 +44,12 @@ def codes() -> list[Code]:
 
 def sentences(*files: str) -> dict[str, str]:
     """The English texts by name."""
-    rows = "".join((values / file).read_text() for file in files)
+    rows = "".join((root / "ledger" / file).read_text() for file in files)
     return {name: read_text(english) for name, english in re.findall(rf'^\{{"(\w+)",\s*({text})', rows, re.M)}
 
 
-english = sentences("sentences.inc", "sentences_of_json.inc")
-stored = sentences("stored_sentences.inc")
+english = sentences("base/sentences.inc", "base/sentences_of_json.inc")
+stored = sentences("older_rules/stored_sentences.inc")
 
 
 # --- The page and the contract. -------------------------------------------------------------------
@@ -127,7 +127,7 @@ def wrong_sentences() -> Iterator[str]:
     for line in (root / "tests/golden/sentences.txt").read_text().splitlines():
         name, released = line.split("\t")
         if stored.get(name, english.get(name)) != released:
-            yield f"ledger/base/stored_sentences.inc has to keep the released text of {name}: {released}"
+            yield f"ledger/older_rules/stored_sentences.inc has to keep the released text of {name}: {released}"
         if name not in names.values():
             yield f"the code does not say {name} any more, which was released"
     # Later rules added these. Ledgers store the name and the values in this order, so only the wording may change.

@@ -17,7 +17,7 @@ struct StoredText {
 };
 
 constexpr auto stored_texts = std::to_array<StoredText>({
-#include "ledger/base/stored_sentences.inc"
+#include "ledger/older_rules/stored_sentences.inc"
 });
 
 // Removes the next piece from `left` and returns it: plain text, an escaped brace, or a placeholder
@@ -103,7 +103,7 @@ std::string fill_in(std::string_view text, const Params& params) {
     return said;
 }
 
-std::string stored_detail(const Error& refused) {
+std::string ledger::older_rules::stored_detail(const Error& refused) {
     const MessageTemplate* message = find_pattern(refused.pattern);
     const auto stored = std::ranges::find(
         stored_texts, message != nullptr ? message->name : std::string_view(), &StoredText::name

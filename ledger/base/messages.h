@@ -37,7 +37,11 @@ Params params_of(const MessageTemplate& message, std::span<const std::string> va
 // The text with its placeholders filled in. Those without a value stay empty.
 std::string fill_in(std::string_view text, const Params& params);
 
+namespace ledger::older_rules {
+
 // The English text that ledgers under rules 1 store. It never changes, unlike `detail`.
 std::string stored_detail(const Error& refused);
+
+}  // namespace ledger::older_rules
 
 }  // namespace tanji

@@ -1,8 +1,10 @@
-// Versioning of the state machine: one feature gate for each difference between rules versions. The
-// rules decide what a command does and what the ledger stores about it. A block is always executed
-// under its own version (ledger/governance/rules_version.h), even when it is replayed years later.
-// So a change of a result needs a new version, and a function here that gives the old answer for
-// old versions. docs/formats.md names the first release that knows each version.
+// Versioning of the state machine. The rules decide what a command does and what the ledger stores
+// about it. A block is always executed under its own version (ledger/governance/rules_version.h),
+// even when it is replayed years later. So a change of a result needs a new version, and a gate in
+// `older_rules` that is named for the old behaviour. Every gate is false under the newest rules. A
+// reader of today's rules takes it as false, and skips whatever else is in that namespace: the
+// longer bodies behind the gates are in ledger/older_rules. docs/formats.md names the first release
+// that knows each version.
 
 #pragma once
 
@@ -12,17 +14,11 @@
 
 namespace tanji {
 
-// The newest version that this program knows.
+// The newest version that this program knows. New ledgers begin with it.
 inline constexpr std::uint64_t newest_rules = 6;
 // The newest version whose results never change any more. A later one is open: only ledgers for
 // trials begin with it, and governors cannot activate it.
 inline constexpr std::uint64_t closed_rules = 6;
-// A ledger begins with this version unless its founders choose one. Scripts of released versions
-// rely on it, because rules 3 refuse batches of few people and verdicts without a draw.
-inline constexpr std::uint64_t default_rules = 2;
-// The newest version that all programs since release 0.4.0 accept in a genesis file. A city begins
-// with it, and activates later ones by a vote.
-inline constexpr std::uint64_t city_genesis_rules = 5;
 
 constexpr bool are_open(std::uint64_t rules) {
     return rules > closed_rules;
@@ -33,144 +29,12 @@ constexpr std::uint64_t announced_rules(std::uint64_t genesis_rules) {
     return are_open(genesis_rules) ? genesis_rules : closed_rules;
 }
 
-// --- Differences between the versions ---
-
-// Rules 1 store the message of a refusal. Rules 2 store its name and its values
-// (ledger/state/store/rows.h).
-constexpr bool stores_refusal_message(std::uint64_t rules) {
-    return rules == 1;
-}
 // The newest version of a command's body (its member "v") that is accepted.
 constexpr std::uint64_t newest_body(std::uint64_t rules) {
     return rules == 1 ? 1 : rules < 4 ? 2 : 3;
 }
-
-// Rules 2: members, shops and their keys come and go by commands.
-constexpr bool let_members_change(std::uint64_t rules) {
-    return rules >= 2;
-}
-// Rules 2: the ledger stores sales, how they were handed over, and the former titles of offers.
-constexpr bool keep_sales(std::uint64_t rules) {
-    return rules >= 2;
-}
-// Rules 2: public leaves do not say who did which business with whom.
-constexpr bool hide_business(std::uint64_t rules) {
-    return rules >= 2;
-}
-
-// Rules 3: a decision needs at least one governor, one governor key has no end, and only an active
-// member can take over from another one.
-constexpr bool keep_governors(std::uint64_t rules) {
-    return rules >= 3;
-}
-
-// Rules 3: a batch can be revoked as long as its scheme allowed when it was issued.
-constexpr bool keep_correction_days(std::uint64_t rules) {
-    return rules >= 3;
-}
-// Rules 3: the command keys of a member manage its tills and readers, like those of a shop.
-constexpr bool let_members_manage_tills(std::uint64_t rules) {
-    return rules >= 3;
-}
-
-// Rules 3: a record may end in the year after the one in which it begins.
-constexpr bool take_rides_over_new_year(std::uint64_t rules) {
-    return rules >= 3;
-}
-
-// Rules 3: a verdict proves which records were drawn, and has a finding for each of them.
-constexpr bool prove_samples(std::uint64_t rules) {
-    return rules >= 3;
-}
-
-// Rules 3: a verifier or a registrar is not independent of its own shops, nor of its acquirer.
-constexpr bool tie_shops_to_acquirers(std::uint64_t rules) {
-    return rules >= 3;
-}
-
-// Rules 3: a figure about activities becomes public only with k-anonymity
-// (ledger/carbon/parties/anonymity_set.h).
-constexpr bool enforce_k_anonymity(std::uint64_t rules) {
-    return rules >= 3;
-}
-
-// Rules 3: people can have their history erased (ledger/erasure).
-constexpr bool erase_on_request(std::uint64_t rules) {
-    return rules >= 3;
-}
-
-// Rules 3: inventories say what was emitted, and what covers it (ledger/inventories).
-constexpr bool have_inventories(std::uint64_t rules) {
-    return rules >= 3;
-}
-
-// Rules 3: a block ends batches with a limited number of records, and a sweep writes as many leaves
-// as it needs.
-constexpr bool limit_sweeps(std::uint64_t rules) {
-    return rules >= 3;
-}
-
-// Rules 3: one signature may sign a group of commands (ledger/log/envelope.h).
+// The first version under which one signature may sign a group of commands (ledger/log/envelope.h).
 inline constexpr std::uint64_t group_rules = 3;
-
-// Only rules 3: batches, corrections and points wait until k people share a public sum.
-constexpr bool wait_for_crowds(std::uint64_t rules) {
-    return rules == 3;
-}
-// Rules 4: credits and points are booked at once, and only their public figures wait for k people
-// (ledger/carbon/activities/figures.h).
-constexpr bool publish_figures(std::uint64_t rules) {
-    return rules >= 4;
-}
-// Rules 4: the attestation of a correction replaces each old record in one step.
-constexpr bool correct_atomically(std::uint64_t rules) {
-    return rules >= 4;
-}
-// Rules 4: an attestation names its method instead of the records that were checked.
-constexpr bool name_attestation_method(std::uint64_t rules) {
-    return rules >= 4;
-}
-// Rules 4: a member can have service keys, which sign only the command types that they name.
-constexpr bool have_service_keys(std::uint64_t rules) {
-    return rules >= 4;
-}
-// Rules 4: an account that gets its first key after its opening stays under its custodian's limit
-// until a registrar vouches for the key.
-constexpr bool vouch_for_keys(std::uint64_t rules) {
-    return rules >= 4;
-}
-// Rules 4: an inventory can claim certificate codes with letters, and credits of other registries.
-constexpr bool accept_outside_credits(std::uint64_t rules) {
-    return rules >= 4;
-}
-
-// Rules 5: points that a revocation cannot take back become the account's shortfall, which later
-// points settle (ledger/carbon/points/lot.h).
-constexpr bool settle_shortfalls(std::uint64_t rules) {
-    return rules >= 5;
-}
-// Rules 5: members grant points without grams, within budgets (ledger/carbon/activities/grants.h).
-constexpr bool have_grants(std::uint64_t rules) {
-    return rules >= 5;
-}
-// Rules 5: a batch earns at the rate of the day on which its records ended.
-constexpr bool rate_by_activity_day(std::uint64_t rules) {
-    return rules >= 5;
-}
-// Rules 5: a venue can assign its credits to a member, if a registrar cosigns.
-constexpr bool let_venues_sell(std::uint64_t rules) {
-    return rules >= 5;
-}
-
-// Rules 6: a revocation takes the points of the batch's own sponsor first
-// (ledger/carbon/points/lot.h).
-constexpr bool take_own_points_first(std::uint64_t rules) {
-    return rules >= 6;
-}
-// Rules 6: a custodian can suspend an account, and no recovery ends that.
-constexpr bool have_suspensions(std::uint64_t rules) {
-    return rules >= 6;
-}
 
 // --- The version that a ledger needs ---
 
@@ -193,6 +57,209 @@ inline Status check_known(std::uint64_t rules) {
         newest_rules,
         rules
     );
+}
+
+namespace ledger::older_rules {
+
+// --- Rules 1 ---
+
+// Stores the message of a refusal, and not its name and values (ledger/state/store/rows.h).
+constexpr bool stores_refusal_message(std::uint64_t rules) {
+    return rules < 2;
+}
+// No command adds or removes members, shops or their keys.
+constexpr bool has_fixed_members(std::uint64_t rules) {
+    return rules < 2;
+}
+// Stores neither sales, nor how they were handed over, nor the former titles of offers.
+constexpr bool lacks_sales(std::uint64_t rules) {
+    return rules < 2;
+}
+// Public leaves say who did which business with whom.
+constexpr bool shows_business(std::uint64_t rules) {
+    return rules < 2;
+}
+
+// --- Rules 1 and 2 ---
+
+// A decision can pass without a governor, all governor keys can end, and a suspended member can
+// take over from another one.
+constexpr bool can_lose_governors(std::uint64_t rules) {
+    return rules < 3;
+}
+// A scheme's new correction period also applies to the batches that were issued before.
+constexpr bool has_retroactive_correction_days(std::uint64_t rules) {
+    return rules < 3;
+}
+// The command keys of a shop manage its tills and readers, but those of a member do not.
+constexpr bool lets_only_shops_manage_tills(std::uint64_t rules) {
+    return rules < 3;
+}
+// A record has to end in the year in which it begins.
+constexpr bool refuses_rides_over_new_year(std::uint64_t rules) {
+    return rules < 3;
+}
+// A verdict neither proves which records were drawn, nor has a finding for each of them.
+constexpr bool has_unproven_samples(std::uint64_t rules) {
+    return rules < 3;
+}
+// A verifier or a registrar counts as independent of its own shops, and of its acquirer.
+constexpr bool ignores_affiliation(std::uint64_t rules) {
+    return rules < 3;
+}
+// A sum about activities is public however few people are behind it
+// (ledger/carbon/parties/anonymity_set.h).
+constexpr bool lacks_k_anonymity(std::uint64_t rules) {
+    return rules < 3;
+}
+// People cannot have their history erased (ledger/erasure).
+constexpr bool lacks_erasure(std::uint64_t rules) {
+    return rules < 3;
+}
+// There are no inventories of emissions (ledger/inventories).
+constexpr bool lacks_inventories(std::uint64_t rules) {
+    return rules < 3;
+}
+// A block ends batches with any number of records, and a sweep writes one leaf of any length.
+constexpr bool has_unlimited_sweeps(std::uint64_t rules) {
+    return rules < 3;
+}
+
+// --- Only rules 3 ---
+
+// Batches, corrections and points wait until k people share a public sum.
+constexpr bool waits_for_crowds(std::uint64_t rules) {
+    return rules == 3;
+}
+
+// --- Rules 1 to 3 ---
+
+// Leaves show the exact sums of credits and points, and no figures
+// (ledger/carbon/activities/figures.h).
+constexpr bool has_exact_sums(std::uint64_t rules) {
+    return rules < 4;
+}
+// A correction cannot replace each old record in one step.
+constexpr bool lacks_atomic_corrections(std::uint64_t rules) {
+    return rules < 4;
+}
+// An attestation cannot name its method instead of the records that were checked.
+constexpr bool lacks_attestation_methods(std::uint64_t rules) {
+    return rules < 4;
+}
+// There are no service keys, which sign only the command types that they name.
+constexpr bool lacks_service_keys(std::uint64_t rules) {
+    return rules < 4;
+}
+// An account leaves its custodian's limit with its first key, although no registrar has vouched for
+// it.
+constexpr bool lacks_vouching(std::uint64_t rules) {
+    return rules < 4;
+}
+// An inventory can claim neither certificate codes with letters, nor credits of other registries.
+constexpr bool lacks_outside_credits(std::uint64_t rules) {
+    return rules < 4;
+}
+
+// --- Rules 1 to 4 ---
+
+// Points that a revocation cannot take back are unbacked, and do not become the account's shortfall
+// (ledger/carbon/points/lot.h).
+constexpr bool lacks_shortfalls(std::uint64_t rules) {
+    return rules < 5;
+}
+// Members cannot grant points without grams (ledger/carbon/activities/grants.h).
+constexpr bool lacks_grants(std::uint64_t rules) {
+    return rules < 5;
+}
+// A batch earns at the rate of its issue, and not of the day on which its records ended.
+constexpr bool rates_by_issue_day(std::uint64_t rules) {
+    return rules < 5;
+}
+// A venue cannot assign its credits to a member.
+constexpr bool lacks_venue_sales(std::uint64_t rules) {
+    return rules < 5;
+}
+
+// --- Rules 1 to 5 ---
+
+// A revocation does not take the points of the batch's own sponsor first
+// (ledger/carbon/points/lot.h).
+constexpr bool takes_any_points_first(std::uint64_t rules) {
+    return rules < 6;
+}
+// A custodian cannot suspend an account.
+constexpr bool lacks_suspensions(std::uint64_t rules) {
+    return rules < 6;
+}
+
+}  // namespace ledger::older_rules
+
+namespace older_rules = ledger::older_rules;
+
+// --- Names that other folders still use ---
+
+inline constexpr std::uint64_t default_rules = 2;
+inline constexpr std::uint64_t city_genesis_rules = 5;
+constexpr bool let_members_change(std::uint64_t rules) {
+    return !older_rules::has_fixed_members(rules);
+}
+constexpr bool keep_sales(std::uint64_t rules) {
+    return !older_rules::lacks_sales(rules);
+}
+constexpr bool hide_business(std::uint64_t rules) {
+    return !older_rules::shows_business(rules);
+}
+constexpr bool keep_governors(std::uint64_t rules) {
+    return !older_rules::can_lose_governors(rules);
+}
+constexpr bool keep_correction_days(std::uint64_t rules) {
+    return !older_rules::has_retroactive_correction_days(rules);
+}
+constexpr bool take_rides_over_new_year(std::uint64_t rules) {
+    return !older_rules::refuses_rides_over_new_year(rules);
+}
+constexpr bool prove_samples(std::uint64_t rules) {
+    return !older_rules::has_unproven_samples(rules);
+}
+constexpr bool enforce_k_anonymity(std::uint64_t rules) {
+    return !older_rules::lacks_k_anonymity(rules);
+}
+constexpr bool erase_on_request(std::uint64_t rules) {
+    return !older_rules::lacks_erasure(rules);
+}
+constexpr bool publish_figures(std::uint64_t rules) {
+    return !older_rules::has_exact_sums(rules);
+}
+constexpr bool correct_atomically(std::uint64_t rules) {
+    return !older_rules::lacks_atomic_corrections(rules);
+}
+constexpr bool name_attestation_method(std::uint64_t rules) {
+    return !older_rules::lacks_attestation_methods(rules);
+}
+constexpr bool have_service_keys(std::uint64_t rules) {
+    return !older_rules::lacks_service_keys(rules);
+}
+constexpr bool accept_outside_credits(std::uint64_t rules) {
+    return !older_rules::lacks_outside_credits(rules);
+}
+constexpr bool settle_shortfalls(std::uint64_t rules) {
+    return !older_rules::lacks_shortfalls(rules);
+}
+constexpr bool have_grants(std::uint64_t rules) {
+    return !older_rules::lacks_grants(rules);
+}
+constexpr bool rate_by_activity_day(std::uint64_t rules) {
+    return !older_rules::rates_by_issue_day(rules);
+}
+constexpr bool let_venues_sell(std::uint64_t rules) {
+    return !older_rules::lacks_venue_sales(rules);
+}
+constexpr bool have_suspensions(std::uint64_t rules) {
+    return !older_rules::lacks_suspensions(rules);
+}
+constexpr bool wait_for_crowds(std::uint64_t rules) {
+    return older_rules::waits_for_crowds(rules);
 }
 
 }  // namespace tanji

@@ -1,6 +1,6 @@
 // The sentences with which rules refuse a command: name, English, Chinese. The English one stands in
 // the code that refuses, with {} for each gap. A name never changes. Sentences may be reworded: first
-// put what a release has said into stored_sentences.inc.
+// put what a release has said into ledger/older_rules/stored_sentences.inc.
 
 // --- every command
 {"not_after_passed", "not_after {not_after} is before ledger time {now}",

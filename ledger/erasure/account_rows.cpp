@@ -9,6 +9,7 @@
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/log/entry.h"
 #include "ledger/log/leaf.h"
+#include "ledger/older_rules/grams_at_upgrade.h"
 #include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
 
@@ -176,8 +177,9 @@ void AccountRows::redact_allocation(
     const CommandId& id, const BatchRow& batch, ErasureBudget& left
 ) {
     constexpr std::size_t bytes_like_one_read = 1'024;
-    const std::size_t kept = save_grams_at_upgrade(state_, id, batch) * bytes_like_one_read +
-                             forget_fresh_share(state_, id, account_.user());
+    const std::size_t kept =
+        older_rules::save_grams_at_upgrade(state_, id, batch) * bytes_like_one_read +
+        forget_fresh_share(state_, id, account_.user());
     change_first_entry(state_, schema::unlisted_accounts(id), [&](ByteView account) {
         return account == account_.text() ? std::optional(std::string()) : std::nullopt;
     });

@@ -75,7 +75,8 @@ Result<Action> Action::read(const JsonValue& action, std::uint64_t rules) {
     Action read;
     read.type_ = in.text("type", 64);
     const Kind* kind = find_kind(read.type_, rules);
-    const bool has_version_2 = have_grants(rules) && kind != nullptr && kind->read_2 != nullptr;
+    const bool has_version_2 =
+        !older_rules::lacks_grants(rules) && kind != nullptr && kind->read_2 != nullptr;
     const std::uint64_t version = in.integer("v", 1, has_version_2 ? 2 : 1);
     const JsonValue* body = in.member("body");
     in.finish();

@@ -89,7 +89,7 @@ void GenesisReader::read_key(JsonReader& in, const std::string& member) {
 RoleGrant GenesisReader::read_grant(JsonReader& in) {
     RoleGrant grant;
     auto role = role_of(in.text("role", 32));
-    if (!role || (*role == Role::acquirer && !let_members_change(genesis_.rules))) {
+    if (!role || (*role == Role::acquirer && older_rules::has_fixed_members(genesis_.rules))) {
         in.error("role", "is not a role");
     }
     grant.role = role.value_or(Role::operator_);
@@ -239,10 +239,10 @@ Genesis GenesisReader::read() {
     // Such a ledger sets the offsets in its methodologies.
     genesis_.utc_offset_minutes = static_cast<int>(in_.integer("utc_offset_minutes", 0, 840));
     in_.each_object("members", 0, 1'000, [&](JsonReader& in) { read_member(in); });
-    if (keep_governors(genesis_.rules) && !genesis_.keeps_governors()) {
+    if (!older_rules::can_lose_governors(genesis_.rules) && !genesis_.keeps_governors()) {
         in_.error("members", "have no governor key without an end");
     }
-    if (has_draw_keys_ && name_attestation_method(genesis_.rules)) {
+    if (has_draw_keys_ && !older_rules::lacks_attestation_methods(genesis_.rules)) {
         in_.each_object("draw_keys", 1, 1'000, [&](JsonReader& in) { read_draw_key(in); });
     }
     in_.each_object("nodes", 0, 64, [&](JsonReader& in) { read_node(in); });
@@ -322,7 +322,7 @@ void store_genesis(State& state, const Genesis& genesis) {
     for (const auto& [member, key] : genesis.draw_keys) {
         save_draw_key(state, member, 0, key);
     }
-    if (let_members_change(genesis.rules)) {
+    if (!older_rules::has_fixed_members(genesis.rules)) {
         list_member_keys(state);
     }
     for (const Scheme& scheme : genesis.schemes) {
@@ -331,7 +331,7 @@ void store_genesis(State& state, const Genesis& genesis) {
     for (const auto& [action, threshold] : genesis.thresholds) {
         save_threshold(state, action, threshold);
     }
-    if (enforce_k_anonymity(genesis.rules)) {
+    if (!older_rules::lacks_k_anonymity(genesis.rules)) {
         store_anonymity_threshold(state, genesis.k_anonymity);
     }
 }

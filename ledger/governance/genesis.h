@@ -48,7 +48,7 @@ struct Genesis {
     std::string name_zh;
     std::string origin;
     TimeMs time = 0;
-    std::uint64_t rules = default_rules;  // from block 2 on
+    std::uint64_t rules = newest_rules;  // from block 2 on
     int utc_offset_minutes = 480;
     std::vector<Member> members;  // sorted
     std::vector<KeyRow> keys;

@@ -59,9 +59,9 @@ Status require_independent_registrar(const Execution& execution, const AccountRo
     }
     const std::string custodian = custodian_of(execution.state, row);
     const auto is_custodian = [&](const std::string& registrar) {
-        return tie_shops_to_acquirers(execution.rules)
-                   ? are_affiliated(execution.state, registrar, custodian)
-                   : registrar == custodian;
+        return older_rules::ignores_affiliation(execution.rules)
+                   ? registrar == custodian
+                   : are_affiliated(execution.state, registrar, custodian);
     };
     if (!registrars.empty() && std::ranges::all_of(registrars, is_custodian)) {
         return refuse(
@@ -101,7 +101,8 @@ Status require_authority(const Execution& execution, const KeyRow& key) {
     }
     const auto speaks = [](const KeyRow& row) { return row.command || row.governor; };
     const bool is_shop = find_shop(execution.state, key.owner).has_value();
-    const bool manages_tills = is_shop || let_members_manage_tills(execution.rules);
+    const bool manages_tills =
+        is_shop || !older_rules::lets_only_shops_manage_tills(execution.rules);
     if (manages_tills && key.is_limited() && any_key_signed(execution, key.owner, speaks)) {
         return {};
     }
@@ -129,15 +130,13 @@ bool has_credits(const Reader& reader, const Account& account) {
     });
 }
 
-// From rules 3 on, expired points can wait until those of enough other people expire. They do not
-// belong to the account any more.
+// Expired points do not belong to the account any more, even if they are not swept yet.
 Lots own_lots(const Execution& execution, const Account& account) {
     Lots lots = find_lots(execution.state, account.text());
-    if (enforce_k_anonymity(execution.rules)) {
-        std::erase_if(lots, [&](const auto& each) {
-            return execution.now >= each.first.expires_at;
-        });
+    if (older_rules::lacks_k_anonymity(execution.rules)) {
+        return lots;
     }
+    std::erase_if(lots, [&](const auto& each) { return execution.now >= each.first.expires_at; });
     return lots;
 }
 

@@ -168,10 +168,9 @@ Status check_successor(
     return {};
 }
 
-// From rules 3 on, a member that was removed or is suspended cannot take over. So successors never
-// form a cycle.
+// A member that was removed or is suspended cannot take over. So successors never form a cycle.
 Status check_is_active(const Execution& execution, const std::string& successor) {
-    if (!keep_governors(execution.rules) || successor.empty() ||
+    if (older_rules::can_lose_governors(execution.rules) || successor.empty() ||
         !is_suspended(execution.state, successor)) {
         return {};
     }

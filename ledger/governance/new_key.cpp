@@ -159,8 +159,9 @@ void add_keys(Execution& execution, std::string_view member, const std::vector<N
 }
 
 Status require_governors_left(const Execution& execution) {
-    // From rules 3 on, a governor whose keys end is not enough.
-    const TimeMs until = keep_governors(execution.rules) ? time_ms_max : execution.now;
+    // A governor whose keys end is not enough.
+    const TimeMs until =
+        older_rules::can_lose_governors(execution.rules) ? execution.now : time_ms_max;
     if (governors_at(execution.state, until).empty()) {
         return refuse(ErrorCode::last_governor, "no member would be left that can decide");
     }

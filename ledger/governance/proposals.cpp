@@ -374,8 +374,8 @@ Status ProposalVote::apply(Execution& execution) const {
         return no_proposal(proposal);
     }
     const std::vector<Vote> votes = votes_of(execution, action_of(*found), approves);
-    const bool is_governed =
-        !keep_governors(execution.rules) || !governors_at(execution.state, execution.now).empty();
+    const bool is_governed = older_rules::can_lose_governors(execution.rules) ||
+                             !governors_at(execution.state, execution.now).empty();
     if ((votes.empty() && !execution.assume_signed) || !is_governed) {
         return nobody_may_vote();
     }

@@ -1,12 +1,10 @@
 #include "ledger/governance/rules_version.h"
 
 #include "ledger/base/rules.h"
-#include "ledger/carbon/activities/figures.h"
-#include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/carbon/parties/scheme.h"
-#include "ledger/governance/genesis.h"
+#include "ledger/older_rules/upgrade.h"
 #include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
 
@@ -92,18 +90,7 @@ std::uint64_t rules_after(State& state, std::uint64_t rules, BlockIndex block) {
     }
     state.erase(schema::activation());
     state.erase(schema::activation_votes());
-    if (!let_members_change(rules)) {
-        list_member_keys(state);
-    }
-    if (!enforce_k_anonymity(rules) && enforce_k_anonymity(activation->rules)) {
-        store_anonymity_threshold(state, read_genesis(*state.get(schema::genesis()))->k_anonymity);
-        save(state, schema::before_k_anonymity(), block);
-    }
-    if (!publish_figures(rules) && publish_figures(activation->rules)) {
-        begin_figures(state);
-        const TimeMs now = load<BlockRow>(state, schema::block(block)).value_or(BlockRow{}).time;
-        state.put(schema::due(schema::Due::backlog, now, {}), {});
-    }
+    older_rules::upgrade_state(state, rules, activation->rules, block);
     return activation->rules;
 }
 

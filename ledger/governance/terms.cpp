@@ -123,7 +123,7 @@ Status SchemePublish::apply(Execution& execution) const {
         save(execution.state, former, std::int64_t{before->reserve_ppm});
     }
     if (before && before->correction_days != scheme.correction_days &&
-        keep_correction_days(execution.rules)) {
+        !older_rules::has_retroactive_correction_days(execution.rules)) {
         const Bytes former = schema::former_correction(scheme.scheme, execution.leaf);
         save(execution.state, former, std::int64_t{before->correction_days});
     }
@@ -153,8 +153,9 @@ Status ThresholdSet::apply(Execution& execution) const {
 SchemeReview SchemeReview::read(JsonReader& body) {
     SchemeReview review;
     review.scheme = body.slug("scheme");
-    review.people =
-        body.integer("people", name_attestation_method(body.rules()) ? 0 : 1, people_max);
+    review.people = body.integer(
+        "people", older_rules::lacks_attestation_methods(body.rules()) ? 1 : 0, people_max
+    );
     return review;
 }
 

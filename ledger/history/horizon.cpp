@@ -6,6 +6,7 @@
 #include "ledger/erasure/erasure.h"
 #include "ledger/history/sales_pruning.h"
 #include "ledger/log/leaf.h"
+#include "ledger/older_rules/grams_at_upgrade.h"
 #include "ledger/state/store/rows.h"
 
 #include <algorithm>
@@ -261,7 +262,7 @@ bool HistoryPruner::begin_batch() {
         save_batch_sample(state_, id, sample->records_root, {});
     }
     if (batch.issued_at != 0) {
-        spend(save_grams_at_upgrade(state_, id, batch));
+        spend(older_rules::save_grams_at_upgrade(state_, id, batch));
         const auto listed = leaf_at(batch.leaves[1]).effects.allocations;
         progress_.batch = id;
         progress_.allocations = listed ? listed->count : 0;

@@ -2,11 +2,11 @@
 
 #include "ledger/base/rules.h"
 #include "ledger/carbon/parties/scheme.h"
-#include "ledger/governance/proposals.h"
 #include "ledger/log/batch.h"
 #include "ledger/log/block.h"
 #include "ledger/log/command.h"
 #include "ledger/log/leaf.h"
+#include "ledger/older_rules/longer_corrections.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "ledger/state/store/overlay.h"
 #include "ledger/state/store/rows.h"
@@ -93,7 +93,8 @@ std::set<CommandPosition> changed_since(const Reader& reader, BlockIndex first) 
 // reads which records were released, which nodes tell from rules 4 on.
 std::set<CommandPosition> recently_revoked(const Reader& reader, TimeMs now) {
     std::set<CommandPosition> positions;
-    if (!correct_atomically(load<Head>(reader, schema::head()).value_or(Head{}).rules)) {
+    const Head head = load<Head>(reader, schema::head()).value_or(Head{});
+    if (older_rules::lacks_atomic_corrections(head.rules)) {
         return positions;
     }
     CorrectionPeriod correction(reader);
@@ -103,38 +104,6 @@ std::set<CommandPosition> recently_revoked(const Reader& reader, TimeMs now) {
         }
     });
     return positions;
-}
-
-// The scheme that the command publishes, or proposes or votes to publish.
-std::optional<Scheme> scheme_of(
-    const Reader& reader, const ParsedCommand& command, std::uint64_t rules
-) {
-    const auto of_action = [](const Action& action) {
-        const SchemePublish* publish = action.scheme();
-        return publish != nullptr ? std::optional(publish->scheme) : std::nullopt;
-    };
-    if (const auto* publish = std::get_if<SchemePublish>(&command.body)) {
-        return publish->scheme;
-    }
-    if (const auto* open = std::get_if<ProposalOpen>(&command.body)) {
-        const auto action = Action::read(*parse_json(open->action), rules);
-        return action ? of_action(*action) : std::nullopt;
-    }
-    if (const auto* vote = std::get_if<ProposalVote>(&command.body); vote && vote->approves) {
-        const auto proposal = find_proposal(reader, vote->proposal);
-        const bool is_open = proposal && proposal->state == ProposalState::open;
-        return is_open ? of_action(action_of(*proposal)) : std::nullopt;
-    }
-    return std::nullopt;
-}
-
-// Otherwise the ledger refuses the decision anyway. A dry run may have no signatures.
-bool may_decide(const Reader& reader, const ParsedCommand& command) {
-    const auto& signatures = command.envelope.signatures;
-    return signatures.empty() || std::ranges::any_of(signatures, [&](const auto& signature) {
-               const auto key = signing_key(reader, command, signature.keyid);
-               return key && key->governor;
-           });
 }
 
 // The submission as the provider signed it. Its leaf has all of it but the records.
@@ -390,18 +359,10 @@ std::vector<MissingRecords> missing_for(
                    ? find_missing(reader, blocks, {{row->block, row->position}})
                    : std::vector<MissingRecords>();
     }
-    if (keep_correction_days(head.rules)) {
-        return {};  // no decision brings a batch back
+    if (older_rules::has_retroactive_correction_days(head.rules)) {
+        return older_rules::missing_for_decision(reader, blocks, command, head.rules, now);
     }
-    const auto scheme = scheme_of(reader, command, head.rules);
-    const auto before = scheme ? find_scheme(reader, scheme->scheme) : std::nullopt;
-    const bool is_longer = before && scheme->correction_days > before->correction_days;
-    if (!is_longer || !may_decide(reader, command)) {
-        return {};
-    }
-    State after(reader);
-    save(after, schema::scheme(scheme->scheme), *scheme);
-    return missing_after(reader, after, blocks, now);
+    return {};
 }
 
 Status put_records(Store& store, const CommandId& batch, ByteView records) {

@@ -48,7 +48,8 @@ std::string first_error(const ValidBody& body, std::uint64_t rules) {
         to_canonical_text(body.value)
     );
     const auto parsed = parse_command(std::move(command), Hash{}, rules);
-    return parsed ? "ok" : parsed.error().pointer + " " + stored_detail(parsed.error());
+    return parsed ? "ok"
+                  : parsed.error().pointer + " " + older_rules::stored_detail(parsed.error());
 }
 
 // Makes faults in a body, one after another, and writes down what is said about each.

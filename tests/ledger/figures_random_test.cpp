@@ -75,7 +75,7 @@ public:
                 script_.world().tick();
             }
             step();
-            if (publish_figures(view()->head().rules)) {
+            if (!older_rules::has_exact_sums(view()->head().rules)) {
                 expect_figures_add_up();
             }
         }
@@ -144,7 +144,7 @@ private:
         if (!waiting.empty() && (what < 35 || waiting.size() > 2)) {
             attest(any_of(waiting));
         } else if (what >= 35 && what < 58 && !issued.empty() &&
-                   correct_atomically(view()->head().rules)) {
+                   !older_rules::lacks_atomic_corrections(view()->head().rules)) {
             correct(any_of(issued));
         } else if (what >= 58 && what < 70 && !issued.empty()) {
             const std::string batch = any_of(issued);
@@ -203,7 +203,7 @@ private:
             });
         }
         // Rules 3 count a venue among the k accounts, and the observer knows its rides.
-        const bool has_venues = publish_figures(view()->head().rules);
+        const bool has_venues = !older_rules::has_exact_sums(view()->head().rules);
         for (Ride& ride : batch.rides) {
             ride.account = of_venue ? "hall" : ride.account;
             ride.account = ride.account == "hall" && !has_venues ? "c3" : ride.account;
@@ -274,7 +274,7 @@ private:
         const std::string verdict = chance(10)      ? "reject"
                                     : wrong.empty() ? "accept"
                                                     : "accept_except " + wrong;
-        const bool has_method = name_attestation_method(view()->head().rules);
+        const bool has_method = !older_rules::lacks_attestation_methods(view()->head().rules);
         if (run(fmt::format("verico attest {} {}{}", name, verdict, has_method ? " method=all" : "")
             ) &&
             !old.empty()) {

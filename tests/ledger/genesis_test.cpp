@@ -54,17 +54,20 @@ struct Fault {
     std::string_view pointer;
 };
 
+const std::string own_rules = R"("rules":)" + std::to_string(newest_rules);
+const std::string own_rules_and_comma = own_rules + ",";
+
 const std::vector<Fault> errors = {
     {R"("genesis/1")", R"("genesis/2")", "/tanji"},
     {R"("origin":"tanji.example/test")", R"("origin":"tanji example")", "/origin"},
     {R"("time":1772409600000,"suite")", R"("time":"soon","suite")", "/time"},
     {R"("time":1772409600000,"suite")", R"("time":253402300800000,"suite")", "/time"},
     {R"("ed25519-sha256")", R"("sm2-sm3")", "/suite"},
-    {R"("rules":2)", R"("rules":99)", "/rules"},
-    {R"("rules":2)", R"("rules":0)", "/rules"},
+    {own_rules, R"("rules":99)", "/rules"},
+    {own_rules, R"("rules":0)", "/rules"},
     {R"("utc_offset_minutes":480)", R"("utc_offset_minutes":841)", "/utc_offset_minutes"},
-    {R"("rules":2,)", "", "/rules"},
-    {R"("rules":2,)", R"("rules":2,"ruler":1,)", "/ruler"},
+    {own_rules_and_comma, "", "/rules"},
+    {R"("rules":)", R"("ruler":1,"rules":)", "/ruler"},
     {R"("member":"metro","name")", R"("member":"Metro","name")", "/members/1/member"},
     {R"("member":"metro","name")", R"("member":"both","name")", "/members/1/member"},
     {R"("member":"metro","name")", R"("member":"aaa","name")", "/members/1/member"},
@@ -108,7 +111,7 @@ TEST(Genesis, ListsSamplingKeysOfMembersFromRules4On) {
             list += R"({"member":")" + member + R"(","key":")" + to_base64(key.view()) + "\"}";
         }
         std::string changed = text;
-        const std::string old = R"("rules":2,)";
+        const std::string& old = own_rules_and_comma;
         const std::string fields = std::to_string(rules) + R"(,"draw_keys":[)" + list + "],";
         changed.replace(changed.find(old), old.size(), R"("rules":)" + fields);
         const auto read = read_genesis(changed);

@@ -44,7 +44,7 @@ void end_all_governors(Script& script) {
 }
 
 TEST(Guards, OnlyMembersAndVenuesPutPayloadsIntoThePublicLog) {
-    Script script;
+    Script script(2);
     script.line("member one operator");
     script.given("one open u1");
     script.given("one open hall venue");
@@ -66,7 +66,7 @@ TEST(Guards, OnlyMembersAndVenuesPutPayloadsIntoThePublicLog) {
 }
 
 TEST(Guards, NobodyDecidesForGovernorsWhoseKeysHaveEnded) {
-    Script script;
+    Script script(2);
     end_all_governors(script);
     World& world = script.world();
     const Order grant = order_of("role.grant", grant_acquirer, {"u1"});
@@ -81,7 +81,7 @@ TEST(Guards, NobodyDecidesForGovernorsWhoseKeysHaveEnded) {
 }
 
 TEST(Guards, ADecisionCannotWaitForTheLastKeyToEnd) {
-    Script script;
+    Script script(2);
     end_all_governors(script);
     World& world = script.world();
     script.line("later 9 days");
@@ -95,7 +95,7 @@ TEST(Guards, ADecisionCannotWaitForTheLastKeyToEnd) {
 
 // At the end of its time the ledger would refuse the grant, but not before.
 TEST(Guards, ADecisionThatExpiresWhileItWaitsDoesHarmBefore) {
-    Script script;
+    Script script(2);
     end_all_governors(script);
     World& world = script.world();
     script.line("later 9 days");
@@ -113,7 +113,7 @@ TEST(Guards, ADecisionThatExpiresWhileItWaitsDoesHarmBefore) {
 }
 
 TEST(Guards, AnAcquirerGoesOnManagingItsShopsWithoutGovernors) {
-    Script script;
+    Script script(2);
     script.line("member one acquirer operator until 10");
     script.line("member two until 10");
     World& world = script.world();
@@ -132,7 +132,7 @@ TEST(Guards, AnAcquirerGoesOnManagingItsShopsWithoutGovernors) {
 }
 
 TEST(Guards, ACommandThatTheLedgerRefusesGetsItsLeaf) {
-    Script script;
+    Script script(2);
     script.line("use city.world");
     script.given(R"(governors as member.remove {"member":"utility","successor":null,"reason":"x"})"
     );
@@ -147,7 +147,7 @@ TEST(Guards, ACommandThatTheLedgerRefusesGetsItsLeaf) {
 }
 
 TEST(Guards, ClosedShopsAndTheirHeirsFormNoCircle) {
-    Script script;
+    Script script(2);
     script.line("use city.world");
     for (const std::string_view row : {
              R"(governors as role.grant {"member":"mall","role":"acquirer","scope":[],"rank":null,"until":null})",
@@ -171,7 +171,7 @@ TEST(Guards, ClosedShopsAndTheirHeirsFormNoCircle) {
 
 // The keys of all others end. So nobody could decide any more after ten days.
 TEST(Guards, TheLastGovernorWithoutAnEndStays) {
-    Script script;
+    Script script(2);
     script.line("member one");
     script.line("member two until 10");
     script.line("member three until 10");
@@ -203,7 +203,7 @@ TEST(Guards, TheLastGovernorWithoutAnEndStays) {
 }
 
 TEST(Guards, AViewSaysHowLongSomebodyGoverns) {
-    Script script;
+    Script script(2);
     end_all_governors(script);
     World& world = script.world();
     EXPECT_EQ(governed_until(*world.view()), world.view()->genesis().time + 10 * ms_per_day);
@@ -216,7 +216,7 @@ TEST(Guards, AViewSaysHowLongSomebodyGoverns) {
 
 // They have to add keys without an end in time. Until then they decide as before.
 TEST(Guards, GovernorsWhoseKeysAllEndGoOnDeciding) {
-    Script script;
+    Script script(2);
     end_all_governors(script);
     World& world = script.world();
     const std::string suspend = R"({"member":"one","reason":"x"})";
@@ -241,7 +241,7 @@ std::string return_of_one(Script& script) {
 }
 
 TEST(Guards, ThoseWhoGovernedLastCanReturnTogether) {
-    Script script;
+    Script script(2);
     const std::string body = return_of_one(script);
     World& world = script.world();
     for (const std::vector<std::string>& too_few :
@@ -258,7 +258,7 @@ TEST(Guards, ThoseWhoGovernedLastCanReturnTogether) {
 }
 
 TEST(Guards, NobodyElseReturnsWithThem) {
-    Script script;
+    Script script(2);
     const std::string body = return_of_one(script);
     World& world = script.world();
     std::string command_key = body;
@@ -295,7 +295,7 @@ TEST(Guards, TwoSuspensionsAreHarmlessOnlyAlone) {
 }
 
 TEST(Guards, OnlyWhatCanEndTheGovernorsGoesAlone) {
-    Script script;
+    Script script(2);
     script.line("member one");
     World& world = script.world();
     const auto alone = [&](const Order& order) {

@@ -95,9 +95,12 @@ TEST(Issue, AllocationsAreSortedAndHaveTheirOwnSalts) {
     for (std::uint32_t i = 0; i < lines.size(); ++i) {
         const auto line = read_line(lines[i]);
         ASSERT_TRUE(line);
-        const Salt salt =
-            line->to_account ? find_account(*view, line->to_account->text())->salt : Salt{};
-        EXPECT_EQ(line->salt, entry_salt("line", salt, attested.leaf, i));
+        if (line->to_account) {
+            const Salt salt = find_account(*view, line->to_account->text())->salt;
+            EXPECT_EQ(line->salt, entry_salt("line", salt, attested.leaf, i));
+        } else {  // the reserve has no salt, and its line must not be open to guessing
+            EXPECT_NE(line->salt, entry_salt("line", Salt{}, attested.leaf, i));
+        }
     }
 }
 

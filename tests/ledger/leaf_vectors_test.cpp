@@ -128,7 +128,9 @@ private:
         EXPECT_TRUE(post_credits(execution, credit_class, source, held, grams - reserved));
         EXPECT_TRUE(post_credits(execution, credit_class, source, reserve, reserved));
         const auto programme = programme_of_the_example();
-        const auto points = award_points(execution, programme, "metro", *user(account), grams);
+        const auto points = award_points(
+            execution, programme, "metro", *user(account), points_for(programme, grams)
+        );
         ASSERT_TRUE(points);
         EXPECT_EQ(*points, grams / 10);
     }

@@ -34,7 +34,7 @@ public:
     Town(std::uint64_t rules, std::size_t crowd)
         : script_(rules),
           crowd_(crowd),
-          has_figures_(publish_figures(rules)) {
+          has_figures_(!older_rules::has_exact_sums(rules)) {
         for (const char* line :
              {"scheme sz-ph issues credits registrar registry reserve_ppm 100000",
               "member mall merchant",
@@ -44,7 +44,7 @@ public:
               "member verico verifier:giant"}) {
             script_.line(line);
         }
-        if (have_grants(rules)) {
+        if (!older_rules::lacks_grants(rules)) {
             script_.line("use grants.world");
         }
         script_.line(fmt::format("crowd {}", crowd));
@@ -105,7 +105,7 @@ public:
         : random_(seed),
           town_(rules, crowd),
           crowd_(crowd),
-          has_grants_(have_grants(rules)) {}
+          has_grants_(!older_rules::lacks_grants(rules)) {}
 
     // Returns the lines that the ledger took.
     Story play(std::size_t lines) {

@@ -1,10 +1,10 @@
 #include "tests/ledger/public_sums.h"
 
-#include "ledger/carbon/activities/queued_corrections.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/log/batch.h"
+#include "ledger/older_rules/queued_corrections.h"
 #include "ledger/state/store/schema.h"
 
 #include <algorithm>
@@ -117,7 +117,7 @@ PublicSums::Told PublicSums::submitted(const View& view, const Leaf& leaf) {
     Told told;
     for (std::size_t i = 0; i < records.size(); ++i) {
         const std::string name = records[i].tag.hex();
-        const Amount grams = records[i].inputs.front() * grams_per_unit_;
+        const Amount grams = records[i].inputs.front();
         rides_[name] = {.account = records[i].account.hex(), .grams = grams};
         batch.rides.push_back(name);
         batch.counts.push_back(results[i].outcome == static_cast<std::uint8_t>(Outcome::counted));
@@ -215,7 +215,9 @@ PublicSums::Lost PublicSums::published(
             const Bytes key = schema::queued_correction(
                 row.provider, row.credit_class, programme, id, account.text()
             );
-            const auto now = load<QueuedCorrection>(view, key).value_or(QueuedCorrection{});
+            const auto now = load<older_rules::QueuedCorrection>(view, key).value_or(
+                older_rules::QueuedCorrection{}
+            );
             const std::array waits = {now.held, now.spent, now.reserved, now.unbacked};
             const auto more = id == corrected ? lost.find(account) : lost.end();
             for (std::size_t i = 0; i < waits.size(); ++i) {

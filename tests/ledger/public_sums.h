@@ -17,14 +17,11 @@
 // from the leaves, which everybody can read. The people come from the ledger's private records.
 namespace tanji::ledger::test {
 
-// REQUIRES: the methodology of all rides gives a number of whole grams for each unit, and each ride
-// has a multiple of 10 g. The scheme reserves a tenth, and the member `registry` is its registrar.
-// There is one programme at most, with a point for each gram, and then a crowd has more than one
-// person.
+// REQUIRES: the methodology of all rides gives one gram for each unit, and each ride has a multiple
+// of 10 g. The scheme reserves a tenth, and the member `registry` is its registrar. There is one
+// programme at most, with a point for each gram, and then a crowd has more than one person.
 class PublicSums {
 public:
-    explicit PublicSums(Amount grams_per_unit = 1) : grams_per_unit_(grams_per_unit) {}
-
     // Reads the leaves that are new. Each of their sums has to equal what people did.
     void read(const View& view);
 
@@ -58,7 +55,6 @@ private:
     void add_effects(const Leaf& leaf, Told& told);
     void add(const Leaf& leaf, const std::string& name, Amount amount, Told& told);
 
-    Amount grams_per_unit_;
     LeafIndex next_ = 0;
     Rides rides_;
     std::map<CommandId, Batch> batches_;

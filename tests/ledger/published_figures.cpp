@@ -37,7 +37,7 @@ void PublishedFigures::read(const View& view) {
     for (; next_ < view.head().size; ++next_) {
         const Leaf leaf = *read_leaf(*view.leaf_text(next_));
         const Effects& effects = leaf.effects;
-        const bool has_figures = publish_figures(view.head().rules);
+        const bool has_figures = !older_rules::has_exact_sums(view.head().rules);
         if (has_figures) {
             expect_no_other_amounts(leaf);
         }

@@ -354,7 +354,7 @@ private:
     }
 
     std::mt19937_64 random_;
-    Script script_;
+    Script script_{2};  // the model follows debts by the gram
     Model model_;
     std::vector<std::string> users_;
     std::uint64_t last_ = 0;

@@ -15,7 +15,7 @@ using testing::HasSubstr;
 // szmetro's batch is issued; payapp reported one of its rides again, and one of its own.
 class RecordsReplayTest : public testing::Test {
 protected:
-    RecordsReplayTest() {
+    explicit RecordsReplayTest(std::uint64_t rules = newest_rules) : script(rules) {
         script.line("use city.world");
         script.given("szmetro submit B1 ride G100 u1 8570 m, G101 u2 2000 m");
         script.given("payapp submit B2 ride G100 p1 8570 m, G102 p1 3210 m");
@@ -51,6 +51,12 @@ protected:
     std::vector<Leaf> leaves;
 };
 
+// For forgeries of the sums that only older leaves show.
+class RecordsReplayOfRules2 : public RecordsReplayTest {
+protected:
+    RecordsReplayOfRules2() : RecordsReplayTest(2) {}
+};
+
 TEST_F(RecordsReplayTest, AcceptsWhatTheLedgerComputed) {
     ViewedBatches batches(*view);
     std::uint64_t recomputed = 0;
@@ -68,7 +74,7 @@ TEST_F(RecordsReplayTest, FindsARecordThatWasChanged) {
     expect_found(batches, "its records are not those that its provider signed");
 }
 
-TEST_F(RecordsReplayTest, NamesTheRecordThatGotTooMuch) {
+TEST_F(RecordsReplayOfRules2, NamesTheRecordThatGotTooMuch) {
     ViewedBatches batches(*view);
     Leaf& submitted = *of_type("activity.submit").front();
     std::vector<std::string> texts = result_texts(*view, submitted.id);
@@ -93,7 +99,7 @@ TEST_F(RecordsReplayTest, FindsARideThatWasCountedTwice) {
     expect_found("1 of its records were counted before, but the leaf says 0");
 }
 
-TEST_F(RecordsReplayTest, FindsGramsThatNoRecordGives) {
+TEST_F(RecordsReplayOfRules2, FindsGramsThatNoRecordGives) {
     ++of_type("activity.attest").back()->effects.batch->issue->grams;
     expect_found("but its records give");
 }
@@ -114,7 +120,7 @@ TEST_F(RecordsReplayTest, LeavesOutWhatItMayNotRead) {
 }
 
 // The loss of a batch that the auditor may not read lowers what an earlier batch gives.
-TEST_F(RecordsReplayTest, FindsTooManyGramsWhereItDoesNotKnowTheLosses) {
+TEST_F(RecordsReplayOfRules2, FindsTooManyGramsWhereItDoesNotKnowTheLosses) {
     script.given("utility submit M1 power H u1 11300 9000 2026-03-02");
     script.given("utility submit M2 power H u1 11000 12100 2026-03-01");
     script.given("verico attest M2 accept");

@@ -35,8 +35,8 @@ CommandRow row_of(Script& script, const RowResult& result) {
     return *load<CommandRow>(script.world().store(), schema::command(leaf->id));
 }
 
-TEST(RulesVersion, ANewLedgerBeginsWithTheVersionThatReleasedScriptsExpect) {
-    EXPECT_EQ(Genesis().rules, 2U);
+TEST(RulesVersion, ANewLedgerBeginsWithTheNewestRules) {
+    EXPECT_EQ(Genesis().rules, newest_rules);
 }
 
 TEST(RulesVersion, ANodeAnnouncesOpenRulesOnlyInATrial) {

@@ -111,7 +111,7 @@ std::vector<RowResult> Script::seal(const std::vector<Pending>& rows) {
         const bool leaf = done[i].outcome && !done[i].outcome->replayed;
         EXPECT_EQ(leaf, !has_no_leaf(result.code) && !result.replayed) << rows[i].text;
         note(rows[i], result, *view);
-        if (publish_figures(view->head().rules)) {  // the leaf has only whole tonnes
+        if (!older_rules::has_exact_sums(view->head().rules)) {  // the leaf has only whole tonnes
             result.facts["owed"] = changed_debt(*view, debts);
         }
         results.push_back(std::move(result));

@@ -29,7 +29,7 @@ struct RowResult {
 class Script {
 public:
     // The ledger starts with this version of the rules.
-    explicit Script(std::uint64_t rules = default_rules);
+    explicit Script(std::uint64_t rules = newest_rules);
 
     // Runs a whole file and checks its results. Failures name the file and line.
     void run_file(const std::string& path);

@@ -181,8 +181,10 @@ std::string Script::proven_draw(const std::string& verifier, const CommandId& ba
 Order Script::order_attest(const std::string& actor, const Words& words, const Options& options) {
     Order order;
     order.type = "activity.attest";
-    order.version = prove_samples(genesis_.rules) && !options.has("unproven") ? 2 : 1;
-    if (order.version == 2 && name_attestation_method(genesis_.rules) && !options.has("sampled")) {
+    order.version =
+        !older_rules::has_unproven_samples(genesis_.rules) && !options.has("unproven") ? 2 : 1;
+    if (order.version == 2 && !older_rules::lacks_attestation_methods(genesis_.rules) &&
+        !options.has("sampled")) {
         order.version = 3;
     }
     order.version = options.has("method") ? 3 : order.version;

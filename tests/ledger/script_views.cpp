@@ -48,7 +48,7 @@ void add_issue(Facts& facts, const IssueEffect& issue) {
 // amounts, so they are taken from the private postings and the batch.
 Effects with_private_amounts(const View& view, LeafIndex index, const Leaf& leaf) {
     Effects effects = leaf.effects;
-    if (!publish_figures(view.head().rules)) {
+    if (older_rules::has_exact_sums(view.head().rules)) {
         return effects;
     }
     std::map<std::array<std::string, 3>, Amount> totals;

@@ -28,7 +28,7 @@ TimeMs unit_named(std::string_view word) {
 
 Script::Script(std::uint64_t rules) : genesis_(empty_genesis(city_time)) {
     genesis_.rules = rules;
-    if (enforce_k_anonymity(rules)) {
+    if (!older_rules::lacks_k_anonymity(rules)) {
         genesis_.k_anonymity = 1;  // most stories have few people
     }
 }
@@ -47,7 +47,7 @@ void Script::create() {
     std::ranges::sort(genesis_.members, by_name);
     std::ranges::sort(genesis_.schemes, {}, &Scheme::scheme);
     world_.create(genesis_);
-    if (prove_samples(genesis_.rules)) {
+    if (!older_rules::has_unproven_samples(genesis_.rules)) {
         add_draw_keys();
     }
     for (const std::string& each : setup_) {

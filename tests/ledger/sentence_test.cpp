@@ -37,7 +37,7 @@ TEST(Sentences, ARewordedOneIsStoredInItsOldWords) {
         refused.values = {"Ann", "2", "3", "4", "5"};
         const Params params = params_of(*message, refused.values);
         refused.detail = fill_in(message->english, params);
-        EXPECT_EQ(stored_detail(refused), fill_in(text, params)) << name;
+        EXPECT_EQ(older_rules::stored_detail(refused), fill_in(text, params)) << name;
     }
     EXPECT_GT(lines, 300U);
 }

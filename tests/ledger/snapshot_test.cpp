@@ -152,10 +152,11 @@ TEST(Snapshot, ADryRunWorksWhileBlocksArePruned) {
     World& world = script.world();
     test::Order order;
     order.type = "activity.attest";
+    order.version = 3;
     order.id = test::id_named("later");
     order.signers = {"verico"};
     order.body = fmt::format(
-        R"({{"batch":"{}","verdict":"reject","except":[],"level":"limited","sampled":1,"report":"{}","reason":"late"}})",
+        R"({{"batch":"{}","verdict":"reject","except":[],"method":"all","draw":null,"level":"limited","statement":"late","report":"{}"}})",
         test::id_named("B2").hex(),
         test::hash_named("r").hex()
     );

@@ -185,7 +185,9 @@ Done World::check_outcome(const Result<CommandOutcome>& outcome) {
     }
     if (outcome && !outcome->applied()) {
         const Error& refused = *outcome->error;
-        refusals_.push_back(fmt::format("{} {}", name_of(refused.code), stored_detail(refused)));
+        refusals_.push_back(
+            fmt::format("{} {}", name_of(refused.code), older_rules::stored_detail(refused))
+        );
         const auto row = load<CommandRow>(*store_, schema::command(outcome->command));
         EXPECT_NE(row->detail.empty(), row->message.empty()) << refused.detail;
     }
@@ -346,7 +348,7 @@ void World::expect_audit_agrees() const {
         const auto found = replay.classes().find(name);
         ASSERT_NE(found, replay.classes().end()) << name;
         EXPECT_EQ(found->second.retired, supply.retired) << name;
-        if (publish_figures(rules)) {
+        if (!older_rules::has_exact_sums(rules)) {
             const ClassFigures figures = find_class_figures(*view, name).value_or(ClassFigures{});
             EXPECT_EQ(found->second.issued, figures.issued) << name;
             EXPECT_EQ(found->second.reversed, figures.revoked) << name;
@@ -358,12 +360,13 @@ void World::expect_audit_agrees() const {
         EXPECT_EQ(found->second.reversed, supply.reversed) << name;
         EXPECT_TRUE(found->second.conserved()) << name;
     }
-    expect_points_agree(*view, replay.points(), publish_figures(rules));
+    expect_points_agree(*view, replay.points(), !older_rules::has_exact_sums(rules));
     for (const MemberObligation& debt : find_obligations(*view)) {
         const auto found = replay.owed().find({debt.scheme, debt.member});
         const Amount seen = found != replay.owed().end() ? found->second : 0;
         EXPECT_EQ(
-            publish_figures(rules) ? whole_tonnes(seen) : seen, public_debt(debt.obligation, rules)
+            older_rules::has_exact_sums(rules) ? seen : whole_tonnes(seen),
+            public_debt(debt.obligation, rules)
         );
     }
     for (const auto& [id, batch] : replay.batches()) {

@@ -13,7 +13,7 @@
 namespace tanji::model {
 
 // The rules with which the city begins. A test can choose them before it plays.
-inline std::uint64_t city_rules = default_rules;
+inline std::uint64_t city_rules = newest_rules;
 // How many people have to be behind a public sum, from rules 3 on.
 inline std::size_t city_crowd = 1;
 inline bool wants_crowds() {

@@ -72,6 +72,12 @@ TEST_P(Seeds, ModelAndLedgerAgreeAboutEverything) {
 }
 INSTANTIATE_TEST_SUITE_P(Part, Seeds, ::testing::Range<std::uint64_t>(1, 3));
 
+TEST(Rules2, ModelAndLedgerAgreeAboutEverything) {
+    const Under rules(2);
+    Target();
+    play_seeds(1'000, 4'500);
+}
+
 TEST(Rules3, ModelAndLedgerAgreeAboutEverything) {
     const Under rules(3);
     Target();
@@ -280,7 +286,7 @@ TEST(UpgradeFromRules4To6, ModelAndLedgerAgreeAboutEverything) {
 
 TEST(ChosenSeed, ModelAndLedgerAgreeAboutEverything) {
     const Under chosen(
-        from_environment("TANJI_MODEL_RULES", default_rules),
+        from_environment("TANJI_MODEL_RULES", 2),
         from_environment("TANJI_MODEL_CROWD", 1),
         from_environment("TANJI_MODEL_UPGRADE", 0)
     );
@@ -311,7 +317,7 @@ struct Canary {
     Mistake mistake;
     std::uint64_t seed;  // finds the difference soon and shortens it quickly
     const char* name;
-    std::uint64_t rules = default_rules;
+    std::uint64_t rules = 2;  // what a seed plays depends on them
 };
 
 // Scenarios cannot be very short, because the fifth version of a programme needs the four before

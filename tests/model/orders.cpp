@@ -358,7 +358,7 @@ ledger::StoredCommand signed_command(
 std::vector<ledger::StoredCommand> draw_keys(const Hash& chain) {
     std::vector<ledger::StoredCommand> commands;
     for (const CityMember& member : city_members()) {
-        if (prove_samples(city_rules) && !member.verifies.empty()) {
+        if (!older_rules::has_unproven_samples(city_rules) && !member.verifies.empty()) {
             const auto key = ledger::test::draw_key_named(member.name).public_key();
             JsonWriter out;
             out.open_object().member("member", member.name);
@@ -409,7 +409,7 @@ ledger::Genesis city_genesis() {
     using ledger::Role;
     ledger::Genesis genesis = ledger::test::empty_genesis(city_founded);
     genesis.rules = city_rules;
-    if (enforce_k_anonymity(city_rules) || city_upgrades) {
+    if (!older_rules::lacks_k_anonymity(city_rules) || city_upgrades) {
         genesis.k_anonymity = city_crowd;
     }
     for (const CityMember& member : city_members()) {

@@ -37,7 +37,10 @@ TEST(Json, MessagesAreThoseOfTheFirstRelease) {
             text = "[\"\\n" + std::string(run, 'q') + text;
         }
         const auto value = parse_json(text);
-        EXPECT_EQ(value ? "ok" : stored_detail(value.error()), line.substr(second + 1)) << line;
+        EXPECT_EQ(
+            value ? "ok" : ledger::older_rules::stored_detail(value.error()),
+            line.substr(second + 1)
+        ) << line;
     }
     EXPECT_GT(count, 200U);
 }

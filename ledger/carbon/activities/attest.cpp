@@ -132,7 +132,8 @@ Status check_verdict(
     const BatchRow& row
 ) {
     // The sweep that ends the batch can be late.
-    if (limit_sweeps(execution.rules) && execution.now >= deadline_of(batch.methodology(), row)) {
+    if (!older_rules::has_unlimited_sweeps(execution.rules) &&
+        execution.now >= deadline_of(batch.methodology(), row)) {
         return refuse(ErrorCode::batch_state, "the batch is {}", name_of(BatchState::lapsed));
     }
     const TimeMs settled = row.submitted_at + batch.methodology().settle_days * ms_per_day;
@@ -171,9 +172,9 @@ Status check_independent(
     const BatchRow& batch
 ) {
     const auto is_tied_to = [&](std::string_view member) {
-        return tie_shops_to_acquirers(execution.rules)
-                   ? are_affiliated(execution.state, verifier, member)
-                   : verifier == member;
+        return older_rules::ignores_affiliation(execution.rules)
+                   ? verifier == member
+                   : are_affiliated(execution.state, verifier, member);
     };
     if (is_tied_to(batch.provider)) {
         return refuse(

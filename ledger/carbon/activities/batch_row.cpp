@@ -3,7 +3,6 @@
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/cap_windows.h"
 #include "ledger/carbon/activities/issue.h"
-#include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/parties/scheme.h"
 #include "ledger/log/entry.h"
 #include "ledger/state/store/rows.h"
@@ -103,7 +102,7 @@ std::optional<Programme> find_earning_version(
 ) {
     const Reader& reader = execution.state;
     auto newest = find_programme(reader, row.programme);
-    if (!newest || !rate_by_activity_day(execution.rules) || row.is_grant) {
+    if (!newest || older_rules::rates_by_issue_day(execution.rules) || row.is_grant) {
         return newest;
     }
     const auto correction = find_correction(reader, id);
@@ -194,33 +193,6 @@ void save_batch_sample(
     save(state, schema::batch_sample(id), sample);
 }
 
-bool predates_upgrade(const Reader& reader, const BatchRow& batch) {
-    return batch.block <= last_block_before_k_anonymity(reader);
-}
-
-std::optional<Amount> find_grams_at_upgrade(const Reader& reader, const CommandId& id) {
-    return load<Amount>(reader, schema::grams_at_upgrade(id));
-}
-
-std::size_t save_grams_at_upgrade(State& state, const CommandId& id, const BatchRow& batch) {
-    if (!predates_upgrade(state, batch) || find_grams_at_upgrade(state, id)) {
-        return 0;
-    }
-    if (batch.leaves.size() <= 2) {  // submitted and issued, but never corrected
-        save(state, schema::grams_at_upgrade(id), batch.grams);
-        return 0;
-    }
-    Amount grams = 0;
-    const auto texts = entries_at(state, schema::allocations(batch.leaves[1]));
-    for (const std::string& text : texts) {
-        const auto given = read_allocation(text);
-        const auto now = given ? find_allocation(state, given->account.text(), id) : std::nullopt;
-        grams += now ? now->grams : 0;
-    }
-    save(state, schema::grams_at_upgrade(id), grams);
-    return texts.size();
-}
-
 BatchEditor::BatchEditor(
     Execution& execution,
     const ActivityTools& tools,
@@ -283,7 +255,7 @@ bool BatchEditor::was_issued_before(std::uint32_t index) const {
 }
 
 SourceMemory BatchEditor::memory_of(std::uint32_t index) const {
-    if (!enforce_k_anonymity(execution_.rules)) {
+    if (older_rules::lacks_k_anonymity(execution_.rules)) {
         return {};
     }
     const bool was_issued = row_.issued_at != 0 && used_caps(results_.records[index]);
@@ -292,7 +264,7 @@ SourceMemory BatchEditor::memory_of(std::uint32_t index) const {
                  std::ranges::binary_search(drawn_in_corrections_, index) ||
                  (sample_ && std::ranges::binary_search(sample_->drawn_before, index)),
         .issued = was_issued || was_issued_before(index) ||
-                  (publish_figures(execution_.rules) && has_public_sums()),
+                  (!older_rules::has_exact_sums(execution_.rules) && has_public_sums()),
     };
 }
 
@@ -350,8 +322,8 @@ void BatchEditor::save_changes() {
         remember_drawn_in_correction(execution_.state, *correction_, drawn_);
     }
     // A reading that was reported as zero can be corrected, too.
-    if (correct_atomically(execution_.rules) && row_.state == BatchState::issued &&
-        row_.live == 0) {
+    if (!older_rules::lacks_atomic_corrections(execution_.rules) &&
+        row_.state == BatchState::issued && row_.live == 0) {
         execution_.state.put(schema::keeps_records(row_.leaves.front()), {});
     }
 }

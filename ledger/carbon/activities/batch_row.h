@@ -14,6 +14,7 @@
 #include "ledger/carbon/activities/double_counting.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/log/record.h"
+#include "ledger/older_rules/grams_at_upgrade.h"
 #include "ledger/state/store/overlay.h"
 
 #include <array>
@@ -214,19 +215,9 @@ void save_batch_sample(
     std::span<const SourceMemory> memories
 );
 
-// What was left of an older batch when the ledger was upgraded to rules 3. That total is public,
-// and later corrections are not. So the ledger keeps it before anything changes the batch's
-// allocations. REQUIRES: rules 3 or later.
-
-// Whether the batch was submitted under rules 1 or 2.
-bool predates_upgrade(const Reader& reader, const BatchRow& batch);
-
-// Nothing if the allocations have not changed since the upgrade, or if the batch came after it.
-std::optional<Amount> find_grams_at_upgrade(const Reader& reader, const CommandId& id);
-
-// Saves the total of an issued batch, unless that was done before. Returns how many accounts it
-// read.
-std::size_t save_grams_at_upgrade(State& state, const CommandId& id, const BatchRow& batch);
+// Names that other folders still use.
+using older_rules::find_grams_at_upgrade;
+using older_rules::predates_upgrade;
 
 // A submitted batch with its records and results, loaded to be changed.
 class BatchEditor {

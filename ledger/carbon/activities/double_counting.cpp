@@ -189,10 +189,9 @@ void release_event(
         assert(by.leaf < horizon_of(state).cursor);
     } else if (memory.any()) {
         ClaimedBy freed = ClaimedBy::nobody(memory);
-        // From rules 4 on, the row expires when the claim would have (state/store/tag_expiry.h).
-        if (publish_figures(load<Head>(state, schema::head()).value_or(Head{}).rules)) {
-            freed.leaf |= by.leaf << 2U;
-        }
+        // The row expires when the claim would have (state/store/tag_expiry.h).
+        const std::uint64_t rules = load<Head>(state, schema::head()).value_or(Head{}).rules;
+        freed.leaf |= older_rules::has_exact_sums(rules) ? 0 : by.leaf << 2U;
         save(state, schema::event(record.tag), freed);
     } else {
         state.erase(schema::event(record.tag));

@@ -331,16 +331,4 @@ std::size_t forget_fresh_share(State& state, const CommandId& batch, const UserI
     return listed * (UserId::length + sizeof(Amount));
 }
 
-void begin_figures(State& state) {
-    for (const auto& [credit_class, supply] : find_classes(state)) {
-        const ClassFigures before = {
-            .issued = supply.issued,
-            .revoked = supply.reversed,
-            .issued_before = supply.issued,
-            .revoked_before = supply.reversed,
-        };
-        save(state, schema::class_figures(credit_class), before);
-    }
-}
-
 }  // namespace tanji::ledger

@@ -152,7 +152,4 @@ Status report_revocation(Execution& execution, const LoweredBatch& lowered);
 // Removes the account from the fresh shares of the batch's cell. Returns how many bytes it read.
 std::size_t forget_fresh_share(State& state, const CommandId& batch, const UserId& account);
 
-// Keeps what was public of each class at the upgrade to rules 4, before its supply becomes private.
-void begin_figures(State& state);
-
 }  // namespace tanji::ledger

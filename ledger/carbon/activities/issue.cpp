@@ -7,12 +7,13 @@
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/methodology/cap.h"
 #include "ledger/carbon/parties/account.h"
-#include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/parties/scheme.h"
 #include "ledger/carbon/points/award.h"
 #include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/carbon/points/sponsor_book.h"
+#include "ledger/older_rules/exact_sums.h"
+#include "ledger/older_rules/unbacked_offset.h"
 #include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
 
@@ -134,17 +135,6 @@ std::map<Account, RecordSum> sum_by_account(const BatchEditor& batch) {
     return sums;
 }
 
-// A closed account could never use its credits. So under rules 1 and 2 it goes to the reserve of
-// the class. From rules 3 on it is not issued, because the reserve would show it alone.
-void give_to_nobody(const Execution& execution, const Scheme& scheme, AllocationRow& given) {
-    if (enforce_k_anonymity(execution.rules)) {
-        given = {.micrograms = given.micrograms};
-    } else if (scheme.credits) {
-        given.reserved = given.grams;
-        given.held = 0;
-    }
-}
-
 Amount awarded_in_all(const Reader& reader, std::string_view programme) {
     return find_points(reader, programme).value_or(PointsSupply{}).awarded;
 }
@@ -155,10 +145,11 @@ Amount reserve_of(Amount grams, std::int64_t reserve_ppm) {
     return static_cast<Amount>(ceil_div(Int128{grams} * reserve_ppm, 1'000'000));
 }
 
-// From rules 4 on, only an overflow stops an ordinary batch. The margin covers the whole tonne that
-// a figure can add to the batch's grams.
+// Only an overflow stops an ordinary batch. The margin covers the whole tonne that a figure can add
+// to the batch's grams.
 bool may_refuse_issue(const Execution& execution, const BatchEditor& batch) {
-    if (!publish_figures(execution.rules) || batch.correction() || batch.row().is_grant) {
+    if (older_rules::has_exact_sums(execution.rules) || batch.correction() ||
+        batch.row().is_grant) {
         return true;
     }
     constexpr Amount safe = amount_max / 4;
@@ -186,7 +177,7 @@ Status issue(
 ) {
     exclude(batch, except);
     BatchRow& row = batch.row();
-    row.leaves_shortfall = settle_shortfalls(execution.rules);
+    row.leaves_shortfall = !older_rules::lacks_shortfalls(execution.rules);
     if (row.is_grant) {
         return issue_grants(execution, batch, id);
     }
@@ -202,8 +193,7 @@ Status issue(
     }
     execution.allocations.reserve(sums.size());
     execution.postings.reserve(3 * sums.size());  // credits, their reserve, and points
-    UnbackedOffset offset(execution, row);
-    AnonymitySet crowd;
+    older_rules::UnbackedOffset offset(execution, row);
     std::vector<FreshShare> shares;
     std::vector<std::string> unlisted;
     // Caps, delay and expiry are those of the version in force now, even if the batch was submitted
@@ -217,8 +207,6 @@ Status issue(
     const std::optional<Programme>& rated_by = old_programme ? old_programme : earning;
     row.programme_version = rated_by ? rated_by->version : 0;
     const Amount awarded_before = awarded_in_all(execution.state, row.programme);
-    const Amount issued_before =
-        find_class(execution.state, row.credit_class).value_or(ClassSupply{}).issued;
     for (const auto& [account, sum] : sums) {
         const std::int64_t reserve_ppm = scheme->credits ? scheme->reserve_ppm : 0;
         const Int128* returned = batch.correction() ? &sum.returned : nullptr;
@@ -227,18 +215,15 @@ Status issue(
         );
         const bool leaves = is_leaving(execution.state, account.text());
         if (leaves) {
-            give_to_nobody(execution, *scheme, given);
+            // A closed account could never use its credits, and the reserve would show them alone.
+            given = older_rules::lacks_k_anonymity(execution.rules)
+                        ? older_rules::given_to_reserve(*scheme, given)
+                        : AllocationRow{.micrograms = given.micrograms};
         }
         const auto fresh = static_cast<Amount>(
             std::clamp<Int128>(sum.counted_first / micrograms_per_gram, 0, given.grams)
         );
-        if (publish_figures(execution.rules)) {
-            shares.push_back(
-                {.account = account.user(), .grams = batch.has_public_sums() ? 0 : fresh}
-            );
-        } else {
-            crowd.add(fresh);
-        }
+        shares.push_back({.account = account.user(), .grams = batch.has_public_sums() ? 0 : fresh});
         if (scheme->credits) {
             TRY(book_credits(execution, row.credit_class, account, given));
         }
@@ -248,14 +233,19 @@ Status issue(
             );
             given.points = points;
         } else if (programme && !leaves) {
-            TRY_ASSIGN(auto points, offset.award_for(*programme, account, given.grams));
-            given.points = points;
+            const Int128 earned = points_for(*programme, given.grams);
+            const Amount paid = offset.take(*programme, account, earned);
+            TRY_ASSIGN(
+                const auto awarded,
+                award_points(execution, *programme, row.provider, account, earned - paid)
+            );
+            given.points = paid + awarded;
         }
         row.points += given.points;  // no overflow: below the programme's total
         row.grams += given.grams;    // no overflow: below the class's total
         row.reserved += given.reserved;
         save(execution.state, schema::allocation(account.text(), id), given);
-        if (enforce_k_anonymity(execution.rules) && given.grams == 0) {
+        if (given.grams == 0 && !older_rules::lacks_k_anonymity(execution.rules)) {
             unlisted.push_back(account.text());
             continue;  // the number of allocations is that of the people behind the grams
         }
@@ -280,33 +270,14 @@ Status issue(
     }
     row.state = BatchState::issued;
     row.issued_at = execution.now;
-    if (publish_figures(execution.rules)) {
-        put_entries(execution.state, schema::unlisted_accounts(id), unlisted, true);
-        execution.effects.batch = BatchEffect{.id = id, .state = "issued"};
-        return batch.correction()
-                   ? replacement.finish(id, std::move(shares))
-                   : report_issue(execution, id, row, batch.methodology(), std::move(shares));
+    if (older_rules::has_exact_sums(execution.rules)) {
+        return older_rules::report_sums(execution, id, batch, *scheme, shares);
     }
-    if (!batch.has_public_sums()) {
-        TRY(crowd.check(anonymity_threshold(execution.state)));
-    }
-    if (scheme->credits && row.grams > 0) {
-        row.first = issued_before + 1;
-        row.last = issued_before + row.grams;
-    }
-    execution.effects.batch = BatchEffect{
-        .id = id,
-        .state = "issued",
-        .issue =
-            IssueEffect{
-                .grams = row.grams,
-                .reserved = row.reserved,
-                .points = row.points,
-                .first = row.first,
-                .last = row.last,
-            },
-    };
-    return {};
+    put_entries(execution.state, schema::unlisted_accounts(id), unlisted, true);
+    execution.effects.batch = BatchEffect{.id = id, .state = "issued"};
+    return batch.correction()
+               ? replacement.finish(id, std::move(shares))
+               : report_issue(execution, id, row, batch.methodology(), std::move(shares));
 }
 
 }  // namespace tanji::ledger

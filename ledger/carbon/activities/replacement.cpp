@@ -8,6 +8,7 @@
 #include "ledger/carbon/parties/scheme.h"
 #include "ledger/carbon/points/award.h"
 #include "ledger/carbon/points/points_book.h"
+#include "ledger/older_rules/grams_at_upgrade.h"
 #include "ledger/state/store/horizon_row.h"
 #include "ledger/state/store/schema.h"
 
@@ -257,7 +258,10 @@ void Replacement::split_allocations(const std::map<Account, Int128>& lost) {
 }
 
 Result<Amount> Replacement::settle_points(
-    const Programme& current, const Account& account, Amount grams, UnbackedOffset& offset
+    const Programme& current,
+    const Account& account,
+    Amount grams,
+    older_rules::UnbackedOffset& offset
 ) {
     OldShare none = {.before = {}};
     const auto found = shares_.find(account);
@@ -278,13 +282,17 @@ Result<Amount> Replacement::settle_points(
     } else if (total_grams > share.before.grams) {
         // Points that a cap withheld stay lost, and those left under `keep` count as earned.
         const Int128 had = std::max<Int128>(points, points_for(old, share.before.grams));
-        const Int128 earned = points_for(old, total_grams) - had;
-        TRY_ASSIGN(const auto awarded, offset.award(current, account, earned));
+        const Int128 earned = std::max<Int128>(points_for(old, total_grams) - had, 0);
+        const Amount paid = offset.take(current, account, earned);
+        TRY_ASSIGN(
+            const auto awarded,
+            award_points(execution_, current, batch_.row().provider, account, earned - paid)
+        );
         if (share.before.unbacked > 0) {  // the offset has changed the stored row
             const CommandId& id = batch_.correction()->corrects;
             share.after.unbacked = find_allocation(execution_.state, account.text(), id)->unbacked;
         }
-        points += awarded;
+        points += paid + awarded;
     }
     share.after.points = static_cast<Amount>(
         std::min<Int128>(std::min(points, share.before.points), points_for(old, share.after.grams))
@@ -305,7 +313,7 @@ Status Replacement::finish(const CommandId& id, std::vector<FreshShare> issued) 
         .accounts = replaced_,
     };
     std::ranges::sort(lowered.accounts);
-    save_grams_at_upgrade(execution_.state, lowered.id, row);
+    older_rules::save_grams_at_upgrade(execution_.state, lowered.id, row);
     Correction correction = {
         .scheme = row.scheme,
         .credit_class = row.credit_class,

@@ -8,8 +8,8 @@
 #include "ledger/base/result.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/figures.h"
-#include "ledger/carbon/activities/unbacked_offset.h"
 #include "ledger/carbon/points/programme.h"
+#include "ledger/older_rules/unbacked_offset.h"
 
 #include <cstdint>
 #include <map>
@@ -83,7 +83,10 @@ public:
     // Awards or takes back the points for the account's difference, now that it gets `grams` from
     // the correction. Returns the points of its new allocation. REQUIRES: old_programme().
     Result<Amount> settle_points(
-        const Programme& current, const Account& account, Amount grams, UnbackedOffset& offset
+        const Programme& current,
+        const Account& account,
+        Amount grams,
+        older_rules::UnbackedOffset& offset
     );
 
     // Takes back the old grams, reports both batches to the figures, and stores the old one. The

@@ -1,14 +1,10 @@
-// Executes activity.revoke (docs/rules.md, "Correction"): claws back the credits and points that
-// records of an issued batch earned, within the scheme's correction period. Balances fall at once.
-// Rules 1 and 2 publish the sums in the same leaf, rules 3 queue them until they are k-anonymous
-// (queued_corrections.h), and later rules publish only figures (figures.h).
+#include "ledger/carbon/activities/revoke.h"
 
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/activities/grants.h"
 #include "ledger/carbon/activities/issue.h"
-#include "ledger/carbon/activities/queued_corrections.h"
 #include "ledger/carbon/activities/replacement.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/permission.h"
@@ -16,6 +12,8 @@
 #include "ledger/carbon/points/award.h"
 #include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/programme.h"
+#include "ledger/older_rules/grams_at_upgrade.h"
+#include "ledger/older_rules/queued_corrections.h"
 #include "ledger/state/store/schema.h"
 
 #include <array>
@@ -55,20 +53,6 @@ IndexRanges live_records(const BatchEditor& batch, std::uint32_t count) {
     }
     return all;
 }
-
-struct CorrectionTerms {
-    bool credits = false;  // whether the scheme books credits
-    std::int64_t reserve_ppm = 0;
-    bool is_false = false;  // a registrar declared the records false
-};
-
-// What an account loses: by how much its sum falls, and for how many records.
-struct Loss {
-    Int128 micrograms = 0;
-    std::uint32_t records = 0;
-    bool issued_before = false;  // for one of them, grams had been issued in an earlier batch
-};
-using Losses = std::map<Account, Loss>;
 
 // Removes the records from the batch. An erased record is never freed, because its event is no
 // longer known.
@@ -122,58 +106,6 @@ void free_uncounted_records(BatchEditor& batch) {
     }
 }
 
-// Lowers the account's allocation, and returns by how much its held grams should fall. Adds the
-// reserve that is no longer needed to `reserved`.
-TakeBack lower_allocation(
-    Execution& execution,
-    const CommandId& batch,
-    const Account& account,
-    Int128 lost,
-    std::int64_t reserve_ppm,
-    Amount& reserved
-) {
-    const Bytes key = schema::allocation(account.text(), batch);
-    auto row = load<AllocationRow>(execution.state, key);
-    assert(row.has_value());
-    const AllocationRow lowered = row->lowered_to(row->micrograms - lost, reserve_ppm);
-    reserved += row->reserved - lowered.reserved;
-    save(execution.state, key, lowered);
-    return {.account = account, .held = row->held - lowered.held};
-}
-
-// Lowers the points that the account has from the batch to what its lower grams still earn.
-TakenBack take_points(
-    Execution& execution,
-    const Programme& programme,
-    const BatchRow& row,
-    const CommandId& batch,
-    const Account& account
-) {
-    const Bytes key = schema::allocation(account.text(), batch);
-    auto given = load<AllocationRow>(execution.state, key);
-    assert(given.has_value());
-    const ClawbackTerms terms = {
-        .programme = programme,
-        .provider = row.provider,
-        .leaves_shortfall = row.leaves_shortfall,
-    };
-    const TakenBack taken =
-        claw_back_points(execution, terms, account, given->points, given->grams);
-    given->points = taken.points;
-    given->unbacked += correct_atomically(execution.rules) ? taken.unbacked : 0;
-    save(execution.state, key, *given);
-    return taken;
-}
-
-std::optional<Programme> awarding_programme(const Execution& execution, const BatchRow& row) {
-    if (row.programme_version == 0) {
-        return std::nullopt;
-    }
-    auto programme = find_programme(execution.state, row.programme, row.programme_version);
-    assert(programme.has_value());
-    return programme;
-}
-
 // Corrects the accounts, the reserve and the obligation at once.
 Status correct_at_once(
     Execution& execution,
@@ -213,38 +145,60 @@ Status correct_at_once(
         add_unbacked(execution.state, programme->slug, sponsor, unbacked);
         save(execution.state, schema::unbacked_by(execution.leaf), unbacked);
     }
-    return publish_figures(execution.rules) ? report_revocation(execution, lowered) : Status();
-}
-
-// Under rules 3: corrects the accounts at once, but books the sums only when they are k-anonymous.
-Status correct_in_private(
-    Execution& execution,
-    const BatchEditor& editor,
-    const CommandId& batch,
-    const Losses& lost,
-    const CorrectionTerms& terms
-) {
-    const BatchRow& row = editor.row();
-    const auto programme = awarding_programme(execution, row);
-    CorrectedAccounts corrected;
-    for (const auto& [account, loss] : lost) {
-        QueuedCorrection each = {.records = loss.records, .issued_before = loss.issued_before};
-        const TakeBack take = lower_allocation(
-            execution, batch, account, loss.micrograms, terms.reserve_ppm, each.reserved
-        );
-        if (terms.credits) {
-            each.held = segregate_credits(execution, row.credit_class, account, take.held);
-            each.spent = take.held - each.held;
-        }
-        if (programme) {
-            each.unbacked = take_points(execution, *programme, row, batch, account).unbacked;
-        }
-        corrected.emplace(account, each);
-    }
-    return QueuedCorrections(execution, editor, batch).add(corrected, terms.is_false);
+    return older_rules::has_exact_sums(execution.rules) ? Status()
+                                                        : report_revocation(execution, lowered);
 }
 
 }  // namespace
+
+TakeBack lower_allocation(
+    Execution& execution,
+    const CommandId& batch,
+    const Account& account,
+    Int128 lost,
+    std::int64_t reserve_ppm,
+    Amount& reserved
+) {
+    const Bytes key = schema::allocation(account.text(), batch);
+    auto row = load<AllocationRow>(execution.state, key);
+    assert(row.has_value());
+    const AllocationRow lowered = row->lowered_to(row->micrograms - lost, reserve_ppm);
+    reserved += row->reserved - lowered.reserved;
+    save(execution.state, key, lowered);
+    return {.account = account, .held = row->held - lowered.held};
+}
+
+TakenBack take_points(
+    Execution& execution,
+    const Programme& programme,
+    const BatchRow& row,
+    const CommandId& batch,
+    const Account& account
+) {
+    const Bytes key = schema::allocation(account.text(), batch);
+    auto given = load<AllocationRow>(execution.state, key);
+    assert(given.has_value());
+    const ClawbackTerms terms = {
+        .programme = programme,
+        .provider = row.provider,
+        .leaves_shortfall = row.leaves_shortfall,
+    };
+    const TakenBack taken =
+        claw_back_points(execution, terms, account, given->points, given->grams);
+    given->points = taken.points;
+    given->unbacked += older_rules::lacks_atomic_corrections(execution.rules) ? 0 : taken.unbacked;
+    save(execution.state, key, *given);
+    return taken;
+}
+
+std::optional<Programme> awarding_programme(const Execution& execution, const BatchRow& row) {
+    if (row.programme_version == 0) {
+        return std::nullopt;
+    }
+    auto programme = find_programme(execution.state, row.programme, row.programme_version);
+    assert(programme.has_value());
+    return programme;
+}
 
 ActivityRevoke ActivityRevoke::read(JsonReader& body) {
     ActivityRevoke revoke;
@@ -316,11 +270,12 @@ Status ActivityRevoke::apply(Execution& execution, const ActivityTools& tools) c
         .is_false = reason == "false_data" &&
                     signer_with_role(execution, Role::registrar, found->scheme).has_value(),
     };
-    if (enforce_k_anonymity(execution.rules)) {
-        save_grams_at_upgrade(execution.state, batch, *found);
+    if (!older_rules::lacks_k_anonymity(execution.rules)) {
+        older_rules::save_grams_at_upgrade(execution.state, batch, *found);
     }
-    TRY(wait_for_crowds(execution.rules) ? correct_in_private(execution, editor, batch, lost, terms)
-                                         : correct_at_once(execution, editor, batch, lost, terms));
+    TRY(older_rules::waits_for_crowds(execution.rules)
+            ? older_rules::correct_in_private(execution, editor, batch, lost, terms)
+            : correct_at_once(execution, editor, batch, lost, terms));
     editor.save_changes();
     return {};
 }

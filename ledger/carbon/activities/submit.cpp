@@ -17,11 +17,11 @@
 #include "ledger/carbon/activities/replacement.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/account.h"
-#include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/carbon/parties/scheme.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/log/merkle.h"
+#include "ledger/older_rules/exact_sums.h"
 #include "ledger/state/store/horizon_row.h"
 #include "ledger/state/store/schema.h"
 
@@ -54,8 +54,7 @@ public:
     Status check_totals() const;
     void count();
     bool all_in_conflict() const { return execution_.conflicts.size() == batch_.records.size(); }
-    // Counts the accounts from rules 3 on. Only under rules 3 they have to be k-anonymous.
-    Status check_anonymity_set();
+    Status count_accounts();
     void store();
 
 private:
@@ -144,7 +143,7 @@ void BatchSubmission::count() {
     memories_.reserve(batch_.records.size());
     for (std::uint32_t i = 0; i < batch_.records.size(); ++i) {
         const Record& record = batch_.records[i];
-        if (prove_samples(execution_.rules)) {
+        if (!older_rules::has_unproven_samples(execution_.rules)) {
             memories_.push_back(memory_of(execution_.state, methodology(), record, taken[i]));
         }
         const ClaimedBy by = {.leaf = execution_.leaf, .index = i};
@@ -160,18 +159,16 @@ void BatchSubmission::count() {
     }
 }
 
-Status BatchSubmission::check_anonymity_set() {
-    if (!enforce_k_anonymity(execution_.rules)) {
+Status BatchSubmission::count_accounts() {
+    if (older_rules::lacks_k_anonymity(execution_.rules)) {
         return {};
     }
-    AnonymitySet crowd;
     const auto shares = shares_of(batch_.records, results_.records);
-    for (const AccountShare& share : shares) {
-        crowd.add(share.micrograms);
-    }
     accounts_ = shares.size();
-    return wait_for_crowds(execution_.rules) ? crowd.check(anonymity_threshold(execution_.state))
-                                             : Status();
+    if (older_rules::waits_for_crowds(execution_.rules)) {
+        return older_rules::check_crowd(execution_.state, shares);
+    }
+    return {};
 }
 
 std::string BatchSubmission::credit_class() const {
@@ -179,7 +176,7 @@ std::string BatchSubmission::credit_class() const {
         "{}:{}:{}:{:04}",
         header_.scheme,
         header_.methodology,
-        enforce_k_anonymity(execution_.rules) ? city_of(header_.region) : header_.region,
+        older_rules::lacks_k_anonymity(execution_.rules) ? header_.region : city_of(header_.region),
         local_year(header_.period_start)
     );
 }
@@ -219,7 +216,7 @@ void BatchSubmission::store() {
         .is_grant = is_grant_,
         .earns_from = earns_from_,
     };
-    if (header_.corrects && correct_atomically(execution_.rules)) {
+    if (header_.corrects && !older_rules::lacks_atomic_corrections(execution_.rules)) {
         const auto old = find_batch(execution_.state, *header_.corrects);
         row.follows = old && old->provider == row.provider ? old->leaves.front() : 0;
     }
@@ -249,7 +246,7 @@ void BatchSubmission::store() {
     State& state = execution_.state;
     save(state, schema::batch(execution_.id), row);
     save(state, schema::results(execution_.id), results_);
-    if (prove_samples(execution_.rules)) {
+    if (!older_rules::has_unproven_samples(execution_.rules)) {
         save_batch_sample(state, execution_.id, batch_.root, memories_);
     }
     if (corrected_) {
@@ -316,9 +313,9 @@ Status BatchSubmission::find_documents() {
         return civil_from_day(local_day(at, published.utc_offset_minutes));
     };
     const Date last =
-        take_rides_over_new_year(execution_.rules)
-            ? civil_from_day(counted_day(published, header_.period_start, header_.period_end))
-            : day(header_.period_end);
+        older_rules::refuses_rides_over_new_year(execution_.rules)
+            ? day(header_.period_end)
+            : civil_from_day(counted_day(published, header_.period_start, header_.period_end));
     const auto withdrawn = withdrawn_from(execution_.state, header_.methodology);
     if (!published.is_valid_on(day(header_.period_start)) || !published.is_valid_on(last) ||
         (withdrawn && last_end() > *withdrawn)) {
@@ -426,7 +423,7 @@ Status BatchSubmission::check_period() const {
     // A subject has another tag in each year. So an interval over New Year could overlap one of the
     // next year undetected.
     const bool may_end_later =
-        take_rides_over_new_year(execution_.rules) && !methodology().by_interval;
+        !older_rules::refuses_rides_over_new_year(execution_.rules) && !methodology().by_interval;
     const auto ends_later = [&](const Record& record) {
         return local_year(record.end) > local_year(record.start);
     };
@@ -590,7 +587,7 @@ ActivitySubmit ActivitySubmit::read_3(JsonReader& body) {
 }
 
 bool ActivitySubmit::is_sealed(const Reader&, std::uint64_t rules) const {
-    return enforce_k_anonymity(rules) && header.version() == 1;
+    return !older_rules::lacks_k_anonymity(rules) && header.version() == 1;
 }
 
 // Shows what version 2 would. If no methodology says another time zone, its days are those of UTC.
@@ -631,7 +628,7 @@ Status ActivitySubmit::apply(Execution& execution, const ActivityTools& tools) c
             batch->records.size()
         );
     }
-    TRY(submission.check_anonymity_set());
+    TRY(submission.count_accounts());
     submission.store();
     return {};
 }

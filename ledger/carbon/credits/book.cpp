@@ -180,7 +180,7 @@ Amount whole_tonnes(Amount grams) {
 }
 
 Amount public_debt(const Obligation& obligation, std::uint64_t rules) {
-    return publish_figures(rules) ? whole_tonnes(obligation.owed) : obligation.owed;
+    return older_rules::has_exact_sums(rules) ? obligation.owed : whole_tonnes(obligation.owed);
 }
 
 void change_obligation(
@@ -204,7 +204,7 @@ void change_obligation(
             .member = member,
             .scheme = scheme,
             .owed = after,
-            .is_rounded = publish_figures(execution.rules),
+            .is_rounded = !older_rules::has_exact_sums(execution.rules),
         };
     }
 }

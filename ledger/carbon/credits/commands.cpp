@@ -150,12 +150,11 @@ bool CreditAssign::is_sealed(const Reader& reader) const {
 void CreditAssign::write_public(
     JsonWriter& out, const Reader& reader, const Salt& salt, std::uint64_t rules
 ) const {
-    const bool is_private = enforce_k_anonymity(rules);
-    if (!is_private) {
+    if (older_rules::lacks_k_anonymity(rules)) {
         out.member("account", blinded(reader, salt, account));
     }
     out.member("to", blinded(reader, salt, to));
-    if (!is_private) {
+    if (older_rules::lacks_k_anonymity(rules)) {
         out.member("class", credit_class).amount_member("amount", amount);
     }
     out.member("purpose", purpose);
@@ -164,7 +163,7 @@ void CreditAssign::write_public(
 Status CreditAssign::apply(Execution& execution) const {
     TRY(require_own_account(execution, account, instructed));
     const bool from_user = names_user(execution.state, account);
-    if (!from_user && (account.is_member() || !let_venues_sell(execution.rules))) {
+    if (!from_user && (account.is_member() || older_rules::lacks_venue_sales(execution.rules))) {
         return refuse(ErrorCode::account_unknown, "{} is not a user's account", account.text());
     }
     TRY(require_account(execution, to));
@@ -208,7 +207,7 @@ CreditCancel CreditCancel::read(JsonReader& body) {
 }
 
 bool CreditCancel::is_sealed(const Reader& reader, std::uint64_t rules) const {
-    return publish_figures(rules) || names_user(reader, account);
+    return !older_rules::has_exact_sums(rules) || names_user(reader, account);
 }
 
 Status CreditCancel::apply(Execution& execution) const {

@@ -87,7 +87,8 @@ Status MethodologyPublish::apply(Execution& execution) const {
         return refuse(ErrorCode::scheme_unknown, "no scheme {}", scheme);
     }
     TRY_ASSIGN(auto methodology, read_methodology(document, execution.rules));
-    if (have_inventories(execution.rules) && slug_of(methodology.ref) == "inventory") {
+    if (!older_rules::lacks_inventories(execution.rules) &&
+        slug_of(methodology.ref) == "inventory") {
         return refuse_because(
             ErrorCode::methodology_invalid,
             "document_malformed",

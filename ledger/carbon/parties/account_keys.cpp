@@ -89,7 +89,7 @@ void KeyEditor::put(const PublicKey& key, TimeMs from) {
 }
 
 void KeyEditor::add(const PublicKey& key) {
-    if (row_.keys.empty() && vouch_for_keys(execution_.rules)) {
+    if (row_.keys.empty() && !older_rules::lacks_vouching(execution_.rules)) {
         row_.needs_vouching = true;
     }
     row_.keys.push_back(key_id(key));
@@ -106,7 +106,8 @@ void KeyEditor::end(const KeyId& key, TimeMs until) {
 void KeyEditor::forget(const std::vector<KeyId>& keys) {
     for (const KeyId& key : keys) {
         // An erasure removes what is left of such a key.
-        if (erase_on_request(execution_.rules) && execution_.state.get(schema::key(key))) {
+        if (!older_rules::lacks_erasure(execution_.rules) &&
+            execution_.state.get(schema::key(key))) {
             execution_.state.put(schema::former_key(account_.text(), key), {});
         }
     }

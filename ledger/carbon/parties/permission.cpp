@@ -138,7 +138,7 @@ Status require_governors(const Execution& execution, Threshold threshold) {
     const auto agreed = std::ranges::count_if(governors, [&](const std::string& governor) {
         return signed_by_governor(execution, governor) || contains(execution.approved_by, governor);
     });
-    const std::size_t min = keep_governors(execution.rules) ? 1 : 0;
+    const std::size_t min = older_rules::can_lose_governors(execution.rules) ? 0 : 1;
     const std::size_t needed = std::max(min, signatures_needed(threshold, governors.size()));
     if (std::cmp_less(agreed, needed)) {
         return refuse(

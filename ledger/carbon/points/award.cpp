@@ -45,10 +45,9 @@ Result<Amount> award_points(
     const Programme& programme,
     std::string_view provider,
     const Account& account,
-    Amount grams
+    Int128 earned
 ) {
     const Purse before = purse_of_today(execution, programme, account);
-    const Int128 earned = points_for(programme, grams);
     const Int128 exempt = std::clamp<Int128>(before.shortfall - before.pending, 0, earned);
     Int128 capped = lowered(earned - exempt, programme.cap_day, before.awarded_day);
     capped = lowered(capped, programme.cap_month, before.awarded_month);
@@ -69,7 +68,7 @@ Result<Amount> award_points(
     if (capped == 0) {
         return points;
     }
-    if (publish_figures(execution.rules) && before.awarded_month == 0) {
+    if (!older_rules::has_exact_sums(execution.rules) && before.awarded_month == 0) {
         count_earner(execution.state, programme.slug, before.month);
     }
     Purse purse = find_purse(execution.state, account, programme.slug);

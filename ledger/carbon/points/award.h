@@ -17,15 +17,16 @@ namespace tanji::ledger {
 // The member that pays for the points of a batch: the programme's sponsor, or else the provider.
 std::string sponsor_of(const Programme& programme, std::string_view provider);
 
-// Awards floor(grams × rate) points, but no more than the caps of the local day and month leave.
+// Awards the earned points, but no more than the caps of the local day and month leave.
 // Points that will settle a shortfall bypass the caps, so that a restored ride is paid in full.
 // Returns how many it awarded. Refuses with `amount_overflow` if a total would become too large.
+// REQUIRES: earned >= 0.
 Result<Amount> award_points(
     Execution& execution,
     const Programme& programme,
     std::string_view provider,
     const Account& account,
-    Amount grams
+    Int128 earned
 );
 
 // How a batch loses points.

@@ -88,7 +88,8 @@ private:
 // Whether the points that leave one account can be booked at once. Under rules 3 the leaf would
 // show them.
 bool books_at_once(const Execution& execution) {
-    return !wait_for_crowds(execution.rules) || anonymity_threshold(execution.state) == 1;
+    return !older_rules::waits_for_crowds(execution.rules) ||
+           anonymity_threshold(execution.state) == 1;
 }
 
 // The account that gets the points which this one loses now. It was never opened. Others cannot
@@ -229,7 +230,6 @@ Amount take_from_lots(Execution& execution, const Lots& lots, Amount points) {
     return points - missing;
 }
 
-// Takes nothing before rules 6.
 Amount take_own_points(
     Execution& execution,
     const Account& account,
@@ -237,7 +237,7 @@ Amount take_own_points(
     std::string_view sponsor,
     Amount points
 ) {
-    if (!take_own_points_first(execution.rules)) {
+    if (older_rules::takes_any_points_first(execution.rules)) {
         return 0;
     }
     Lots own = lots_of(execution.state, account, programme);
@@ -404,10 +404,10 @@ void take_back_in_full(
     const auto take_any = [&](Amount wanted) {
         return take_from_lots(execution, lots_of(execution.state, account, programme), wanted);
     };
-    const bool is_own_first = take_own_points_first(execution.rules);
     Amount missing = points;
-    missing -= is_own_first ? take_own_points(execution, account, programme, sponsor, points)
-                            : take_any(points);
+    missing -= older_rules::takes_any_points_first(execution.rules)
+                   ? take_any(points)
+                   : take_own_points(execution, account, programme, sponsor, points);
     Purse purse = find_purse(execution.state, account, programme);
     const Amount covered = std::min(missing, purse.lapsed);
     if (covered > 0) {
@@ -415,7 +415,7 @@ void take_back_in_full(
         save(execution.state, schema::purse(account.text(), programme), purse);
     }
     missing -= covered;
-    missing -= is_own_first ? take_any(missing) : 0;
+    missing -= older_rules::takes_any_points_first(execution.rules) ? 0 : take_any(missing);
     if (missing > 0) {
         const auto posted = post_points(
             execution, programme, account, PointsBucket::available, PointsBucket::revoked, missing

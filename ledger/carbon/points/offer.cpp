@@ -234,7 +234,7 @@ OfferRevise OfferRevise::read_2(JsonReader& body) {
 Status OfferRevise::apply(Execution& execution) const {
     TRY_ASSIGN(auto found, open_offer(execution, offer));
     TRY(check_terms(terms, execution.now));
-    if (keep_sales(execution.rules)) {
+    if (!older_rules::lacks_sales(execution.rules)) {
         save(
             execution.state,
             schema::offer_title(offer, found.revision),

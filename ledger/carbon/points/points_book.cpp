@@ -113,7 +113,7 @@ Result<Amount> post_points(
     assert(amount > 0 && to != PointsBucket::awarded);
     PointsSupply supply = find_points(execution.state, programme).value_or(PointsSupply{});
     Purse purse = find_purse(execution.state, account, programme);
-    if (settle_shortfalls(execution.rules) && from == PointsBucket::available &&
+    if (!older_rules::lacks_shortfalls(execution.rules) && from == PointsBucket::available &&
         to == PointsBucket::revoked) {
         add_shortfall(purse, supply, std::max<Amount>(0, amount - purse.available));
     }
@@ -131,7 +131,7 @@ Result<Amount> post_points(
     change_purse(purse, to, amount);
     const Amount settled = to == PointsBucket::available ? std::min(amount, purse.shortfall) : 0;
     add_shortfall(purse, supply, -settled);
-    if (settle_shortfalls(execution.rules) && to == PointsBucket::expired) {
+    if (!older_rules::lacks_shortfalls(execution.rules) && to == PointsBucket::expired) {
         purse.lapsed += amount;
     }
     save_object(execution.state, schema::points(programme), supply);

@@ -114,10 +114,10 @@ Status require_members(const Execution& execution, const Programme& programme) {
     return {};
 }
 
-// Whether the owner cannot change. From rules 2 on it can, once the role of the owner has ended.
+// Whether the owner cannot change. It can, once the role of the owner has ended.
 bool keeps_owner(const Execution& execution, const Programme& programme) {
     const auto owner = find_member(execution.state, programme.owner);
-    return !let_members_change(execution.rules) ||
+    return older_rules::has_fixed_members(execution.rules) ||
            owner->grant(Role::programme, programme.slug, execution.now) != nullptr;
 }
 

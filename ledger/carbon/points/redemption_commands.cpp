@@ -324,7 +324,7 @@ Status RedemptionConfirm::apply(Execution& execution) const {
     found.micro_per_point = programme.micro_per_point;
     found.voucher = voucher;
     save_step(execution, redemption, found, "redemption.confirm");
-    if (keep_sales(execution.rules)) {
+    if (!older_rules::lacks_sales(execution.rules)) {
         handover.sold_by = selling_key(execution, merchant);
         handover.sealed = sealed;
         handover.invoice = invoice;
@@ -520,7 +520,7 @@ Status RedemptionReserve::apply(Execution& execution) const {
     state.put(schema::hold(account.text(), made.hold_until, id), {});
     state.put(schema::account_redemption(account.text(), id), {});
     state.put(schema::merchant_redemption(found->merchant, id), {});
-    if (keep_sales(execution.rules)) {
+    if (!older_rules::lacks_sales(execution.rules)) {
         Handover handover;
         handover.demanded = demands;
         handover.pickup = pickup;

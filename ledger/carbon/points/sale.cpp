@@ -50,7 +50,7 @@ Status record_sale(
     SaleKind kind,
     Amount points
 ) {
-    if (!keep_sales(execution.rules)) {
+    if (older_rules::lacks_sales(execution.rules)) {
         return {};
     }
     const std::string merchant = merchant_of(redemption);

@@ -31,7 +31,7 @@ void count_for_sponsor(
     Amount SponsorPoints::* sum,
     Amount points
 ) {
-    if (!settle_shortfalls(execution.rules) || points == 0) {
+    if (older_rules::lacks_shortfalls(execution.rules) || points == 0) {
         return;
     }
     const Month month = month_of(*find_programme(execution.state, programme), execution.now);

@@ -19,6 +19,7 @@
 #include "ledger/history/horizon.h"
 #include "ledger/history/sales_pruning.h"
 #include "ledger/log/merkle.h"
+#include "ledger/older_rules/exact_sums.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "ledger/state/store/schema.h"
 
@@ -102,13 +103,8 @@ std::vector<Move> total_moves(const std::vector<Line>& lines, bool credits) {
     return moves;
 }
 
-// Such a move changes no supply, and one person alone can be behind it.
-bool is_between_accounts(const Move& move) {
-    return move.from == move.to;
-}
-
-// From rules 4 on, leaves show only the moves of retirements and redemptions. Any other amount
-// could be subtracted from a figure.
+// Leaves show only the moves of retirements and redemptions. Any other amount could be subtracted
+// from a figure.
 void hide_moves(Effects& effects) {
     const auto is_spending = [](std::string_view bucket) {
         return bucket == name_of(PointsBucket::held) || bucket == name_of(PointsBucket::redeemed);
@@ -131,10 +127,10 @@ Salt account_salt(const Reader& reader, const std::optional<Account>& account) {
     return row && row->kind == AccountKind::user ? row->salt : Salt{};
 }
 
-// Two people can be on one line. From rules 3 on, both have to be known to guess what its hash
-// stands for, so that either of them can be erased.
+// Two people can be on one line. Both have to be known to guess what its hash stands for, so that
+// either of them can be erased.
 Salt salt_of(const Execution& execution, const Line& line) {
-    if (!erase_on_request(execution.rules) || !line.from_account || !line.to_account ||
+    if (older_rules::lacks_erasure(execution.rules) || !line.from_account || !line.to_account ||
         *line.from_account == *line.to_account) {
         return account_salt(
             execution.state, line.from_account ? line.from_account : line.to_account
@@ -166,8 +162,8 @@ Salt next_entry_secret(State& state, ByteView salts) {
     return *Salt::from(secret);
 }
 
-// An entry without a user account has no secret of its own. From rules 4 on the leaf hides its
-// amount, which anyone could find by trial against the root or a neighbour's hash.
+// An entry without a user account has no secret of its own. The leaf hides its amount, which anyone
+// could find by trial against the root or a neighbour's hash.
 void salt_entries(Execution& execution, std::vector<Line>& lines) {
     struct Unowned {
         Salt* salt;
@@ -177,7 +173,7 @@ void salt_entries(Execution& execution, std::vector<Line>& lines) {
     std::vector<Unowned> unowned;
     Bytes salts(execution.salt.view());
     const auto add = [&](std::string_view kind, std::uint32_t at, const Salt& secret, Salt& salt) {
-        if (publish_figures(execution.rules) && secret == Salt{}) {
+        if (!older_rules::has_exact_sums(execution.rules) && secret == Salt{}) {
             unowned.push_back({.salt = &salt, .kind = kind, .position = at});
         } else {
             salt = entry_salt(kind, secret, execution.leaf, at);
@@ -219,10 +215,10 @@ std::optional<CountRoot> root_of(const std::vector<std::string>& texts) {
     return CountRoot{.count = texts.size(), .root = tree_root(hashes.finish())};
 }
 
-// Whether the command is business between members. From rules 2 on, its public leaf names neither
-// them nor what was sold.
+// Whether the command is business between members. Its public leaf names neither them nor what was
+// sold.
 bool is_business(const Execution& execution, const ParsedCommand& command) {
-    return hide_business(execution.rules) &&
+    return !older_rules::shows_business(execution.rules) &&
            std::visit(
                [](const auto& body) { return requires { body.is_business; }; }, command.body
            );
@@ -253,10 +249,10 @@ JsonValue public_part(const Execution& execution, const ParsedCommand& command) 
     return std::move(*value);
 }
 
-// From rules 2 on, the leaf has only the root of the debts.
+// The leaf has only the root of the debts.
 std::vector<Debt> hidden_debts(Execution& execution) {
     std::vector<Debt> debts;
-    if (!hide_business(execution.rules)) {
+    if (older_rules::shows_business(execution.rules)) {
         return debts;
     }
     for (const ClearingEffect& each : execution.effects.clearing) {
@@ -391,7 +387,7 @@ void BlockRun::sweep(NextDue& stored) {
             is_more = swept.is_leaf_full;
         }
     }
-    if (erase_on_request(rules_) && is_due(schema::Due::erase, stored)) {
+    if (!older_rules::lacks_erasure(rules_) && is_due(schema::Due::erase, stored)) {
         Execution execution = begin({}, {}, 0);
         erased_ = erase_due(execution, tools_);
     }
@@ -450,7 +446,7 @@ Result<std::vector<Signer>> BlockRun::signers_of(
 
 // The values in a refusal can name an account or tell what it had. So they go with its other data.
 void BlockRun::record_refused(const ParsedCommand& command, const Error& refused) {
-    if (!erase_on_request(rules_)) {
+    if (older_rules::lacks_erasure(rules_)) {
         return;
     }
     const std::string account = std::visit(
@@ -472,7 +468,7 @@ void BlockRun::record_refused(const ParsedCommand& command, const Error& refused
             listed.append(user->view());
         }
     }
-    if (publish_figures(rules_) && is_prunable(command.head.type) && !listed.empty()) {
+    if (!older_rules::has_exact_sums(rules_) && is_prunable(command.head.type) && !listed.empty()) {
         state_.put(schema::refusal_accounts(tree_.size()), std::move(listed));
     }
 }
@@ -564,7 +560,8 @@ Result<CommandOutcome> BlockRun::execute(
     }
     save(state_, schema::command(id), row);
     // The step to rules 2 is itself a command of rules 1.
-    const bool is_listed = let_members_change(rules_) || command.head.type == "rules.activate";
+    const bool is_listed =
+        !older_rules::has_fixed_members(rules_) || command.head.type == "rules.activate";
     if (done && is_listed && is_decision(command)) {
         state_.put(schema::decided_leaf(execution.leaf), {});
     }
@@ -623,12 +620,11 @@ LeafEntries close_entries(Execution& execution) {
     entries.debts = texts_of(hidden_debts(execution));
     execution.effects.credits = total_moves(entries.lines, true);
     execution.effects.points = total_moves(entries.lines, false);
-    if (publish_figures(execution.rules)) {
+    if (older_rules::has_exact_sums(execution.rules)) {
+        older_rules::hide_transfers(execution);
+    } else {
         count_programme_activity(execution, execution.effects.points);
         hide_moves(execution.effects);
-    } else if (enforce_k_anonymity(execution.rules)) {
-        std::erase_if(execution.effects.credits, is_between_accounts);
-        std::erase_if(execution.effects.points, is_between_accounts);
     }
     execution.effects.lines = root_of(entries.line_texts);
     execution.effects.allocations = root_of(entries.allocations);
@@ -645,7 +641,7 @@ void store_leaf(
     std::uint64_t rules
 ) {
     state.put(schema::leaf(index), text);
-    const bool is_chunked = erase_on_request(rules);
+    const bool is_chunked = !older_rules::lacks_erasure(rules);
     put_entries(state, schema::lines(index), entries.line_texts, is_chunked);
     put_entries(state, schema::allocations(index), entries.allocations, is_chunked);
     put_entries(state, schema::conflicts(index), entries.conflicts, false);

@@ -47,8 +47,8 @@ void store_refusal(CommandRow& row, const Error& refused, std::uint64_t rules) {
     row.reason = refused.reason;
     row.index = refused.index ? static_cast<std::int64_t>(*refused.index) : -1;
     row.pointer = refused.pointer;
-    if (stores_refusal_message(rules)) {
-        row.detail = stored_detail(refused);
+    if (older_rules::stores_refusal_message(rules)) {
+        row.detail = older_rules::stored_detail(refused);
         return;
     }
     if (const MessageTemplate* message = find_pattern(refused.pattern)) {

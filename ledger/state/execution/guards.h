@@ -1,7 +1,6 @@
 // Safety guards: admission checks that keep harmful commands out of blocks, although the rules in
 // force allow them. What a block does under closed rules never changes, so nodes reject such a
-// command before it enters one. A governance decision is judged by comparing dry runs under the
-// rules in force and under the newest rules. Guards are node policy, and play no part in replay.
+// command before it enters one. Guards are node policy, and play no part in replay.
 
 #pragma once
 
@@ -13,16 +12,10 @@ namespace tanji::ledger {
 
 struct ParsedCommand;
 
-// Refuses a decision that newer rules refuse for its harm: no governor is left, so any key could
-// decide; or a member that is suspended or removed would take over from another one. The refusal is
-// the one of the newer rules, but nothing is recorded. REQUIRES: the signatures were verified.
-//
-// Also refuses an open command that no member or venue has signed, with signatures_insufficient:
-// the key of a wallet would be enough to put any text into the public log. From rules 4 on it
-// refuses version 2 of an attestation, with command_malformed.
-//
-// Where all governor keys have ended, it lets those return who governed last: a key.add of a
-// governor key for one of them, signed with command keys of as many as had to sign it before.
+// Refuses an open command that no member or venue has signed, with signatures_insufficient: the key
+// of a wallet would be enough to put any text into the public log. Refuses version 2 of an
+// attestation with command_malformed, and what older_rules::check_governors_stay() refuses.
+// REQUIRES: the signatures were verified.
 Status check_safety_guards(const Store& store, const ParsedCommand& command, TimeMs now);
 
 // Whether two such commands can do harm together although each of them is harmless: the last two

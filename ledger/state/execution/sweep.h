@@ -1,8 +1,7 @@
 // Sweeps, the ledger's deterministic timers: holds, points, batches and proposals that are due by
 // ledger time are processed at the start of a block, from an index ordered by deadline. A budget
 // bounds the work per block. Expired points and holds are refused by ledger time, not by the sweep,
-// so nothing expired can be used while sweeps are behind. Under rules 3, points are swept in
-// anonymity sets, because the leaf publishes their totals (k-anonymity).
+// so nothing expired can be used while sweeps are behind.
 
 #pragma once
 
@@ -56,10 +55,6 @@ struct Swept {
 Swept sweep(
     Execution& execution, const ActivityTools& tools, const SweepKind& kind, SweepBudget& left
 );
-
-// The latest time up to `now` at which a block ends no more records than the largest batch has.
-// Batches with the same deadline came in one block, and end in one.
-TimeMs lapses_fit_until(const Reader& reader, TimeMs now);
 
 // Caches the next deadline of each kind. A scan of the store would step over the tombstones of
 // everything that was done before, for every block again.

@@ -10,7 +10,6 @@
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/double_counting.h"
 #include "ledger/carbon/activities/figures.h"
-#include "ledger/carbon/activities/queued_corrections.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/points/clearing.h"
 #include "ledger/carbon/points/lot.h"
@@ -21,6 +20,7 @@
 #include "ledger/history/horizon.h"
 #include "ledger/history/sales_pruning.h"
 #include "ledger/inventories/inventory.h"
+#include "ledger/older_rules/queued_corrections.h"
 #include "ledger/state/store/schema.h"
 #include "ledger/state/store/store.h"
 
@@ -481,7 +481,8 @@ void check_each(const State& state, ByteView prefix, const auto& is_right) {
 void check_holdings(const Reader& store, const State& state) {
     std::map<std::string, HeldSums> moved;
     for (const auto& [key, value] : state.changes(schema::all_queued_corrections)) {
-        Int128& held = moved[class_of_queued(key)].held;  // grams that belong to no account
+        using older_rules::QueuedCorrection;  // its grams belong to no account
+        Int128& held = moved[older_rules::class_of_queued(key)].held;
         held += value ? decoded<QueuedCorrection>(*value).held : 0;
         held -= old_row<QueuedCorrection>(state, key).value_or(QueuedCorrection{}).held;
     }
@@ -655,7 +656,8 @@ void Recount::check_classes() {
     });
     const ByteView waiting = schema::all_queued_corrections;
     store_.scan(waiting, schema::end_of(waiting), [&](ByteView key, ByteView value) {
-        held[class_of_queued(key)].held += decoded<QueuedCorrection>(value).held;
+        held[older_rules::class_of_queued(key)].held +=
+            decoded<older_rules::QueuedCorrection>(value).held;
         return true;
     });
     std::map<std::string, Amount> retired;
@@ -792,9 +794,10 @@ void check_invariants(
     }
     check_holdings(store, state);
     check_points(state);
-    if (publish_figures(before.rules)) {
-        check_figures(state);
+    if (older_rules::has_exact_sums(before.rules)) {
+        return;
     }
+    check_figures(state);
 }
 
 std::vector<std::string> recount(const Reader& store) {

@@ -5,7 +5,6 @@
 #include "ledger/base/rules.h"
 #include "ledger/carbon/credits/commands.h"
 #include "ledger/carbon/methodology/methodology.h"
-#include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/governance/successor_state.h"
@@ -24,33 +23,12 @@ namespace {
 
 constexpr std::size_t key_id_digits = 32;  // 64 digits are a commitment
 
-bool only_grows(CreditBucket bucket) {
-    return bucket == CreditBucket::retired || bucket == CreditBucket::cancelled ||
-           bucket == CreditBucket::exported || bucket == CreditBucket::reversed;
-}
-
-// The possible classes of a batch, scheme:methodology:region:year. The year depends on the
-// methodology's time zone, which is not known here, so around New Year there are two.
-std::array<std::string, 2> possible_classes(const BatchHeader& header, std::uint64_t rules) {
-    const auto with_offset = [&](int offset_minutes) {
-        return fmt::format(
-            "{}:{}:{}:{:04}",
-            header.scheme,
-            header.methodology,
-            enforce_k_anonymity(rules) ? city_of(header.region) : header.region,
-            civil_from_day(local_day(header.period_start, offset_minutes)).year
-        );
-    };
-    constexpr int farthest = 14 * 60;
-    return {with_offset(-farthest), with_offset(farthest)};
-}
-
-// The leaf says how many micrograms count. From rules 3 on, it says how many accounts have records
-// that count. Under rules 3 there have to be enough of them.
+// The leaf says how many accounts have records that count.
 Status check_sums(const Leaf& leaf, const Reader& state, std::uint64_t rules) {
     const Effects& effects = leaf.effects;
-    if (effects.accounts.has_value() != enforce_k_anonymity(rules) ||
-        effects.counted_ug.has_value() == enforce_k_anonymity(rules)) {
+    const bool shows_micrograms = older_rules::lacks_k_anonymity(rules);
+    if (effects.accounts.has_value() == shows_micrograms ||
+        effects.counted_ug.has_value() != shows_micrograms) {
         return inconsistent("it does not have the sums that belong to rules {}", rules);
     }
     if (!effects.accounts) {
@@ -59,11 +37,8 @@ Status check_sums(const Leaf& leaf, const Reader& state, std::uint64_t rules) {
     if (*effects.accounts > effects.counts->counted + effects.counts->cut) {
         return inconsistent("it has more accounts than records that count");
     }
-    const std::uint64_t min = anonymity_threshold(state);
-    if (wait_for_crowds(rules) && min > 1 && *effects.accounts < min) {
-        return inconsistent("it has {} accounts, and {} are needed", *effects.accounts, min);
-    }
-    return {};
+    return older_rules::waits_for_crowds(rules) ? older_rules::check_accounts(leaf, state)
+                                                : Status();
 }
 
 // When the earning terms began that are in force at some time of the batch's period.
@@ -251,7 +226,7 @@ Status Replay::feed_applied(const Leaf& leaf) {
     if (id && lowered == batches_.end()) {
         return inconsistent("it takes grams from a batch that was never submitted");
     }
-    if (publish_figures(rules) && leaf.effects.obligation) {
+    if (!older_rules::has_exact_sums(rules) && leaf.effects.obligation) {
         TRY(feed_rounded_debt(leaf, id ? &lowered->second : nullptr));
     }
     TRY(figures_.feed(leaf, rules));
@@ -268,7 +243,7 @@ Status Replay::feed_effects(const Leaf& leaf) {
     if (!decides) {
         TRY(governance_.check_signers(leaf));
     }
-    TRY(publish_figures(governance_.rules()) ? Status() : feed_moves(leaf));
+    TRY(older_rules::has_exact_sums(governance_.rules()) ? sums_.feed_moves(leaf) : Status());
     TRY(points_.feed(leaf, governance_.rules()));
     if (decides) {
         TRY(governance_.feed(leaf, leaves_));
@@ -317,8 +292,8 @@ Status Replay::feed_open(const Leaf& leaf, const Command& command) {
     if (leaf.type == "factors.publish") {
         return feed_document(leaf, command.body, factor_sets_);
     }
-    if (leaf.type == "credit.cancel" && leaf.effects.obligation) {
-        return feed_obligation(leaf, -moved(leaf, "held", "reversed"));
+    if (older_rules::has_exact_sums(governance_.rules()) && leaf.type == "credit.cancel") {
+        return sums_.feed_cancellation(leaf);
     }
     return {};
 }
@@ -336,8 +311,8 @@ Status Replay::feed_action(const Leaf& leaf, const JsonValue& action) {
     if (type == "programme.publish") {
         return points_.feed_programme(leaf, body, number_of(action, "v"));
     }
-    return leaf.effects.obligation ? feed_obligation(leaf, -moved(leaf, "held", "reversed"))
-                                   : Status();
+    return older_rules::has_exact_sums(governance_.rules()) ? sums_.feed_cancellation(leaf)
+                                                            : Status();
 }
 
 // Only a venue assigns credits in an open leaf. This does not follow who the venue's custodian is,
@@ -345,8 +320,8 @@ Status Replay::feed_action(const Leaf& leaf, const JsonValue& action) {
 Status Replay::check_venue_sale(const Leaf& leaf) const {
     const Reader& state = governance_.state();
     TRY_ASSIGN(const auto sale, read_body<CreditAssign>(leaf));
-    if (!let_venues_sell(governance_.rules()) || sale.account.is_member() || !sale.to.is_member() ||
-        sale.purpose != "assign") {
+    if (older_rules::lacks_venue_sales(governance_.rules()) || sale.account.is_member() ||
+        !sale.to.is_member() || sale.purpose != "assign") {
         return inconsistent("only a venue's sale to a member is open, and it needs rules 5");
     }
     const std::string buyer = sale.to.text();
@@ -371,28 +346,6 @@ Status Replay::feed_genesis(const Leaf& leaf) const {
     const auto& policy = leaf.effects.policy;
     if (policy && policy->digest != sha256(first.policy())) {
         return inconsistent("its policy does not match genesis");
-    }
-    return {};
-}
-
-// Applies the moves of credits. A bucket cannot lose more than it has, and grams that were used for
-// good cannot come back.
-Status Replay::feed_moves(const Leaf& leaf) {
-    if (!are_sorted(leaf.effects.credits)) {
-        return inconsistent("its moves are not sorted");
-    }
-    for (const Move& move : leaf.effects.credits) {
-        const auto from = credit_bucket_of(move.from);
-        const auto to = credit_bucket_of(move.to);
-        if (from == CreditBucket::issued && leaf.type != "activity.attest") {
-            return inconsistent(
-                "{} grams of {} are issued without an attestation", move.amount, move.unit
-            );
-        }
-        if (!from || !to || only_grows(*from) || to == CreditBucket::issued) {
-            return inconsistent("nothing may move from {} to {}", move.from, move.to);
-        }
-        TRY(take_move(classes_[move.unit], move, *from, *to, "grams"));
     }
     return {};
 }
@@ -432,22 +385,8 @@ Status Replay::feed_retirement(const Leaf& leaf) {
     return {};
 }
 
-// `change` is added to the debt. It is negative.
-Status Replay::feed_obligation(const Leaf& leaf, Amount change) {
-    if (publish_figures(governance_.rules())) {
-        return {};  // feed_rounded_debt() checks it
-    }
-    const ObligationEffect& effect = *leaf.effects.obligation;
-    Amount& owed = owed_[{effect.scheme, effect.member}];
-    if (owed + change < 0 || effect.owed != owed + change) {
-        return inconsistent("{} owes {}, not {}", effect.member, owed + change, effect.owed);
-    }
-    owed = effect.owed;
-    return {};
-}
-
-// From rules 4 on, a leaf shows a debt when its whole tonnes change. It grows only by a loss of the
-// provider's batch, and falls only by a cancellation, which a vote can execute.
+// A leaf shows a debt when its whole tonnes change. It grows only by a loss of the provider's
+// batch, and falls only by a cancellation, which a vote can execute.
 Status Replay::feed_rounded_debt(const Leaf& leaf, const Batch* lowered) {
     const ObligationEffect& effect = *leaf.effects.obligation;
     const Amount before =
@@ -492,7 +431,10 @@ Status Replay::feed_attest(const Leaf& leaf, const Command& command) {
     if (leaf.effects.replaced) {
         return feed_replaced(leaf, batch);
     }
-    return rejected || publish_figures(governance_.rules()) ? Status() : feed_issue(leaf, batch);
+    if (older_rules::has_exact_sums(governance_.rules()) && !rejected) {
+        return sums_.feed_issue(leaf, batch, methodologies_.at(batch.methodology).net);
+    }
+    return {};
 }
 
 // The verifier is neither the provider nor the sponsor. If the period spans a change of sponsor,
@@ -508,12 +450,13 @@ Status Replay::check_independent(const Leaf& leaf, Batch& batch) const {
     }
     const Batch* old = batch.replaces ? &batches_.at(*batch.replaces) : nullptr;
     batch.sponsors = old != nullptr && !old->sponsors.empty() ? old->sponsors : sponsors;
-    const auto& owing = rate_by_activity_day(rules) ? batch.sponsors : sponsors;
+    const auto& owing = older_rules::rates_by_issue_day(rules) ? sponsors : batch.sponsors;
     for (const auto& verifier :
          signers_as(state, leaf, Role::verifier, slug_of(batch.methodology))) {
         const auto is_tied = [&](const std::string& member) {
-            return tie_shops_to_acquirers(rules) ? are_affiliated(state, verifier, member)
-                                                 : verifier == member;
+            return older_rules::ignores_affiliation(rules)
+                       ? verifier == member
+                       : are_affiliated(state, verifier, member);
         };
         if (!is_tied(batch.provider) && (owing.empty() || !std::ranges::all_of(owing, is_tied))) {
             return {};
@@ -544,7 +487,7 @@ Status Replay::feed_replaced(const Leaf& leaf, const Batch& batch) {
 // the batch came. Version 3 has a draw only if its method is `sample`.
 Status Replay::check_draw(const Leaf& leaf, const Command& command, const Batch& batch) {
     if (batch.proves_sample != (command.version != 1) ||
-        (command.version == 3 && !name_attestation_method(governance_.rules()))) {
+        (command.version == 3 && older_rules::lacks_attestation_methods(governance_.rules()))) {
         return inconsistent(
             "its verdict has version {}, which its batch does not allow", command.version
         );
@@ -576,61 +519,6 @@ Status Replay::check_draw(const Leaf& leaf, const Command& command, const Batch&
     return {};
 }
 
-// Checks that the grams, reserve and serial numbers of an issue match its moves and the class.
-Status Replay::feed_issue(const Leaf& leaf, Batch& batch) {
-    const auto& issue = leaf.effects.batch->issue;
-    if (!issue) {
-        return inconsistent("the grams of the issue are missing");
-    }
-    // Under `net`, losses of some accounts lower the sum of the batch, so the other accounts can
-    // get more grams than that sum.
-    const bool net = methodologies_.at(batch.methodology).net;
-    if (!net && batch.counted_ug &&
-        Int128{issue->grams} * micrograms_per_gram > *batch.counted_ug) {
-        return inconsistent("it issues {} grams, more than its records allow", issue->grams);
-    }
-    TRY(points_.feed_award(leaf, batch.programme, issue->points));
-    batch.grams = issue->grams;
-    const auto scheme = find_scheme(governance_.state(), batch.scheme);
-    const Amount reserved = moved(leaf, "issued", "reserved");
-    const Amount booked = moved(leaf, "issued", "held") + reserved;
-    if (!scheme || !scheme->credits) {
-        return booked == 0 ? Status()
-                           : inconsistent("scheme {} does not issue credits", batch.scheme);
-    }
-    for (const Move& move : leaf.effects.credits) {
-        if (move.from == "issued" && std::ranges::count(batch.classes, move.unit) == 0) {
-            return inconsistent(
-                "it issues {}, but its batch belongs to {}", move.unit, batch.classes[0]
-            );
-        }
-        if (move.from == "issued") {
-            batch.credit_class = move.unit;
-        }
-    }
-    if (booked != issue->grams || reserved != issue->reserved) {
-        return inconsistent("it states {} grams, but books {}", issue->grams, booked);
-    }
-    const std::uint64_t people = leaf.effects.allocations ? leaf.effects.allocations->count : 0;
-    if (batch.proves_sample && genesis_.k_anonymity > 1 && people < genesis_.k_anonymity) {
-        return inconsistent("only {} people are behind its grams", people);
-    }
-    if (issue->grams == 0) {
-        return {};
-    }
-    uncorrected_[{batch.provider, batch.credit_class}] += issue->grams;
-    const Amount issued = classes_[batch.credit_class].issued;
-    if (issue->last != issued || issue->first != issued - issue->grams + 1) {
-        return inconsistent(
-            "serial numbers {}-{} do not follow {}",
-            issue->first,
-            issue->last,
-            issued - issue->grams
-        );
-    }
-    return {};
-}
-
 Status Replay::feed_revoke(const Leaf& leaf, const Command& command) {
     const auto id = CommandId::from_hex(command.body.text_in("batch"));
     const auto found = id ? batches_.find(*id) : batches_.end();
@@ -643,55 +531,9 @@ Status Replay::feed_revoke(const Leaf& leaf, const Command& command) {
         return inconsistent("batch {} was {}, not issued", id->hex(), batch.state);
     }
     batch.state = effect->state;
-    if (publish_figures(governance_.rules())) {
-        return {};
+    if (older_rules::has_exact_sums(governance_.rules())) {
+        return sums_.feed_revoke(leaf, command, batch, governance_.rules());
     }
-    const Amount reversed = moved(leaf, "held", "reversed") + moved(leaf, "reserved", "reversed");
-    Amount taken = reversed;
-    if (const auto& owed = leaf.effects.obligation) {
-        const Amount owed_before = owed_[{owed->scheme, owed->member}];
-        if (owed->scheme != batch.scheme || owed->member != batch.provider ||
-            owed->owed < owed_before) {
-            return inconsistent("{} owes {} in {}", owed->member, owed->owed, owed->scheme);
-        }
-        owed_[{owed->scheme, owed->member}] = owed->owed;
-        taken += owed->owed - owed_before;
-    }
-    if (enforce_k_anonymity(governance_.rules())) {
-        return feed_booking(leaf, command, batch, taken);
-    }
-    uncorrected_[{batch.provider, batch.credit_class}] -= taken;
-    batch.revoked += taken;
-    if (batch.revoked > batch.grams) {
-        return inconsistent(
-            "{} grams were revoked, but only {} were issued", batch.revoked, batch.grams
-        );
-    }
-    return {};
-}
-
-// Checks corrections that became public together (docs/rules.md, "Corrections and crowds"). They
-// can belong to other batches of the same provider and class.
-Status Replay::feed_booking(
-    const Leaf& leaf, const Command& command, const Batch& batch, Amount taken
-) {
-    const BookedEffect booked = leaf.effects.booked.value_or(BookedEffect{});
-    if (booked.grams != taken) {
-        return inconsistent("it states {} corrected grams, but books {}", booked.grams, taken);
-    }
-    // A batch of older rules needed no anonymity set, and its sum is public already.
-    const bool is_old_and_whole =
-        !batch.proves_sample && batch.state == "revoked" && booked.batches == 1;
-    const bool needs_anonymity_set =
-        leaf.effects.booked && !is_old_and_whole && command.body.text_in("reason") != "false_data";
-    if (needs_anonymity_set && booked.accounts < genesis_.k_anonymity) {
-        return inconsistent("only {} people are behind its corrections", booked.accounts);
-    }
-    Amount& left = uncorrected_[{batch.provider, batch.credit_class}];
-    if (taken > left) {
-        return inconsistent("{} grams were revoked, but only {} were left", taken, left);
-    }
-    left -= taken;
     return {};
 }
 
@@ -713,8 +555,8 @@ Status Replay::feed_lapse(const Leaf& leaf) {
 Status Replay::feed_submit(const Leaf& leaf) {
     const std::uint64_t rules = governance_.rules();
     TRY_ASSIGN(const auto header, header_in(leaf));
-    if ((header.version() != 1) != enforce_k_anonymity(rules) ||
-        (header.replaces && !correct_atomically(rules))) {
+    if ((header.version() == 1) != older_rules::lacks_k_anonymity(rules) ||
+        (header.replaces && older_rules::lacks_atomic_corrections(rules))) {
         return inconsistent("its header does not have the form of rules {}", rules);
     }
     const auto methodology = methodologies_.find(header.methodology);
@@ -767,12 +609,12 @@ Status Replay::feed_submit(const Leaf& leaf) {
     batch.methodology = header.methodology;
     batch.programme = header.programme.value_or("");
     batch.earns_from = starts_of_terms(alliance, header);
-    batch.classes = possible_classes(header, rules);
+    batch.classes = older_rules::possible_classes(header, rules);
     batch.counted_ug = leaf.effects.counted_ug;
     batch.count = header.count;
     batch.records_root = header.records_root;
     batch.submitted = leaves_;
-    batch.proves_sample = prove_samples(rules);
+    batch.proves_sample = !older_rules::has_unproven_samples(rules);
     batches_.emplace(leaf.id, std::move(batch));
     records_ += header.count;
     return {};

@@ -1,9 +1,8 @@
 // The public audit: replays the transparency log from leaf 0, recomputes its totals, and refuses
 // the first leaf that contradicts the earlier ones. It checks order and unique ids, members'
 // signatures, governance, the life cycle of batches with their sampling proofs, and the
-// conservation of credits and points, or from rules 4 on their figures (replay_figures.h). It uses
-// public data only, so records and accounts stay hidden; replay_records.h audits those. The caller
-// verifies the leaves against a checkpoint.
+// figures of credits (replay_figures.h). It uses public data only, so records and accounts stay
+// hidden; replay_records.h audits those. The caller verifies the leaves against a checkpoint.
 
 #pragma once
 
@@ -17,13 +16,14 @@
 #include "ledger/log/batch.h"
 #include "ledger/log/command.h"
 #include "ledger/log/leaf.h"
+#include "ledger/older_rules/replay_sums.h"
 #include "ledger/verify/audit/replay_figures.h"
 #include "ledger/verify/audit/replay_governance.h"
 #include "ledger/verify/audit/replay_grants.h"
 #include "ledger/verify/audit/replay_points.h"
+#include "ledger/verify/audit/replayed_batch.h"
 #include "ledger/verify/audit/scratch.h"
 
-#include <array>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -55,27 +55,7 @@ Status feed_decided(
 // Feed it all leaves, from the first one on, and then call finish().
 class Replay {
 public:
-    struct Batch {
-        std::string state;
-        std::string provider;
-        std::string scheme;
-        std::string methodology;             // ref
-        std::string programme;               // slug, or empty
-        std::array<std::string, 2> classes;  // the possible classes of its grams
-        std::string credit_class;            // empty until grams are issued
-        std::optional<Int128> counted_ug;    // until rules 2
-        std::uint32_t count = 0;
-        Hash records_root;
-        LeafIndex submitted = 0;            // the leaf of its submission
-        bool proves_sample = false;         // whether its attestation has to prove the draw
-        std::optional<CommandId> replaces;  // the batch that it corrects in one step
-        Amount grams = 0;                   // grams at issue, until rules 3
-        Amount revoked = 0;                 // grams revoked since, under rules 1 and 2
-        // When the earning terms began that its records can have. Their times are private.
-        std::vector<TimeMs> earns_from;
-        std::vector<std::string> sponsors;  // of those terms at its issue; empty for `provider`
-        std::optional<GrantTerms> grant;    // of a batch of grants; final once it is issued
-    };
+    using Batch = ReplayedBatch;
 
     // REQUIRES: `genesis` belongs to the log and outlives this object.
     explicit Replay(
@@ -178,13 +158,9 @@ private:
     Status feed_revoke(const Leaf& leaf, const Command& command);
     Status feed_document(const Leaf& leaf, const JsonValue& body, Documents& documents);
     Status feed_retirement(const Leaf& leaf);
-    Status feed_obligation(const Leaf& leaf, Amount change);
     Status feed_replaced(const Leaf& leaf, const Batch& batch);
     Status feed_rounded_debt(const Leaf& leaf, const Batch* lowered);
     Status feed_lapse(const Leaf& leaf);
-    Status feed_moves(const Leaf& leaf);
-    Status feed_issue(const Leaf& leaf, Batch& batch);
-    Status feed_booking(const Leaf& leaf, const Command& command, const Batch& batch, Amount taken);
 
     const Genesis& genesis_;
     std::shared_ptr<Scratch> scratch_;
@@ -207,8 +183,7 @@ private:
     std::int64_t history_days_min_ = 0;  // of all `history.set` so far
     std::map<CommandId, Batch> batches_;
     std::map<std::pair<std::string, std::string>, Amount> owed_;
-    // Grams that no correction has taken back yet, by provider and class.
-    std::map<std::pair<std::string, std::string>, Amount> uncorrected_;
+    older_rules::SumsReplay sums_{genesis_, governance_.state(), classes_, owed_};
     Documents methodologies_;
     Documents factor_sets_;
 };

@@ -60,12 +60,13 @@ Status FiguresReplay::feed(const Leaf& leaf, std::uint64_t rules) {
     const auto lowered_id = batch_lowered_by(leaf);
     Batch* lowered = lowered_id ? &batches_.at(*lowered_id) : nullptr;
     Figures rest = effects.figures;
+    const bool has_sums = older_rules::has_exact_sums(rules);
     if (lowered != nullptr) {
         lowered_.insert(lowered->cell.credit_class);
-        TRY(publish_figures(rules) ? feed_loss(leaf, *lowered, issued, rest) : Status());
+        TRY(has_sums ? Status() : feed_loss(leaf, *lowered, issued, rest));
         lowered->own.reset();
     }
-    if (!publish_figures(rules)) {
+    if (has_sums) {
         if (issued != nullptr) {
             issued->own = effects.batch->issue->grams;
         }

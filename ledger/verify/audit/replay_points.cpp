@@ -7,6 +7,7 @@
 #include "ledger/log/command.h"
 #include "ledger/log/entry.h"
 #include "ledger/log/merkle.h"
+#include "ledger/older_rules/open_redemptions.h"
 #include "ledger/verify/audit/replay_leaf.h"
 
 #include <algorithm>
@@ -52,23 +53,20 @@ const AllowedMove* find_allowed_move(const Leaf& leaf, const Move& move) {
     return found != allowed_moves.end() ? &*found : nullptr;
 }
 
-// The points that the leaf moves out of a bucket. Refuses the leaf if it moves points of another
-// programme.
-Result<Amount> points_out(const Leaf& leaf, std::string_view programme, PointsBucket from) {
-    for (const Move& move : leaf.effects.points) {
-        if (move.unit != programme) {
-            return inconsistent("it moves points of {}, not of {}", move.unit, programme);
-        }
+// Awards are private, so a reservation is taken to be covered.
+Status assume_covered(PointsSupply& supply, const Move& move, PointsBucket from) {
+    supply = {.held = supply.held, .redeemed = supply.redeemed};
+    supply.available = from == available ? move.amount : 0;
+    const auto all = checked_add(supply.held + supply.redeemed, supply.available);
+    if (!all) {
+        return inconsistent("there are too many points of {}", move.unit);
     }
-    return points_from(leaf, from);
+    supply.awarded = *all;
+    return {};
 }
 
-Amount amount_in(const JsonValue& object, std::string_view name) {
-    return parse_amount(object.text_in(name)).value_or(-1);
-}
-
-// Redemptions from rules 2 on. Their leaves say how many points of a programme move, and neither
-// what was sold nor who owes whom.
+// The leaves of redemptions say how many points of a programme move, and neither what was sold nor
+// who owes whom.
 
 bool moves_only(const Leaf& leaf, std::string_view programme) {
     return std::ranges::all_of(leaf.effects.points, [&](const Move& move) {
@@ -105,16 +103,13 @@ Status PointsReplay::feed(const Leaf& leaf, std::uint64_t rules) {
     if (leaf.type == "redemption.expire") {
         return feed_expire(leaf);
     }
-    if (hide_business(rules)) {
-        return leaf.type.starts_with("redemption.") ? feed_hidden(leaf) : Status();
+    if (!leaf.type.starts_with("redemption.")) {
+        return {};
     }
-    if (leaf.type == "redemption.reserve") {
-        return feed_reserve(leaf);
+    if (older_rules::shows_business(rules)) {
+        return older_rules::OpenRedemptions(*this).feed(leaf);
     }
-    if (leaf.type.starts_with("redemption.")) {
-        return feed_redemption(leaf);
-    }
-    return {};
+    return feed_redemption(leaf);
 }
 
 // Applies the moves of points. A bucket cannot lose more than it has, and the type of the leaf must
@@ -126,7 +121,7 @@ Status PointsReplay::feed_moves(const Leaf& leaf, std::uint64_t rules) {
     for (const Move& move : leaf.effects.points) {
         const AllowedMove* allowed = find_allowed_move(leaf, move);
         if (allowed == nullptr ||
-            (publish_figures(rules) && !leaf.type.starts_with("redemption."))) {
+            (!older_rules::has_exact_sums(rules) && !leaf.type.starts_with("redemption."))) {
             return inconsistent(
                 "{} cannot move points from {} to {}", leaf.type, move.from, move.to
             );
@@ -135,25 +130,11 @@ Status PointsReplay::feed_moves(const Leaf& leaf, std::uint64_t rules) {
             return inconsistent("there is no programme {}", move.unit);
         }
         PointsSupply& supply = supply_[move.unit];
-        if (publish_figures(rules)) {
-            // Awards are private, so a reservation is taken to be covered.
-            supply = {.held = supply.held, .redeemed = supply.redeemed};
-            supply.available = allowed->from == available ? move.amount : 0;
-            const auto all = checked_add(supply.held + supply.redeemed, supply.available);
-            if (!all) {
-                return inconsistent("there are too many points of {}", move.unit);
-            }
-            supply.awarded = *all;
-        }
+        TRY(older_rules::has_exact_sums(rules) ? Status()
+                                               : assume_covered(supply, move, allowed->from));
         TRY(take_move(supply, move, allowed->from, allowed->to, "points"));
     }
     return {};
-}
-
-Status PointsReplay::feed_award(const Leaf& leaf, std::string_view programme, Amount points) const {
-    TRY_ASSIGN(const auto out, points_out(leaf, programme, awarded));
-    return out == points ? Status()
-                         : inconsistent("it awards {} points, but states {}", out, points);
 }
 
 // Whether the governors and the owner agreed is checked with the other decisions.
@@ -223,119 +204,6 @@ Status PointsReplay::feed_offer(const Leaf& leaf) {
     return {};
 }
 
-Status PointsReplay::feed_reserve(const Leaf& leaf) {
-    TrackedRedemption tracked;
-    const std::string name = leaf.public_part.text_in("offer");
-    tracked.offer = scratch_.intern(name);
-    tracked.quantity = number_of(leaf.public_part, "quantity");
-    tracked.points = amount_in(leaf.public_part, "points");
-    tracked.until = leaf.time + static_cast<TimeMs>(number_of(leaf.public_part, "hold_s")) * 1'000;
-    const auto found = offers_.find(name);
-    if (found == offers_.end() || found->second.closed) {
-        return inconsistent("there is no open offer {}", name);
-    }
-    Offer& offer = found->second;
-    tracked.programme = scratch_.intern(offer.programme);
-    if (leaf.time < offer.terms.opens_at || leaf.time >= offer.terms.closes_at) {
-        return inconsistent("{} was not open then", name);
-    }
-    if (Int128{offer.terms.price} * static_cast<Int128>(tracked.quantity) != tracked.points) {
-        return inconsistent(
-            "{} units of {} do not cost {} points", tracked.quantity, name, tracked.points
-        );
-    }
-    if (offer.limited && offer.remaining < static_cast<Amount>(tracked.quantity)) {
-        return inconsistent("{} has {} units left", name, offer.remaining);
-    }
-    offer.remaining -= offer.limited ? static_cast<Amount>(tracked.quantity) : 0;
-    TRY_ASSIGN(const auto out, points_out(leaf, offer.programme, available));
-    const auto& effect = leaf.effects.redemption;
-    if (out != tracked.points || !effect || effect->id != leaf.id || effect->state != "reserved" ||
-        effect->until != tracked.until) {
-        return inconsistent("it holds {} points, but its points, state or time do not match", out);
-    }
-    redemptions_.put(leaf.id, tracked);
-    return {};
-}
-
-Status PointsReplay::feed_redemption(const Leaf& leaf) {
-    const auto id = CommandId::from_hex(leaf.public_part.text_in("redemption"));
-    auto tracked = id ? redemptions_.find(*id) : std::nullopt;
-    if (!tracked) {
-        return inconsistent("it is about a redemption that was never reserved");
-    }
-    TRY(feed_step(leaf, *id, *tracked));
-    redemptions_.put(*id, *tracked);
-    return {};
-}
-
-Status PointsReplay::feed_step(const Leaf& leaf, const CommandId& id, TrackedRedemption& tracked) {
-    const std::string merchant = merchant_of(scratch_.name(tracked.offer));
-    const bool release = leaf.type == "redemption.release";
-    if (!release && !signed_by_merchant(Signed(alliance_, leaf).execution, merchant)) {
-        return inconsistent("its merchant {} did not sign it", merchant);
-    }
-    if (leaf.type == "redemption.refund") {
-        return feed_refund(leaf, tracked);
-    }
-    if (tracked.state != RedemptionState::reserved || leaf.time >= tracked.until) {
-        return inconsistent("redemption {} was no longer held", id.hex());
-    }
-    const auto out = points_out(leaf, scratch_.name(tracked.programme), held);
-    if (!out || *out != tracked.points) {
-        return inconsistent(
-            "redemption {} held {} points, but other points are moved", id.hex(), tracked.points
-        );
-    }
-    if (!release) {
-        return feed_confirm(leaf, tracked);
-    }
-    tracked.state = RedemptionState::released;
-    return_stock(tracked);
-    return {};
-}
-
-Status PointsReplay::feed_confirm(const Leaf& leaf, TrackedRedemption& tracked) {
-    tracked.confirmed = amount_in(leaf.public_part, "points");
-    tracked.state = RedemptionState::confirmed;
-    if (points_into(leaf, redeemed) != tracked.confirmed) {
-        return inconsistent("it does not redeem the stated {} points", tracked.confirmed);
-    }
-    if (!vouchers_.insert(sha256(leaf.public_part.text_in("voucher")).view())) {
-        return inconsistent("its voucher commitment was used before");
-    }
-    return feed_clearing(
-        leaf,
-        leaf.effects.clearing,
-        scratch_.name(tracked.programme),
-        merchant_of(scratch_.name(tracked.offer))
-    );
-}
-
-Status PointsReplay::feed_refund(const Leaf& leaf, TrackedRedemption& tracked) {
-    const Amount points = amount_in(leaf.public_part, "points");
-    const auto out = points_out(leaf, scratch_.name(tracked.programme), redeemed);
-    if (!out || *out != points || points > tracked.confirmed - tracked.refunded) {
-        return inconsistent(
-            "{} points are refunded, but at most {} can be",
-            points,
-            tracked.confirmed - tracked.refunded
-        );
-    }
-    tracked.refunded += points;
-    const bool whole = tracked.refunded == tracked.confirmed;
-    tracked.state = whole ? RedemptionState::refunded : RedemptionState::partly_refunded;
-    if (whole && leaf.public_part.text_in("stock") == "return") {
-        return_stock(tracked);
-    }
-    return feed_clearing(
-        leaf,
-        leaf.effects.clearing,
-        scratch_.name(tracked.programme),
-        merchant_of(scratch_.name(tracked.offer))
-    );
-}
-
 // Checks the debts in a leaf. For a confirmation the sponsors owe the merchant. A refund reduces
 // that debt and nothing else.
 Status PointsReplay::feed_clearing(
@@ -395,7 +263,7 @@ Status PointsReplay::feed_expire(const Leaf& leaf) {
                : inconsistent("{} points were held, but {} are returned", points, moved);
 }
 
-// From rules 2 on, the offer of a redemption is not public, so its stock is not followed.
+// Only the redemptions of rules 1 name their offer. Their holds can expire under later rules.
 void PointsReplay::return_stock(const TrackedRedemption& tracked) {
     const auto offer = offers_.find(scratch_.name(tracked.offer));
     if (offer != offers_.end() && offer->second.limited) {
@@ -403,7 +271,7 @@ void PointsReplay::return_stock(const TrackedRedemption& tracked) {
     }
 }
 
-Status PointsReplay::feed_hidden_reserve(const Leaf& leaf) {
+Status PointsReplay::feed_reserve(const Leaf& leaf) {
     const auto& effect = leaf.effects.redemption;
     if (!effect || leaf.effects.points.empty() || effect->id != leaf.id ||
         effect->state != "reserved" || effect->until.value_or(0) <= leaf.time) {
@@ -422,9 +290,9 @@ Status PointsReplay::feed_hidden_reserve(const Leaf& leaf) {
     return {};
 }
 
-Status PointsReplay::feed_hidden(const Leaf& leaf) {
+Status PointsReplay::feed_redemption(const Leaf& leaf) {
     if (leaf.type == "redemption.reserve") {
-        return feed_hidden_reserve(leaf);
+        return feed_reserve(leaf);
     }
     if (leaf.type == "redemption.unpaid") {
         return {};

@@ -1,7 +1,7 @@
 // The audit of points: replays their supply, the terms and stock of offers, the state of
-// redemptions and the debts between members from public leaves. Accounts and lots stay hidden. From
-// rules 2 on a leaf also hides what was sold, and commits to its debts by a Merkle root that only
-// members can open. From rules 4 on, leaves show only the moves of redemptions.
+// redemptions and the debts between members from public leaves. Accounts and lots stay hidden. A
+// leaf also hides what was sold, and commits to its debts by a Merkle root that only members can
+// open. It shows only the moves of redemptions.
 
 #pragma once
 
@@ -23,6 +23,10 @@
 
 namespace tanji::ledger {
 
+namespace older_rules {
+class OpenRedemptions;
+}
+
 class PointsReplay {
 public:
     // `alliance` has the members and keys at the time of each leaf. REQUIRES: both arguments
@@ -39,8 +43,6 @@ public:
     Status feed_debts(const Leaf& leaf, std::span<const std::string> debts);
     // Says that earlier debts were pruned, so a refund may lower a debt that was not fed.
     void skip_debts() { has_all_debts_ = false; }
-    // Checks that the leaf of an issue awards exactly `points` of the batch's programme.
-    Status feed_award(const Leaf& leaf, std::string_view programme, Amount points) const;
     // Takes a programme that the leaf publishes, from the body of the command and its version.
     Status feed_programme(const Leaf& leaf, const JsonValue& body, std::uint64_t version);
 
@@ -56,6 +58,8 @@ public:
     const std::map<std::array<std::string, 3>, Owed>& owed() const { return owed_; }
 
 private:
+    friend class older_rules::OpenRedemptions;
+
     struct TrackedRedemption {
         RedemptionState state = RedemptionState::reserved;
         std::uint32_t offer = 0;  // interned, like `programme`
@@ -69,14 +73,9 @@ private:
 
     Status feed_moves(const Leaf& leaf, std::uint64_t rules);
     Status feed_offer(const Leaf& leaf);
-    Status feed_reserve(const Leaf& leaf);
-    Status feed_redemption(const Leaf& leaf);
-    Status feed_step(const Leaf& leaf, const CommandId& id, TrackedRedemption& tracked);
-    Status feed_confirm(const Leaf& leaf, TrackedRedemption& tracked);
-    Status feed_refund(const Leaf& leaf, TrackedRedemption& tracked);
     Status feed_expire(const Leaf& leaf);
-    Status feed_hidden(const Leaf& leaf);
-    Status feed_hidden_reserve(const Leaf& leaf);
+    Status feed_redemption(const Leaf& leaf);
+    Status feed_reserve(const Leaf& leaf);
     Status feed_clearing(
         const Leaf& leaf,
         const std::vector<ClearingEffect>& debts,
@@ -91,7 +90,7 @@ private:
     std::map<std::string, Programme, std::less<>> programmes_;  // the newest versions
     std::map<std::string, Offer, std::less<>> offers_;
     RecentFirstMap<TrackedRedemption> redemptions_{scratch_};
-    ScratchSet vouchers_{scratch_};  // their digests
+    ScratchSet vouchers_{scratch_};  // their digests, under rules 1
     std::map<std::array<std::string, 3>, Owed> owed_;
     bool has_all_debts_ = true;
 };

@@ -508,8 +508,9 @@ Status RecordsReplay::feed(
     }
     if (leaf.type == "activity.revoke") {
         TRY_ASSIGN(const Grams lowered, feed_revoke(leaf));
-        return publish_figures(rules) && !grant ? check_figures(leaf, lowered, std::nullopt)
-                                                : Status();
+        return older_rules::has_exact_sums(rules) || grant
+                   ? Status()
+                   : check_figures(leaf, lowered, std::nullopt);
     }
     if (leaf.type == "backlog.book") {
         return check_figures(leaf, std::nullopt, std::nullopt);
@@ -632,7 +633,7 @@ Status RecordsReplay::feed_attest(
         TRY_ASSIGN(auto grams, check_issue(leaf, attest.batch, *batch, rules));
         issued = grams;
     }
-    return publish_figures(rules) ? check_figures(leaf, lowered, issued) : Status();
+    return older_rules::has_exact_sums(rules) ? Status() : check_figures(leaf, lowered, issued);
 }
 
 // Replaces the old records of an accepted correction, and adds the rest of each old allocation to
@@ -925,7 +926,7 @@ Result<RecordsReplay::Grams> RecordsReplay::check_issue(
 ) {
     std::vector<Given> given = give(batch);
     TRY_ASSIGN(const auto told, reported_allocations(leaf, id, batch));
-    if (enforce_k_anonymity(rules)) {
+    if (!older_rules::lacks_k_anonymity(rules)) {
         drop_closing_accounts(told, given, batch);
     }
     Int128 issued = told.of_erased;
@@ -933,7 +934,7 @@ Result<RecordsReplay::Grams> RecordsReplay::check_issue(
         issued += each.grams;
     }
     const auto& issue = leaf.effects.batch->issue;
-    if (!publish_figures(rules) && (!issue || issue->grams != issued)) {
+    if (older_rules::has_exact_sums(rules) && (!issue || issue->grams != issued)) {
         return inconsistent(
             "it issues {} grams for batch {}, but its records give {}",
             issue ? issue->grams : 0,

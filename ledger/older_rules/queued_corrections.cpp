@@ -1,4 +1,4 @@
-#include "ledger/carbon/activities/queued_corrections.h"
+#include "ledger/older_rules/queued_corrections.h"
 
 #include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
@@ -11,11 +11,52 @@
 #include <algorithm>
 #include <array>
 #include <cassert>
+#include <map>
 #include <set>
 #include <vector>
 
-namespace tanji::ledger {
+namespace tanji::ledger::older_rules {
 namespace {
+
+using CorrectedAccounts = std::map<Account, QueuedCorrection>;
+
+// The corrections that are published together: those with the same provider, class and programme.
+class QueuedCorrections {
+public:
+    // REQUIRES: the records of the correction are no longer live in the batch.
+    QueuedCorrections(Execution& execution, const BatchEditor& batch, const CommandId& id);
+
+    // Adds what accounts lost of the batch, and publishes what is k-anonymous. With `is_false`, a
+    // registrar declared these records false. Then they need no anonymity set, unless a part was
+    // spent.
+    Status add(const CorrectedAccounts& lost, bool is_false);
+
+private:
+    struct Row {
+        CommandId batch;
+        Account account;
+        QueuedCorrection correction;
+    };
+
+    CorrectedAccounts queued_in_batch() const;
+    std::vector<Row> queued_in_total() const;
+    // Keeps so many corrections of the batch private that the rest is k-anonymous. Returns whether
+    // it is. `untouched` has the grams that no correction names.
+    bool preserve_anonymity_set(
+        const std::map<Account, Amount>& untouched, CorrectedAccounts& corrected
+    ) const;
+    void save(const CommandId& batch, const Account& account, const QueuedCorrection& correction);
+    // Books these corrections, and the queued ones that have become k-anonymous.
+    Status publish(CorrectedAccounts booked);
+    // Books the sums in the present leaf.
+    Status book(const CorrectedAccounts& corrected, std::uint64_t batches);
+
+    Execution& execution_;
+    const BatchEditor& batch_;
+    CommandId id_;
+    std::string programme_;  // slug and sponsor; empty without a programme
+    std::uint64_t min_;
+};
 
 // The amounts that a booking shows. Each has to be k-anonymous.
 constexpr std::array figures = {
@@ -148,19 +189,6 @@ Status book_sums(Execution& execution, const BatchRow& row, const QueuedCorrecti
         save(execution.state, schema::unbacked_by(execution.leaf), sum.unbacked);
     }
     return {};
-}
-
-}  // namespace
-
-bool QueuedCorrection::is_empty() const {
-    return std::ranges::all_of(figures, [&](Figure figure) { return this->*figure == 0; });
-}
-
-// The key has provider, class and programme.
-std::string class_of_queued(ByteView key) {
-    const std::size_t provider = schema::all_queued_corrections.size() + 1;
-    const std::size_t from = key.find('\0', provider) + 1;
-    return std::string(key.substr(from, key.find('\0', from) - from));
 }
 
 QueuedCorrections::QueuedCorrections(
@@ -332,6 +360,46 @@ Status QueuedCorrections::book(const CorrectedAccounts& corrected, std::uint64_t
     return {};
 }
 
+}  // namespace
+
+bool QueuedCorrection::is_empty() const {
+    return std::ranges::all_of(figures, [&](Figure figure) { return this->*figure == 0; });
+}
+
+// The key has provider, class and programme.
+std::string class_of_queued(ByteView key) {
+    const std::size_t provider = schema::all_queued_corrections.size() + 1;
+    const std::size_t from = key.find('\0', provider) + 1;
+    return std::string(key.substr(from, key.find('\0', from) - from));
+}
+
+Status correct_in_private(
+    Execution& execution,
+    const BatchEditor& editor,
+    const CommandId& batch,
+    const Losses& lost,
+    const CorrectionTerms& terms
+) {
+    const BatchRow& row = editor.row();
+    const auto programme = awarding_programme(execution, row);
+    CorrectedAccounts corrected;
+    for (const auto& [account, loss] : lost) {
+        QueuedCorrection each = {.records = loss.records, .issued_before = loss.issued_before};
+        const TakeBack take = lower_allocation(
+            execution, batch, account, loss.micrograms, terms.reserve_ppm, each.reserved
+        );
+        if (terms.credits) {
+            each.held = segregate_credits(execution, row.credit_class, account, take.held);
+            each.spent = take.held - each.held;
+        }
+        if (programme) {
+            each.unbacked = take_points(execution, *programme, row, batch, account).unbacked;
+        }
+        corrected.emplace(account, each);
+    }
+    return QueuedCorrections(execution, editor, batch).add(corrected, terms.is_false);
+}
+
 std::optional<std::pair<CommandId, std::size_t>> book_queued(
     Execution& execution, const ActivityTools& tools, std::size_t max
 ) {
@@ -376,4 +444,4 @@ std::optional<std::pair<CommandId, std::size_t>> book_queued(
     return std::pair(id, keys.size());
 }
 
-}  // namespace tanji::ledger
+}  // namespace tanji::ledger::older_rules

@@ -1,4 +1,4 @@
-#include "ledger/carbon/activities/unbacked_offset.h"
+#include "ledger/older_rules/unbacked_offset.h"
 
 #include "ledger/carbon/points/award.h"
 #include "ledger/carbon/points/points_book.h"
@@ -6,11 +6,10 @@
 
 #include <algorithm>
 
-namespace tanji::ledger {
+namespace tanji::ledger::older_rules {
 
 UnbackedOffset::UnbackedOffset(Execution& execution, const BatchRow& batch)
-    : execution_(execution),
-      batch_(batch) {
+    : execution_(execution) {
     constexpr std::size_t predecessors_max = 8;  // each costs one read per account
     const State& state = execution.state;
     for (LeafIndex leaf = batch.follows; leaf != 0 && predecessors_.size() < predecessors_max;) {
@@ -26,9 +25,7 @@ UnbackedOffset::UnbackedOffset(Execution& execution, const BatchRow& batch)
     }
 }
 
-Result<Amount> UnbackedOffset::award(
-    const Programme& programme, const Account& account, Int128 earned
-) {
+Amount UnbackedOffset::take(const Programme& programme, const Account& account, Int128 earned) {
     State& state = execution_.state;
     Amount offset = 0;
     for (const Predecessor& old : predecessors_) {
@@ -47,19 +44,7 @@ Result<Amount> UnbackedOffset::award(
         add_unbacked(state, programme.slug, old.sponsor, -part);
         offset += part;
     }
-    Programme terms = programme;  // for an amount in points
-    terms.rate_points = terms.rate_grams = 1;
-    const auto rest = static_cast<Amount>(std::clamp<Int128>(earned - offset, 0, amount_max + 1));
-    TRY_ASSIGN(const auto awarded, award_points(execution_, terms, batch_.provider, account, rest));
-    return offset + awarded;
+    return offset;
 }
 
-Result<Amount> UnbackedOffset::award_for(
-    const Programme& programme, const Account& account, Amount grams
-) {
-    return predecessors_.empty()
-               ? award_points(execution_, programme, batch_.provider, account, grams)
-               : award(programme, account, points_for(programme, grams));
-}
-
-}  // namespace tanji::ledger
+}  // namespace tanji::ledger::older_rules

@@ -10,16 +10,16 @@
 #include "ledger/base/ids.h"
 #include "ledger/base/result.h"
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/revoke.h"
 #include "ledger/state/store/overlay.h"
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <utility>
 
-namespace tanji::ledger {
+namespace tanji::ledger::older_rules {
 
 // What one account lost of a batch and is not public yet.
 struct QueuedCorrection {
@@ -46,45 +46,15 @@ struct QueuedCorrection {
         archive(issued_before, stays, is_false);
     }
 };
-using CorrectedAccounts = std::map<Account, QueuedCorrection>;
 
-// The corrections that are published together: those with the same provider, class and programme.
-class QueuedCorrections {
-public:
-    // REQUIRES: the records of the correction are no longer live in the batch.
-    QueuedCorrections(Execution& execution, const BatchEditor& batch, const CommandId& id);
-
-    // Adds what accounts lost of the batch, and publishes what is k-anonymous. With `is_false`, a
-    // registrar declared these records false. Then they need no anonymity set, unless a part was
-    // spent.
-    Status add(const CorrectedAccounts& lost, bool is_false);
-
-private:
-    struct Row {
-        CommandId batch;
-        Account account;
-        QueuedCorrection correction;
-    };
-
-    CorrectedAccounts queued_in_batch() const;
-    std::vector<Row> queued_in_total() const;
-    // Keeps so many corrections of the batch private that the rest is k-anonymous. Returns whether
-    // it is. `untouched` has the grams that no correction names.
-    bool preserve_anonymity_set(
-        const std::map<Account, Amount>& untouched, CorrectedAccounts& corrected
-    ) const;
-    void save(const CommandId& batch, const Account& account, const QueuedCorrection& correction);
-    // Books these corrections, and the queued ones that have become k-anonymous.
-    Status publish(CorrectedAccounts booked);
-    // Books the sums in the present leaf.
-    Status book(const CorrectedAccounts& corrected, std::uint64_t batches);
-
-    Execution& execution_;
-    const BatchEditor& batch_;
-    CommandId id_;
-    std::string programme_;  // slug and sponsor; empty without a programme
-    std::uint64_t min_;
-};
+// Corrects the accounts at once, but books the sums only when they are k-anonymous.
+Status correct_in_private(
+    Execution& execution,
+    const BatchEditor& editor,
+    const CommandId& batch,
+    const Losses& lost,
+    const CorrectionTerms& terms
+);
 
 // After the upgrade to rules 4: books up to `max` queued corrections of one batch. Returns the
 // batch and how many they were, or nothing if none is left that can be booked. REQUIRES: max > 0.
@@ -95,4 +65,4 @@ std::optional<std::pair<CommandId, std::size_t>> book_queued(
 // The class in the key of such a row.
 std::string class_of_queued(ByteView key);
 
-}  // namespace tanji::ledger
+}  // namespace tanji::ledger::older_rules

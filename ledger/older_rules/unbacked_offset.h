@@ -12,18 +12,15 @@
 #include <string>
 #include <vector>
 
-namespace tanji::ledger {
+namespace tanji::ledger::older_rules {
 
 class UnbackedOffset {
 public:
-    // Finds the predecessors of the batch that is being issued. Keeps the references.
+    // Finds the predecessors of the batch that is being issued. Keeps the reference.
     UnbackedOffset(Execution& execution, const BatchRow& batch);
 
-    // Offsets the earned points, and awards the rest under the programme's caps, delay and expiry.
-    // Returns the sum of both.
-    Result<Amount> award(const Programme& programme, const Account& account, Int128 earned);
-    // The same for what the grams earn.
-    Result<Amount> award_for(const Programme& programme, const Account& account, Amount grams);
+    // Returns how many of the earned points count as paid, and lowers the unbacked ones by as many.
+    Amount take(const Programme& programme, const Account& account, Int128 earned);
 
 private:
     struct Predecessor {
@@ -33,8 +30,7 @@ private:
     };
 
     Execution& execution_;
-    const BatchRow& batch_;
     std::vector<Predecessor> predecessors_;  // the newest first
 };
 
-}  // namespace tanji::ledger
+}  // namespace tanji::ledger::older_rules
