@@ -104,7 +104,7 @@ std::string scheme_json(const ledger::View& view, const ledger::Scheme& scheme) 
 }
 
 bool is_limited_to_figures(const ledger::View& view, Figures figures) {
-    return figures == Figures::open && publish_figures(view.head().rules);
+    return figures == Figures::open && !older_rules::has_exact_sums(view.head().rules);
 }
 
 void write_amount_or_null(JsonWriter& out, std::string_view name, bool is_shown, Int128 amount) {
@@ -114,7 +114,7 @@ void write_amount_or_null(JsonWriter& out, std::string_view name, bool is_shown,
 ledger::ClassSupply public_supply(
     const ledger::View& view, std::string_view credit_class, const ledger::ClassSupply& exact
 ) {
-    if (!publish_figures(view.head().rules)) {
+    if (older_rules::has_exact_sums(view.head().rules)) {
         return exact;
     }
     const auto figures = find_class_figures(view, credit_class).value_or(ledger::ClassFigures{});

@@ -191,7 +191,7 @@ private:
     // After an upgrade, the first month with a row can also have unrecorded days.
     void read_activity(Counted& counted) const {
         const auto months = find_programme_activity(view_, counted.books.programme.slug);
-        if (publish_figures(view_.genesis().rules)) {
+        if (!older_rules::has_exact_sums(view_.genesis().rules)) {
             counted.all.losses = INT64_MIN;
         } else if (!months.empty()) {
             counted.all.losses = months.front().first + 1;
@@ -210,7 +210,7 @@ private:
     void read_sponsor_months(Counted& counted) const {
         ProgrammeBooks& books = counted.books;
         const auto rows = find_sponsor_months(view_, books.programme.slug);
-        if (settle_shortfalls(view_.genesis().rules)) {
+        if (!older_rules::lacks_shortfalls(view_.genesis().rules)) {
             counted.sponsors.losses = INT64_MIN;
         } else if (!rows.empty()) {
             counted.sponsors.losses =

@@ -153,7 +153,7 @@ std::map<std::string, SpendingByMonth> SpendingCounter::close() {
         sponsors_[is_refund ? creditor : debtor][month].of(is_refund).add(rest);
     }
     // Rules 1 have no totals, so the first month with a row can be incomplete.
-    bool has_totals = keep_sales(view_.genesis().rules);
+    bool has_totals = !older_rules::lacks_sales(view_.genesis().rules);
     const auto rows = find_programme_months(view_, programme_);
     std::map<ledger::Month, ledger::ProgrammeMonth> totals(rows.begin(), rows.end());
     ledger::Month month = INT64_MAX;

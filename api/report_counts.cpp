@@ -55,7 +55,7 @@ ReportCounts::Batch read_period(const ledger::View& view, const ledger::BatchRow
 
 // Whether the batch was or will be issued under rules 4.
 bool has_private_issue(const ledger::View& view, const CommandId& id, const ledger::BatchRow& row) {
-    if (!publish_figures(view.head().rules)) {
+    if (older_rules::has_exact_sums(view.head().rules)) {
         return false;
     }
     const auto figure = find_batch_figure(view, id);

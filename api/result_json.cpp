@@ -200,7 +200,7 @@ std::string result_json(
         out.member("replaced", effects.replaced->records);
     }
     // Any caller can repeat a revocation, because its command is public.
-    if (leaf.type == "activity.revoke" && !publish_figures(rules)) {
+    if (leaf.type == "activity.revoke" && older_rules::has_exact_sums(rules)) {
         out.amount_member("reversed", moved(effects.credits, "", "reversed"))
             .amount_member("owed", effects.obligation ? effects.obligation->owed : 0)
             .amount_member("points_revoked", moved(effects.points, "", "revoked"));

@@ -187,7 +187,7 @@ Response show_account(const Request& request, const ledger::View& view) {
 void write_earning_terms(JsonWriter& out, const ledger::View& view, const ledger::BatchRow& batch) {
     if (batch.is_grant) {
         out.member("grants", true);
-    } else if (batch.programme_version != 0 && settle_shortfalls(view.head().rules)) {
+    } else if (batch.programme_version != 0 && !older_rules::lacks_shortfalls(view.head().rules)) {
         const auto terms = find_programme(view, batch.programme, batch.programme_version);
         assert(terms.has_value());
         out.name("rate").open_object().amount_member("points", terms->rate_points);

@@ -87,7 +87,7 @@ public:
         write_batch(out, view_, id, batch, figures);
         const auto grams = left(figures, id, batch);
         write_amount_or_null(out, "live_grams", grams.has_value(), grams.value_or(0));
-        if (correct_atomically(view_.head().rules)) {
+        if (!older_rules::lacks_atomic_corrections(view_.head().rules)) {
             const auto correction = find_correction(view_, id);
             out.member("exact", figures == Figures::all);
             write_text_or_null(out, "corrects", correction ? correction->corrects.hex() : "");
@@ -140,7 +140,7 @@ public:
         for (const std::size_t n : records->erased_indexes()) {
             out.integer(n);
         }
-        if (is_provider && correct_atomically(view_.head().rules)) {
+        if (is_provider && !older_rules::lacks_atomic_corrections(view_.head().rules)) {
             out.close_array().name("released").open_array();
             const auto& results = records->results().records;
             for (std::size_t i = 0; i < results.size(); ++i) {
@@ -153,7 +153,9 @@ public:
     }
 
 private:
-    bool has_private_corrections() const { return enforce_k_anonymity(view_.head().rules); }
+    bool has_private_corrections() const {
+        return !older_rules::lacks_k_anonymity(view_.head().rules);
+    }
 
     Figures figures_of(const ledger::BatchRow& batch) const {
         if (!reader_ || !may_read_totals(request_, view_, batch, reader_->member)) {
@@ -265,7 +267,7 @@ Response show_batch(
     out.open_object();
     const Figures figures = reading.write(out, id, batch);
     reading.write_corrections(out, figures, id, batch);
-    if (publish_figures(view.head().rules)) {
+    if (!older_rules::has_exact_sums(view.head().rules)) {
         write_figures(out, view, batch);
         out.name("corrected_by").open_array();
         for (const CommandId& correction : corrections_of(view, id, batch)) {
@@ -575,7 +577,7 @@ RecordLinks::RecordLinks(
     const ledger::BatchRow& batch,
     const ledger::StoredResults& results
 )
-    : are_known_(correct_atomically(view.head().rules)),
+    : are_known_(!older_rules::lacks_atomic_corrections(view.head().rules)),
       results_(results),
       correction_(find_correction(view, id)) {
     for (const CommandId& later : corrections_of(view, id, batch)) {

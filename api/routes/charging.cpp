@@ -22,7 +22,7 @@ namespace {
 Status check_anonymity_set(const ledger::View& view, const ledger::ParsedCommand& command) {
     const auto* submission = std::get_if<ledger::ActivitySubmit>(&command.body);
     const bool is_new = submission != nullptr && !view.command(command.head.id);
-    if (!is_new || !wait_for_crowds(view.head().rules)) {
+    if (!is_new || !older_rules::waits_for_crowds(view.head().rules)) {
         return {};
     }
     const std::uint64_t min = anonymity_threshold(view);

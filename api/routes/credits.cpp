@@ -400,7 +400,7 @@ std::set<std::string> own_classes(
 std::size_t write_own_saving(
     JsonWriter& out, const ledger::View& view, const FoundInventory& found
 ) {
-    if (!let_venues_sell(view.head().rules) || found.inventory.retired == 0) {
+    if (older_rules::lacks_venue_sales(view.head().rules) || found.inventory.retired == 0) {
         return 0;
     }
     const auto allocations = find_allocations(view, found.inventory.account);

@@ -59,7 +59,7 @@ public:
         }
         // The balance of a member or venue would reveal the amount of a single gift.
         const bool reads_gifts =
-            type_.starts_with("credit.") && enforce_k_anonymity(view_.head().rules);
+            type_.starts_with("credit.") && !older_rules::lacks_k_anonymity(view_.head().rules);
         return !reads_gifts || is_signed_by_member() || is_party_to(account->text());
     }
 

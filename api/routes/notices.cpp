@@ -453,7 +453,7 @@ bool NoticeReader::read_lines(NoticeCursor& position, const ledger::Leaf& leaf) 
 Amount NoticeReader::settled_by(
     const NoticeCursor& position, const ledger::Leaf& leaf, const ledger::Line& line
 ) const {
-    if (!settle_shortfalls(view_.head().rules)) {
+    if (older_rules::lacks_shortfalls(view_.head().rules)) {
         return 0;
     }
     const std::string account = line.to_account->text();

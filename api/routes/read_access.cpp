@@ -315,7 +315,7 @@ constexpr std::string_view task_ended = "task_ended";
 constexpr std::string_view purpose_of_audits = "audit";  // `tanji audit` states it
 
 bool are_limited(const ledger::View& view) {
-    return enforce_k_anonymity(view.head().rules);
+    return !older_rules::lacks_k_anonymity(view.head().rules);
 }
 
 TimeMs reading_time(const Request& request, const ledger::View& view) {
@@ -363,7 +363,7 @@ Decided decided(const ledger::View& view, const ledger::BatchRow& batch) {
     const std::int64_t days = scheme ? correction_days_at(view, *scheme, leaf) : 0;
     const TimeMs at =
         batch.issued_at != 0 ? batch.issued_at : leaf_at(view, leaf).value_or(ledger::Leaf{}).time;
-    if (batch.issued_at != 0 && correct_atomically(view.head().rules)) {
+    if (batch.issued_at != 0 && !older_rules::lacks_atomic_corrections(view.head().rules)) {
         const CommandId id = leaf_at(view, batch.leaves.front()).value_or(ledger::Leaf{}).id;
         return {.at = at, .correctable_until = correctable_until(view, id, batch)};
     }
@@ -449,7 +449,8 @@ bool may_read_totals(
     const ledger::BatchRow& batch,
     const std::string& member
 ) {
-    if (is_audit(request) && publish_figures(view.head().rules) && check_active(view, member)) {
+    if (is_audit(request) && !older_rules::has_exact_sums(view.head().rules) &&
+        check_active(view, member)) {
         const Roles roles = roles_in(view, batch, member);
         if (roles.registers || roles.verifies) {
             return true;
@@ -464,7 +465,7 @@ Figures exact_for(
     std::initializer_list<std::string_view> members,
     std::string_view object
 ) {
-    if (!publish_figures(view.head().rules)) {
+    if (older_rules::has_exact_sums(view.head().rules)) {
         return Figures::open;
     }
     const auto reader = authorize_member(request, view);

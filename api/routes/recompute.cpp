@@ -363,7 +363,8 @@ Response list_documents(
     for (const auto& [ref, row] : documents) {
         if (page.wants(ref)) {
             // Under older rules the answer stays as it was released.
-            const bool shows_end = !row.scheme.empty() && have_grants(view.head().rules);
+            const bool shows_end =
+                !row.scheme.empty() && !older_rules::lacks_grants(view.head().rules);
             page.add(document_json(ref, row, shows_end ? withdrawn_from(view, ref) : std::nullopt));
         }
     }

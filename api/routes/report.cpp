@@ -436,7 +436,7 @@ private:
     }
 
     void write_points(const ReportCounts& counts, const ledger::Programme& programme) {
-        const bool is_private = publish_figures(view_.head().rules);
+        const bool is_private = !older_rules::has_exact_sums(view_.head().rules);
         const bool is_shown = !is_private || registers(programme);
         const Int128 step = is_private ? points_step(view_, programme) : 1;
         const auto points = rounded_totals(view_, counts, programme.slug, step);

@@ -10,6 +10,7 @@
 #include "ledger/carbon/points/programme.h"
 #include "ledger/history/horizon.h"
 #include "ledger/log/entry.h"
+#include "ledger/older_rules/grams_at_upgrade.h"
 #include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
 
@@ -64,13 +65,13 @@ template <typename Left>
 Int128 public_remainder(
     const ledger::View& view, const CommandId& id, const ledger::BatchRow& batch, Left left
 ) {
-    if (!enforce_k_anonymity(view.head().rules)) {
+    if (older_rules::lacks_k_anonymity(view.head().rules)) {
         return left();
     }
-    if (!ledger::predates_upgrade(view, batch)) {
+    if (!older_rules::predates_upgrade(view, batch)) {
         return batch.grams;
     }
-    const auto grams_at_upgrade = ledger::find_grams_at_upgrade(view, id);
+    const auto grams_at_upgrade = older_rules::find_grams_at_upgrade(view, id);
     if (grams_at_upgrade) {
         return *grams_at_upgrade;
     }
@@ -215,7 +216,7 @@ Int128 BatchRemainderCache::public_grams(
         return 0;
     }
     Int128 grams = public_remainder(view, id, batch, [&] { return of(view, id, batch).grams; });
-    if (!enforce_k_anonymity(view.head().rules)) {
+    if (older_rules::lacks_k_anonymity(view.head().rules)) {
         return grams;
     }
     for (std::size_t i = first_revocation; i < batch.leaves.size(); ++i) {
@@ -244,7 +245,7 @@ bool Revocations::note(
         }
         Revocation& revocation = known.revocations.emplace_back(index, leaf->time, 0, false);
         revocation.reversed = moved(leaf->effects.credits, "", "reversed");
-        if (enforce_k_anonymity(view.head().rules) &&
+        if (!older_rules::lacks_k_anonymity(view.head().rules) &&
             leaf->block > ledger::last_block_before_k_anonymity(view)) {
             revocation.booked = leaf->effects.booked ? leaf->effects.booked->grams : 0;
         }

@@ -6,14 +6,11 @@
 
 #include "ledger/base/amount.h"
 #include "ledger/base/ids.h"
+#include "ledger/carbon/activities/batch_row.h"
 #include "ledger/state/store/overlay.h"
 
 #include <cstddef>
 #include <optional>
-
-namespace tanji::ledger {
-struct BatchRow;
-}
 
 namespace tanji::ledger::older_rules {
 

@@ -55,7 +55,7 @@ Status check_public_part(const ledger::Reader& state, const ledger::Body& body) 
         return require_known_class(state, assign->credit_class);
     }
     const auto* reserve = std::get_if<ledger::RedemptionReserve>(&body);
-    if (reserve == nullptr || hide_business(ledger::rules_in_force(state))) {
+    if (reserve == nullptr || !older_rules::shows_business(ledger::rules_in_force(state))) {
         return {};
     }
     TRY(require_known_if_member(state, reserve->account));

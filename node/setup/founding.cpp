@@ -348,7 +348,7 @@ std::string genesis_text(const ledger::Genesis& genesis) {
     for (const ledger::Member& member : genesis.members) {
         write_member(out, genesis, member);
     }
-    if (!genesis.draw_keys.empty() && name_attestation_method(genesis.rules)) {
+    if (!genesis.draw_keys.empty() && !older_rules::lacks_attestation_methods(genesis.rules)) {
         out.close_array().name("draw_keys").open_array();
         for (const auto& [member, key] : genesis.draw_keys) {
             out.open_object().member("member", member).member("key", to_base64(key.view()));

@@ -170,7 +170,7 @@ std::string City::attest_body(const std::string& batch, int sampled) {
 }
 
 std::string City::proven_verdict(const Batch& batch) {
-    if (name_attestation_method(node_.local()->head().rules)) {
+    if (!older_rules::lacks_attestation_methods(node_.local()->head().rules)) {
         return fmt::format(
             R"({{"batch":"{}","verdict":"accept","except":[],"method":"all","draw":null,)"
             R"("level":"reasonable","statement":"for tests","report":"{}"}})",
@@ -193,16 +193,16 @@ std::string City::proven_verdict(const Batch& batch) {
 
 Response City::attest(const Batch& batch, int n) {
     const std::uint64_t rules = node_.local()->head().rules;
-    const bool is_proven = prove_samples(rules);
+    const bool is_proven = !older_rules::has_unproven_samples(rules);
     const auto envelope = node_.command_by(
         node_.verifier(),
         "activity.attest",
         id_of(n),
         is_proven ? proven_verdict(batch)
                   : attest_body(batch.id, static_cast<int>(batch.records.size())),
-        name_attestation_method(rules) ? 3
-        : is_proven                    ? 2
-                                       : 1
+        !older_rules::lacks_attestation_methods(rules) ? 3
+        : is_proven                                    ? 2
+                                                       : 1
     );
     return desk_.post("/v1/activities/" + batch.id + "/attest", envelope);
 }

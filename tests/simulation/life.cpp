@@ -37,7 +37,8 @@ ledger::Genesis genesis_of(const Story& story) {
         genesis.nodes.push_back(std::move(node));
     }
     for (ledger::KeyRow& key : genesis.keys) {
-        const bool has_end = !keep_governors(genesis.rules) || key.owner != founders[0];
+        const bool has_end =
+            older_rules::can_lose_governors(genesis.rules) || key.owner != founders[0];
         key.until = story.governors_until != 0 && has_end ? story.governors_until : key.until;
     }
     return genesis;

@@ -233,11 +233,11 @@ std::vector<Draft> drafts_for(std::uint64_t rules) {
     drafts.push_back(
         RedemptionConfirm{some_id, 200, digest, "00112233445566778899", "", "N1"}.draft(rules)
     );
-    if (keep_sales(rules)) {
+    if (!older_rules::lacks_sales(rules)) {
         drafts.push_back(AccountFreeze{some_id, digest}.draft());
         drafts.push_back(OfferRevise{"shop.latte", terms, true}.draft());
     }
-    if (prove_samples(rules)) {
+    if (!older_rules::has_unproven_samples(rules)) {
         attest.is_drawn = true;
         drafts.push_back(attest.draft(rules));
         drafts.push_back(add_draw_key("verico", key));
@@ -246,10 +246,10 @@ std::vector<Draft> drafts_for(std::uint64_t rules) {
             CreditRetire{some_id, credit_class, 12, "neutrality", "", "", "", some_id}.draft()
         );
     }
-    if (refund_by_units(rules)) {
+    if (!lacks_unit_refunds(rules)) {
         drafts.push_back(RedemptionRefund{some_id, 200, 1, "return", "cold"}.draft());
     }
-    if (have_suspensions(rules)) {
+    if (!older_rules::lacks_suspensions(rules)) {
         drafts.push_back(AccountSuspension{some_id, digest, 1}.draft());
         drafts.push_back(AccountSuspension{some_id}.draft());
     }

@@ -14,7 +14,6 @@
 #include "ledger/carbon/activities/double_counting.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/log/record.h"
-#include "ledger/older_rules/grams_at_upgrade.h"
 #include "ledger/state/store/overlay.h"
 
 #include <array>
@@ -214,10 +213,6 @@ void save_batch_sample(
     const Hash& records_root,
     std::span<const SourceMemory> memories
 );
-
-// Names that other folders still use.
-using older_rules::find_grams_at_upgrade;
-using older_rules::predates_upgrade;
 
 // A submitted batch with its records and results, loaded to be changed.
 class BatchEditor {

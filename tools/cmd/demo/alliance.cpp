@@ -160,7 +160,7 @@ DemoAlliance build_demo(const DemoRequest& request) {
         {demo_scheme()}
     );
     demo.genesis.rules = request.rules;
-    if (wait_for_crowds(request.rules)) {
+    if (older_rules::waits_for_crowds(request.rules)) {
         demo.genesis.k_anonymity = 1;  // or these rules would refuse the batches of small districts
     }
     for (std::size_t i = 0; i < request.nodes; ++i) {

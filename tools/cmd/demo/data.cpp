@@ -567,7 +567,7 @@ void Seeder::list_holders() {
 Status Seeder::add_draw_keys() {
     const ledger::Genesis& genesis = sender_.genesis();
     for (const ledger::Member& member : genesis.members) {
-        if (!prove_samples(genesis.rules) ||
+        if (older_rules::has_unproven_samples(genesis.rules) ||
             member.grant(ledger::Role::verifier, {}, sender_.now()) == nullptr) {
             continue;
         }
@@ -579,7 +579,7 @@ Status Seeder::add_draw_keys() {
 }
 
 Status Seeder::allow_programs() {
-    if (name_attestation_method(sender_.genesis().rules)) {
+    if (!older_rules::lacks_attestation_methods(sender_.genesis().rules)) {
         TRY(sender_.send(client::set_review("sz-ph", 0), sender_.governors()));
     }
     return {};

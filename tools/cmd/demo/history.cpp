@@ -338,7 +338,8 @@ Status Months::open_districts() {
             const auto after_holders = residents.begin() + std::ssize(holders_);
             residents.insert(after_holders, commuters.begin(), commuters.end());
         }
-        while (publish_figures(sender_.genesis().rules) && residents.size() < residents_min) {
+        while (!older_rules::has_exact_sums(sender_.genesis().rules) &&
+               residents.size() < residents_min) {
             residents.push_back(*UserId::from(sender_.draw_hash().view().substr(0, UserId::length))
             );
             const client::AccountOpen open{.account = residents.back().hex()};
@@ -453,7 +454,7 @@ Status accept(
 ) {
     const auto id = *CommandId::from_hex(batch);
     const ledger::BatchRow row = *find_batch(*sender.view(), id);
-    const bool has_method = name_attestation_method(sender.genesis().rules);
+    const bool has_method = !older_rules::lacks_attestation_methods(sender.genesis().rules);
     const std::string_view method = except > 0                ? "all"
                                     : row.provider == "metro" ? "sample"
                                                               : "program";

@@ -136,7 +136,7 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
         genesis
             ? tools::LedgerInfo{.ledger = genesis->ledger, .origin = {}, .rules = genesis->rules}
             : tools::fetch_ledger_info(remote);
-    if (!have_service_keys(facts.rules)) {
+    if (older_rules::lacks_service_keys(facts.rules)) {
         tools::fail(
             tools::Cause::usage,
             tr("the gateway needs rules 4, but the ledger has rules {}", facts.rules)

@@ -27,7 +27,7 @@ const Mark<std::string> reimbursed_mark{"reimbursements_announced"};
 JsonValue read_money_view(Gateway& gateway, const std::filesystem::path& token_file) {
     NodeClient& node = gateway.node();
     need(
-        have_grants(node.refresh_rules()),
+        !older_rules::lacks_grants(node.refresh_rules()),
         409,
         "rules_too_old",
         tr("Exact money needs rules 5. The governors must first vote for that upgrade")

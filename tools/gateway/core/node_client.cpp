@@ -67,7 +67,7 @@ void NodeClient::connect() {
     ledgers_.back() = tools::fetch_ledger_info(remote);
     rules_ = ledger().rules;
     verifier_ = std::make_shared<tools::ReceiptVerifier>(ledger().ledger);
-    if (!have_service_keys(rules())) {
+    if (older_rules::lacks_service_keys(rules())) {
         tools::fail(
             Cause::usage, tr("the gateway needs rules 4, but the ledger has rules {}", rules())
         );

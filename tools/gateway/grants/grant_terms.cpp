@@ -140,7 +140,7 @@ GrantTermsPtr GrantSetup::terms(Gateway& gateway, TimeS life_s) {
     loaded->loaded_at = now();
     loaded->header.provider = gateway.member();
     loaded->header.programme = programme;
-    if (const auto rules = node.refresh_rules(); !have_grants(rules)) {
+    if (const auto rules = node.refresh_rules(); older_rules::lacks_grants(rules)) {
         loaded->flaws.push_back(tr("grants need rules 5, but the ledger has rules {}", rules));
     }
     load_grant_pack(node, load_grant_budget(node, *loaded), *loaded);

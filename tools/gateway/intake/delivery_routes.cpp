@@ -179,7 +179,7 @@ private:
 };
 
 Json preview_json(Gateway& gateway, const Preview& preview) {
-    const bool has_shortfalls = settle_shortfalls(gateway.node().refresh_rules());
+    const bool has_shortfalls = !older_rules::lacks_shortfalls(gateway.node().refresh_rules());
     return json_object({
         {"rides",
          json_object(

@@ -370,7 +370,8 @@ void add_rides(Gateway& gateway, FieldReader& in) {
             log(tr("warning: {}", missing_key_message(civil_from_day(today()).year))
                     .in(gateway.language()));
         }
-        if (const std::uint64_t version = gateway.node().rules(); !settle_shortfalls(version)) {
+        if (const std::uint64_t version = gateway.node().rules();
+            older_rules::lacks_shortfalls(version)) {
             log(tr("warning: under rules {}, points that were spent are paid again if their ride "
                    "is cancelled and reported again. Rules 5 prevent that",
                    version)

@@ -19,11 +19,11 @@ constexpr TimeS suspension_s = TimeS{365} * 86'400;
 Json request_suspension_change(
     Gateway& gateway, const Call& call, const std::string& account, const std::string& reason
 ) {
-    if (!have_suspensions(gateway.node().rules())) {
+    if (older_rules::lacks_suspensions(gateway.node().rules())) {
         gateway.node().refresh_rules();
     }
     need(
-        have_suspensions(gateway.node().rules()),
+        !older_rules::lacks_suspensions(gateway.node().rules()),
         409,
         "rules_too_old",
         tr("A suspension needs rules 6. The governors must first vote: tanji rules activate latest")

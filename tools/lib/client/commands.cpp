@@ -103,7 +103,7 @@ Draft ActivityAttest::draft(std::uint64_t rules) const {
         body.add("level", level).add("sampled", sampled).add("report", report.hex());
         return with_body("activity.attest", body.add("reason", or_null(reason)));
     }
-    const bool has_method = name_attestation_method(rules);
+    const bool has_method = !older_rules::lacks_attestation_methods(rules);
     has_method ? body.add("method", method) : body.add("looked", looked);
     body.add("draw", or_null(draw)).add("level", level).add("statement", statement);
     return with_body("activity.attest", body.add("report", report.hex()), has_method ? 3 : 2);
@@ -117,8 +117,9 @@ Draft ActivityRevoke::draft() const {
 Draft OfferPublish::draft(std::uint64_t rules) const {
     Json body = offer_body(offer, terms);
     body.add("programme", programme).add("stock", stock ? json_amount(*stock) : nullptr);
-    return keep_sales(rules) ? with_body("offer.publish", body.add("pickup", pickup), 2)
-                             : with_body("offer.publish", body);
+    return older_rules::lacks_sales(rules)
+               ? with_body("offer.publish", body)
+               : with_body("offer.publish", body.add("pickup", pickup), 2);
 }
 
 Draft OfferRevise::draft() const {
@@ -140,7 +141,7 @@ Draft RedemptionReserve::draft(std::uint64_t rules) const {
     Json body = json_object({{"account", account}, {"offer", offer}, {"quantity", quantity}});
     body.add("points", json_amount(points)).add("hold_s", hold_s);
     body.add("instruction", or_null(instruction));
-    if (!keep_sales(rules)) {
+    if (older_rules::lacks_sales(rules)) {
         return with_body("redemption.reserve", body);
     }
     return with_body("redemption.reserve", body.add("pickup", or_null(pickup)).add("box", box), 2);
@@ -148,7 +149,7 @@ Draft RedemptionReserve::draft(std::uint64_t rules) const {
 
 Draft RedemptionConfirm::draft(std::uint64_t rules) const {
     Json body = json_object({{"redemption", redemption}, {"points", json_amount(points)}});
-    if (!keep_sales(rules)) {
+    if (older_rules::lacks_sales(rules)) {
         return with_body("redemption.confirm", body.add("voucher", or_null(voucher)));
     }
     body.add("pickup", or_null(pickup)).add("voucher", or_null(voucher));
@@ -167,8 +168,8 @@ Draft RedemptionRefund::draft() const {
     return with_body("redemption.refund", body.add("reason", reason), units ? 2 : 1);
 }
 
-bool refund_by_units(std::uint64_t rules) {
-    return ledger::is_known_command("redemption.refund", 2, rules);
+bool lacks_unit_refunds(std::uint64_t rules) {
+    return !ledger::is_known_command("redemption.refund", 2, rules);
 }
 
 }  // namespace tanji::client

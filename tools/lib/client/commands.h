@@ -204,13 +204,13 @@ struct RedemptionRelease {
 struct RedemptionRefund {
     std::string redemption;
     Amount points = 0;
-    std::optional<std::uint64_t> units = {};  // selects version 2: see refund_by_units()
+    std::optional<std::uint64_t> units = {};  // selects version 2: see lacks_unit_refunds()
     std::string stock = "return";             // only without `units`
     std::string reason;
 
     Draft draft() const;
 };
-// Whether these rules accept a refund with `units`.
-bool refund_by_units(std::uint64_t rules);
+// Whether these rules refuse a refund with `units`.
+bool lacks_unit_refunds(std::uint64_t rules);
 
 }  // namespace tanji::client

@@ -90,7 +90,7 @@ Batch read_batch(const JsonValue& reply, std::uint64_t rules) {
     batch.verifier = in.nullable("verifier", &ReplyReader::any_text);
     batch.submitted_at = in.nullable("submitted_at", &ReplyReader::time);
     batch.issued_at = in.nullable("issued_at", &ReplyReader::time);
-    if (in.expects("correctable_until", correct_atomically(rules))) {
+    if (in.expects("correctable_until", !older_rules::lacks_atomic_corrections(rules))) {
         batch.corrects = in.nullable("corrects", &ReplyReader::any_text);
         batch.correctable_until = batch.issued_at
                                       ? in.time("correctable_until")
@@ -123,7 +123,7 @@ Offer read_offer(const JsonValue& reply, std::uint64_t rules) {
     terms.refund_days = in.number("refund_days");
     terms.terms = in.digest("terms");
     offer.has_stock = in.nullable("stock", &ReplyReader::inner).has_value();
-    if (in.expects("pickup", keep_sales(rules))) {
+    if (in.expects("pickup", !older_rules::lacks_sales(rules))) {
         offer.pickup = in.boolean("pickup");
     }
     throw_first(errors, "Offer");
@@ -149,8 +149,11 @@ Redemption read_redemption(const JsonValue& reply, std::uint64_t rules) {
         sale.voucher = Redemption::Voucher{
             .commitment = voucher->any_text("commitment"),
             .release = voucher->any_text("release"),
-            .sealed = voucher->nullable("sealed", &ReplyReader::any_text, keep_sales(rules)),
-            .used_at = voucher->nullable("used_at", &ReplyReader::time, keep_sales(rules)),
+            .sealed = voucher->nullable(
+                "sealed", &ReplyReader::any_text, !older_rules::lacks_sales(rules)
+            ),
+            .used_at =
+                voucher->nullable("used_at", &ReplyReader::time, !older_rules::lacks_sales(rules)),
         };
     }
     for (ReplyReader& step : in.objects("steps")) {
@@ -158,7 +161,7 @@ Redemption read_redemption(const JsonValue& reply, std::uint64_t rules) {
             sale.commands.push_back(*command);
         }
     }
-    if (in.expects("pickup", keep_sales(rules))) {
+    if (in.expects("pickup", !older_rules::lacks_sales(rules))) {
         ReplyReader title = in.inner("title");
         sale.title = Message{title.any_text("en"), title.any_text("zh")};
         ReplyReader pickup = in.inner("pickup");
@@ -169,7 +172,7 @@ Redemption read_redemption(const JsonValue& reply, std::uint64_t rules) {
         sale.till = in.nullable("till", &ReplyReader::number);
         sale.invoice = in.nullable("invoice", &ReplyReader::any_text);
     }
-    if (in.expects("returned", refund_by_units(rules))) {
+    if (in.expects("returned", !lacks_unit_refunds(rules))) {
         sale.returned = in.number("returned");
         sale.remaining = in.number("remaining");
     }
@@ -201,7 +204,7 @@ AccountView read_account(const JsonValue& reply, std::uint64_t rules) {
     if (auto erasure = in.nullable("erasure", &ReplyReader::inner, false)) {
         view.erasure_asked_at = erasure->time("asked_at");
     }
-    if (in.expects("keys", let_members_change(rules))) {
+    if (in.expects("keys", !older_rules::has_fixed_members(rules))) {
         view.keys.emplace();
         for (ReplyReader& key : in.objects("keys")) {
             view.keys->push_back({

@@ -92,7 +92,7 @@ struct Redemption {
     std::optional<std::uint64_t> remaining;
 
     // The units that a refund pays for, together with the fractions left by earlier ones.
-    // REQUIRES: it was read with rules that pass refund_by_units().
+    // REQUIRES: it was read with rules that have refunds by units.
     std::uint64_t refunded_units(Amount refund) const;
 };
 Redemption read_redemption(const JsonValue& reply, std::uint64_t rules);

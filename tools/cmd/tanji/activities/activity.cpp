@@ -200,8 +200,10 @@ void revoke(CliContext& tool, const RevokeOptions& options) {
     const Draft draft =
         client::ActivityRevoke{options.batch, records, options.reason, options.free, evidence}
             .draft();
-    const BatchDebtor debtor{text_of(header_of(batch), "provider"), publish_figures(facts.rules)};
-    const bool is_private = enforce_k_anonymity(facts.rules);
+    const BatchDebtor debtor{
+        text_of(header_of(batch), "provider"), !older_rules::has_exact_sums(facts.rules)
+    };
+    const bool is_private = !older_rules::lacks_k_anonymity(facts.rules);
     std::string lost(is_private ? unknown_loss : "");
     if (options.send.is_final()) {
         const JsonValue price = price_of(tool, remote, facts, draft);
@@ -219,8 +221,9 @@ void revoke(CliContext& tool, const RevokeOptions& options) {
         const auto after =
             remote.try_json("/v1/activities/" + options.batch, member_credential(tool, remote));
         if (after && !hides_amounts(*after)) {
-            lost = settle_shortfalls(facts.rules) ? lost_in_full(batch, *after)
-                                                  : lost_between(batch, *after, true).english;
+            lost = older_rules::lacks_shortfalls(facts.rules)
+                       ? lost_between(batch, *after, true).english
+                       : lost_in_full(batch, *after);
         }
     }
     print_revoked(tool, *revoked, debtor, lost);

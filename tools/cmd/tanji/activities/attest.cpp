@@ -576,7 +576,7 @@ AttestOptions adapted(AttestOptions options, const JsonValue& batch, const Ledge
         options.method.clear();
         return options;
     }
-    require_rules(facts, name_attestation_method, tr("a verdict on this batch"));
+    require_rules(facts, older_rules::lacks_attestation_methods, tr("a verdict on this batch"));
     if (options.method == "sample") {
         options.looked = "drawn";
     }
@@ -684,7 +684,7 @@ PreparedVerdict prepare_verdict(
     auto proven = prove_facts(verifier, remote, given.batch, batch);
     AttestOptions options = adapted(given, batch, facts);
     check_people(options, batch, reviewers_for(remote, batch));
-    if (name_attestation_method(facts.rules)) {
+    if (!older_rules::lacks_attestation_methods(facts.rules)) {
         check_objections(tool, remote, options, batch);
     }
     Findings findings = gather_findings(tool, remote, options, batch, std::move(proven));

@@ -378,7 +378,8 @@ void register_review(Group& schemes) {
     const auto& send = command.include(add_decision_options);
     command.run([&](CliContext& tool) {
         if (Remote remote(tool);
-            people == 0 && !name_attestation_method(fetch_ledger_info(remote).rules)) {
+            people == 0 &&
+            older_rules::lacks_attestation_methods(fetch_ledger_info(remote).rules)) {
             fail("attestations by a program need rules 4");
         }
         const Draft draft = client::set_review(scheme, people);

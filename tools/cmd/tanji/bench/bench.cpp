@@ -466,7 +466,9 @@ void register_bench(Group& top) {
 }
 
 void require_bench_rules(const LedgerInfo& facts) {
-    require_rules(facts, name_attestation_method, Message("tanji bench", "tanji bench"));
+    require_rules(
+        facts, older_rules::lacks_attestation_methods, Message("tanji bench", "tanji bench")
+    );
 }
 
 LoadRules read_rules(Remote& remote, const BenchOptions& options, const SigningKey& key) {

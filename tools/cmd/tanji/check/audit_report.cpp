@@ -37,7 +37,7 @@ Coverage coverage_of(const Audited& audited) {
 
 // From rules 4 on, the totals of a class are those of its figures.
 bool has_figures(const ledger::Replay& replay) {
-    return publish_figures(replay.rules_at(replay.leaves()));
+    return !older_rules::has_exact_sums(replay.rules_at(replay.leaves()));
 }
 
 std::uint64_t figures_recomputed_by(const Audited& audited) {

@@ -44,7 +44,7 @@ std::optional<StatedBatches> read_stated_batches(
     const CliContext& tool, const std::string& year, TreeSize size
 ) {
     Remote remote(tool);
-    if (const auto rules = fetch_ledger_info(remote).rules; !publish_figures(rules)) {
+    if (const auto rules = fetch_ledger_info(remote).rules; older_rules::has_exact_sums(rules)) {
         fail(Exit::refused, "a statement needs rules 4, but the ledger has rules {}", rules);
     }
     const GetJson get = [&](const std::string& target) {

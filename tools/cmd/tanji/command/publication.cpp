@@ -523,7 +523,7 @@ void review_and_decide(
 void publish(const CliContext& tool, const Draft& draft, const SendOptions& send) {
     Remote remote(tool);
     const std::uint64_t rules = fetch_ledger_info(remote).rules;
-    if (draft.version > 1 && !have_grants(rules)) {
+    if (draft.version > 1 && older_rules::lacks_grants(rules)) {
         fail("earns_from, budgets and grants need rules 5: this ledger has rules {}", rules);
     }
     const bool has_warned =

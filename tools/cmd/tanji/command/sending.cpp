@@ -218,8 +218,8 @@ std::string proposal_body(const Draft& draft, const LedgerInfo& facts, unsigned 
 
 }  // namespace
 
-void require_rules(const LedgerInfo& facts, bool (*gate)(std::uint64_t), const Message& what) {
-    if (!gate(facts.rules)) {
+void require_rules(const LedgerInfo& facts, bool (*lacks)(std::uint64_t), const Message& what) {
+    if (lacks(facts.rules)) {
         fail(
             "{} needs newer rules: this ledger has rules {}. Vote first: each governor runs tanji "
             "rules activate latest",

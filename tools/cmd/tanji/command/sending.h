@@ -111,8 +111,8 @@ void dispatch(
     std::uint64_t version = 1
 );
 
-// Fails unless the ledger's rules pass this feature gate. `what` names the feature.
-void require_rules(const LedgerInfo& facts, bool (*gate)(std::uint64_t), const Message& what);
+// Fails if the ledger's rules lack a feature, by its gate in `older_rules`. `what` names it.
+void require_rules(const LedgerInfo& facts, bool (*lacks)(std::uint64_t), const Message& what);
 
 // The digest that an option names: 64 hexadecimal digits, or the SHA-256 of a file. Nothing if the
 // option is empty.

@@ -82,10 +82,10 @@ public:
           options_(options),
           remote_(tool),
           facts_(fetch_ledger_info(remote_)) {
-        const auto is_known = [](std::uint64_t rules) {
-            return ledger::is_known_command(ledger::declaration_type, 1, rules);
+        const auto lacks_declarations = [](std::uint64_t rules) {
+            return !ledger::is_known_command(ledger::declaration_type, 1, rules);
         };
-        require_rules(facts_, is_known, tr("a declaration"));
+        require_rules(facts_, lacks_declarations, tr("a declaration"));
         if (!options.replaces.empty()) {
             earlier_ = remote_.get_json("/v1/declarations/" + query_value(options.replaces));
             body_.replaces = CommandId::from_hex(options.replaces);

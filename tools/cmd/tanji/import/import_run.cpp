@@ -453,7 +453,7 @@ private:
                       is_correction() ? earlier_->to_revoke() : BatchRecords(), *setup_.programme()
                   )
                 : 0;
-        if (spenders > 0 && settle_shortfalls(setup_.facts->rules)) {
+        if (spenders > 0 && !older_rules::lacks_shortfalls(setup_.facts->rules)) {
             warnings_->add(
                 "{} accounts hold fewer points than their old records earned. Their next points "
                 "make up for spent ones, unless the old batch was issued before rules 5",

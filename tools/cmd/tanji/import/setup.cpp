@@ -76,7 +76,7 @@ std::map<std::string, UserId> read_cards(
 }
 
 void require_import_rules(const LedgerInfo& facts) {
-    require_rules(facts, correct_atomically, tr("an import"));
+    require_rules(facts, older_rules::lacks_atomic_corrections, tr("an import"));
 }
 
 void set_up_ledger(Remote& remote, ImportSetup& setup) {
@@ -582,7 +582,7 @@ void choose_programme(
     if (!options.programme.empty()) {
         setup.header.programme = options.programme;
     }
-    if (setup.programme() != nullptr && rate_by_activity_day(setup.facts->rules)) {
+    if (setup.programme() != nullptr && !older_rules::rates_by_issue_day(setup.facts->rules)) {
         // A late record can join a newer batch for as long again (batch_plan.h).
         const TimeMs reach = (2 * setup.methodology->report_within_days + 2) * ms_per_day;
         setup.dated_terms = load_dated_terms(remote, *setup.programme(), ledger_now_ms() - reach);

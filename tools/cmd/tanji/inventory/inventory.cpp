@@ -171,7 +171,7 @@ void claim_certificates(CliContext& tool, const GreenOptions& options) {
     });
     table::CertificateOptions reading = options.list;
     reading.language = tool.language;
-    reading.letters = facts && accept_outside_credits(facts->rules);
+    reading.letters = facts && !older_rules::lacks_outside_credits(facts->rules);
     const auto list = table::read_certificates(options.codes, reading);
     if (!list) {
         fail("{}: {}", options.codes, tool.text(list.error()));
@@ -285,7 +285,9 @@ void claim_credits(CliContext& tool, const GreenOptions& given) {
     }
     const std::vector<std::string> codes = credit_codes(options);
     Remote remote(tool);
-    require_rules(fetch_ledger_info(remote), accept_outside_credits, tr("an outside credit"));
+    require_rules(
+        fetch_ledger_info(remote), older_rules::lacks_outside_credits, tr("an outside credit")
+    );
     tool.log_info(tr(
         "{} credits from {} to {}, each for one tonne", codes.size(), codes.front(), codes.back()
     ));

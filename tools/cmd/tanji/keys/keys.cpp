@@ -133,7 +133,9 @@ void register_add_key(Group& keys) {
             fail(Exit::usage, tr("the member adds a service key itself: leave out --propose"));
         }
         Remote remote(tool);
-        require_rules(fetch_ledger_info(remote), have_service_keys, tr("a service key"));
+        require_rules(
+            fetch_ledger_info(remote), older_rules::lacks_service_keys, tr("a service key")
+        );
         SendOptions deciding = send;
         deciding.is_decision = true;
         dispatch(tool, "key.add", body, deciding, 2);
@@ -519,7 +521,8 @@ void register_draw_key(Group& keys) {
         const PublicKey drawing = ledger::draw_key_of(key).public_key();
         const std::string verifier = own_member(tool, remote);
         const Draft draft = client::add_draw_key(verifier, drawing);
-        if (name_attestation_method(facts.rules)) {  // the founding may have registered it
+        if (!older_rules::lacks_attestation_methods(facts.rules
+            )) {  // the founding may have registered it
             const auto tried = ledger::sign_command(compose(draft, facts), {});
             if (simulate(remote, tried).code == name_of(ErrorCode::key_exists)) {
                 return tool.log_info("this is already the sampling key of " + verifier);

@@ -365,10 +365,10 @@ private:
         // Rules 4 can attest without a sample. A successor ledger inherits keys without listing
         // them.
         const auto has_key = [&](const auto& name) { return genesis_.draw_keys.contains(name); };
-        const bool blocks = !name_attestation_method(rules_) && !genesis_.succession &&
-                            std::ranges::none_of(verifiers, has_key);
+        const bool blocks = older_rules::lacks_attestation_methods(rules_) &&
+                            !genesis_.succession && std::ranges::none_of(verifiers, has_key);
         for (const std::string& name : verifiers) {
-            if (prove_samples(rules_) && !has_key(name)) {
+            if (!older_rules::has_unproven_samples(rules_) && !has_key(name)) {
                 note("sampling_key", tr("{} has no sampling key", name), blocks);
                 ask("tanji key draw --key " + name + ".key", {name});
             }
@@ -542,7 +542,7 @@ private:
         const auto signs_up = [&](const auto& name) {
             return has_service_key(name, "account.open");
         };
-        if (have_service_keys(rules_) && std::ranges::none_of(operators, signs_up)) {
+        if (!older_rules::lacks_service_keys(rules_) && std::ranges::none_of(operators, signs_up)) {
             note("wallet_gateway", tr("no gateway signs citizens up"), false);
             ask("tanji-gateway init --defaults 0.7 --member MEMBER --part wallet", operators);
         }
@@ -698,16 +698,16 @@ private:
 
     // Only the worst gap, because the votes that close it lead to the next one.
     void check_rules() {
-        if (have_suspensions(rules_)) {
+        if (!older_rules::lacks_suspensions(rules_)) {
             return;
         }
-        if (!have_service_keys(rules_)) {
+        if (older_rules::lacks_service_keys(rules_)) {
             note(
                 "rules",
                 tr("importing, selling and gateways need rules 4, but the ledger has rules {}",
                    rules_)
             );
-        } else if (!settle_shortfalls(rules_)) {
+        } else if (older_rules::lacks_shortfalls(rules_)) {
             const Message problem =
                 tr("under rules {}, points that were spent before a ride is cancelled or corrected "
                    "may be paid again; rules 5 prevent that",

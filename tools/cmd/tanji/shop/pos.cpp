@@ -307,7 +307,7 @@ Amount read_count(InputErrors& errors, std::string_view option, const std::strin
 
 // Refunds have the newest body of all commands of a sale.
 void require_selling_rules(const LedgerInfo& facts) {
-    require_rules(facts, client::refund_by_units, tr("selling"));
+    require_rules(facts, client::lacks_unit_refunds, tr("selling"));
 }
 
 PosSession open_pos(const CliContext& tool, Remote& remote) {

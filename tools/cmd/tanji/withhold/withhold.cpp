@@ -173,7 +173,7 @@ public:
           log_(tool, remote_.url(), facts_.size) {}
 
     void run() {
-        require_rules(facts_, have_service_keys, tr("a declaration"));
+        require_rules(facts_, older_rules::lacks_service_keys, tr("a declaration"));
         const Account owner = find_owner();
         for (const std::string& leaf : options_.leaves) {
             add_named(leaf);
