@@ -102,12 +102,4 @@ void rewind_pin(Gateway& gateway, const Hash& id, TreeSize size) {
     pin_mark.of(id.hex()).write(gateway.db(), kept);
 }
 
-bool confirms_signers(Gateway& /*gateway*/) {
-    return true;
-}
-
-void check_successor(Gateway& /*gateway*/, const std::string& /*url*/, const Hash& successor) {
-    tools::fail(tools::Cause::unproven, Message(successor.hex()));
-}
-
 }  // namespace tanji::gateway

@@ -18,8 +18,4 @@ void use_pinned_ledger(Gateway& gateway, const Hash& id);
 // Forgets the policies that a ledger has lost by going back to this size.
 void rewind_pin(Gateway& gateway, const Hash& id, TreeSize size);
 
-// Only a person confirms signers and successors: the first is true, and the second always throws.
-bool confirms_signers(Gateway& gateway);
-void check_successor(Gateway& gateway, const std::string& url, const Hash& successor);
-
 }  // namespace tanji::gateway

@@ -55,13 +55,9 @@ void load_ride_map(
             name
         );
     }
-    std::vector<Message> warnings;
     const std::string folder = settings.map.parent_path().string();
     const tools::MapAnswers answers{.operator_name = settings.operator_name};
-    rules.map = tools::unwrap(
-        name,
-        read_map(rules.map_text, methodology, tools::MapRules::current, folder, warnings, answers)
-    );
+    rules.map = tools::unwrap(name, read_map(rules.map_text, methodology, folder, answers));
     if (methodology.by_interval != rules.is_of_meters() || !rules.map->evidence.empty()) {
         tools::fail(
             "the gateway takes no evidence files, and intervals only from a map with [meter]: use "

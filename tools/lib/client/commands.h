@@ -44,9 +44,6 @@ namespace tanji::client {
 
 using tools::Draft;
 
-// Every ledger accepts the bodies of offers and redemptions that are written for these rules.
-inline constexpr std::uint64_t first_rules = 1;
-
 // --- Accounts and credits ---
 
 struct AccountOpen {

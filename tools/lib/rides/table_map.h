@@ -186,17 +186,6 @@ table::Result<TableMapPtr> read_map(
     std::string_view folder,
     const MapAnswers& answers = {}
 );
-enum class MapRules : std::uint8_t { current };
-inline table::Result<TableMapPtr> read_map(
-    std::string_view text,
-    const ledger::Methodology& methodology,
-    MapRules /*rules*/,
-    std::string_view folder,
-    std::vector<Message>& /*slips*/,
-    const MapAnswers& answers
-) {
-    return read_map(text, methodology, folder, answers);
-}
 
 // What a map says of itself, before its methodology is known.
 struct MapTitle {

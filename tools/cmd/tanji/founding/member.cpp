@@ -189,11 +189,8 @@ struct Machine {
             plan.methodologies, settings["methodology"], &ledger::Methodology::ref
         );
         const MapAnswers answers{.operator_name = settings["carrier"]};
-        std::vector<Message> slips;
-        const auto map = unwrap(
-            (folder / name).string(),
-            read_map(text, *used, MapRules::current, gateway.string(), slips, answers)
-        );
+        const auto map =
+            unwrap((folder / name).string(), read_map(text, *used, gateway.string(), answers));
         if (const auto fixed = conflicting_operator(text, answers.operator_name)) {
             fail(
                 "{} names the operator {}, but the plan's carrier is {}: make them equal, or rides "
