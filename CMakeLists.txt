@@ -291,7 +291,7 @@ tanji_library(node
     node/archive tools/cmd/tanjid)
 target_link_libraries(node
     PUBLIC api client replica cluster files anchors
-    PRIVATE characters defaults retired permissions text version rocks_store RocksDB::rocksdb cereal::cereal OpenSSL::SSL
+    PRIVATE characters retired permissions text version rocks_store RocksDB::rocksdb cereal::cereal OpenSSL::SSL
             PkgConfig::toml PkgConfig::systemd PkgConfig::libzstd spdlog::spdlog prometheus-cpp::core Threads::Threads)
 
 tanji_embed(node docs/systemd/tanjid.service systemd_unit)
@@ -332,10 +332,6 @@ endforeach()
 # Files that people edit. The node reads those too, so it uses only the C library.
 tanji_library(characters node/characters)
 target_link_libraries(characters PUBLIC proof)
-
-# What `--defaults` adds to the settings of nodes and gateways.
-tanji_library(defaults node/defaults)
-target_link_libraries(defaults PRIVATE PkgConfig::toml)
 
 # Settings that releases wrote, and that no longer choose anything.
 tanji_library(retired node/retired)
@@ -434,7 +430,7 @@ list(TRANSFORM cli_folders PREPEND tools/cmd/tanji/)
 tanji_library(cli tools/cmd/tanji ${cli_folders})
 target_link_libraries(cli
     PUBLIC terminal rides verify anchor seal
-    PRIVATE defaults retired postgres qr_code version Boost::json CLI11::CLI11 PkgConfig::xlsxwriter)
+    PRIVATE retired postgres qr_code version Boost::json CLI11::CLI11 PkgConfig::xlsxwriter)
 tanji_embed(cli
     api/pages/dist/import/index.html import_page
     api/pages/dist/tanji.html saved_page
@@ -466,7 +462,7 @@ list(TRANSFORM gateway_folders PREPEND tools/gateway/)
 tanji_library(gateway ${gateway_folders} tools/cmd/gateway)
 target_link_libraries(gateway
     PUBLIC terminal facts verify
-    PRIVATE defaults retired postgres http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite
+    PRIVATE retired postgres http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite
             PkgConfig::sodium PkgConfig::systemd OpenSSL::Crypto Threads::Threads)
 tanji_embed(gateway
     tools/gateway/openapi.json gateway_openapi_json

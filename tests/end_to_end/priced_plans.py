@@ -258,7 +258,7 @@ def the_gateway_can_grant():
     assert types >= {"activity.submit", "activity.attest"}, types
     assert "activity.revoke" not in types, "the city is a registrar"
     settings = tomllib.loads(Path("city/gateway/gateway.toml").read_text())
-    assert settings["grants"] == {"programme": "city-points", "secret": "grant.secret", "welcome_guests": False}
+    assert settings["grants"] == {"programme": "city-points", "secret": "grant.secret"}
     assert "grants" in settings["api_key"][0]["scopes"]
     assert "grant.secret" in Path("city.secrets.txt").read_text()
     assert not Path("metro/gateway/grant.secret").exists() and "grant" not in Path("metro.secrets.txt").read_text()

@@ -50,7 +50,6 @@ event_keys = "event-keys"
 terms = "terms.txt"
 inbox = "inbox"
 inbox_quiet_s = 1
-strict = true
 )";
 
 constexpr std::array<DemoGateway, 5> demo_gateways = {{
@@ -87,7 +86,7 @@ constexpr std::array<DemoGateway, 5> demo_gateways = {{
     {.member = "verico",
      .signs = {"activity.attest", "activity.revoke"},
      .scopes = R"("samples")",
-     .part = "[verdicts]\nproviders = [\"ev\", \"metro\"]\nstrict = true\n"
+     .part = "[verdicts]\nproviders = [\"ev\", \"metro\"]\n"
              "draw_key = \"../keys/verico.key\"\norigins = [{0}]\n"},
     {.member = "shop",
      .signs = {"offer.", "redemption.", "voucher."},
