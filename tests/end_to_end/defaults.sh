@@ -29,6 +29,12 @@ wuhan='s/深圳市/武汉市/; s/^factors = .*/factors = ["factors-wuhan"]/; s/^
 invite 2 "$wuhan"
 has "example's scheme"
 has "example's members.metro.carrier"
+gates='s/"sz-ph"/"wh-ph"/; s/^# map = /map = /'
+invite 2 "$wuhan; $gates; /^carrier = /d"
+has 'metro needs a carrier'
+invite 2 "$wuhan; $gates; s/SZMC/WHM/; s/\"no-anchor\"//"
+has "no-anchor"
+lacks carrier
 
 echo '== a plan with retired keys, and without any term that has a default'
 invite 0 '1i defaults = "0.7"\nrules = 5

@@ -191,7 +191,8 @@ struct Machine {
         const MapAnswers answers{.operator_name = settings["carrier"]};
         const auto map =
             unwrap((folder / name).string(), read_map(text, *used, gateway.string(), answers));
-        if (const auto fixed = conflicting_operator(text, answers.operator_name)) {
+        if (const auto fixed = conflicting_operator(text, answers.operator_name);
+            fixed && builtin == nullptr) {
             fail(
                 "{} names the operator {}, but the plan's carrier is {}: make them equal, or rides "
                 "could be paid twice",

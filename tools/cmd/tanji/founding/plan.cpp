@@ -208,7 +208,7 @@ void check_member(const PlannedMember& member, bool is_on_one_machine) {
     }
 }
 
-void check_carrier(const PlannedMember& member) {
+void check_carrier(const Plan& plan, const PlannedMember& member) {
     const std::string& name = member.settings.at("map");
     const bool has_carrier = member.settings.contains("carrier");
     if (name == "rides.toml" && has_carrier) {
@@ -218,11 +218,17 @@ void check_carrier(const PlannedMember& member) {
     if (map == nullptr) {
         fail("{} needs a carrier, or the name of a built-in map", member.slug);
     }
+    // A ready map describes a format, which other cities have too. Its carrier is not theirs.
+    const MapTitle title = unwrap(name, read_map_title(map->text));
+    const bool is_foreign = plan.states_rules() && !title.region.empty() &&
+                            !title.operator_name.empty() &&
+                            !region_covers(title.region, plan.json.text_in("city"));
     if (!has_carrier) {
-        if (contains(unwrap(name, read_map_title(map->text)).open, "operator")) {
-            fail("{} needs a carrier, because the map {} names none", member.slug, name);
+        if (is_foreign || contains(title.open, "operator")) {
+            fail("{} needs a carrier, because the map {} names none here", member.slug, name);
         }
-    } else if (const auto fixed = conflicting_operator(map->text, member.settings.at("carrier"))) {
+    } else if (const auto fixed = conflicting_operator(map->text, member.settings.at("carrier"));
+               fixed && !is_foreign) {
         fail(
             "{}: the map {} names the carrier {}: remove `carrier`, or rides could be paid twice",
             member.slug,
@@ -263,7 +269,7 @@ void complete_provider(Plan& plan, PlannedMember& member) {
     if (!contains(used->reporters, settings["rank"])) {
         fail("{}: {} does not accept the rank {}", member.slug, used->ref, settings["rank"]);
     }
-    check_carrier(member);
+    check_carrier(plan, member);
     if (member.is("registrar")) {
         plan.risks.emplace(
             "own-registrar",
