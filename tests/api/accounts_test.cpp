@@ -6,6 +6,8 @@ namespace {
 
 class Credits : public City {
 protected:
+    using City::City;
+
     void SetUp() override {
         ASSERT_EQ(upload_lines(first_batch()).status, 201);
         ASSERT_EQ(attest(first_batch(), 20).status, 200);
@@ -97,14 +99,15 @@ TEST_F(Credits, AccountRecordsShowTheGramsOfEachRide) {
     EXPECT_EQ(at(all, "data/0/grams"), R"("265")");
     EXPECT_EQ(
         at(all, "data/0/records"),
-        R"([{"index":0,"outcome":"counted","ug":"176305000"},)"
-        R"({"index":1,"outcome":"counted","ug":"88914900"},)"
-        R"({"index":2,"outcome":"capped","ug":"0"}])"
+        R"([{"index":0,"outcome":"counted","ug":"176305000","later":null},)"
+        R"({"index":1,"outcome":"counted","ug":"88914900","later":null},)"
+        R"({"index":2,"outcome":"capped","ug":"0","later":null}])"
     );
     EXPECT_EQ(at(all, "data/1/grams"), R"("95")");
     EXPECT_EQ(
         at(all, "data/1/records"),
-        R"([{"index":1,"outcome":"capped","ug":"0"},{"index":2,"outcome":"counted","ug":"95300000"}])"
+        R"([{"index":1,"outcome":"capped","ug":"0","later":null},)"
+        R"({"index":2,"outcome":"counted","ug":"95300000","later":null}])"
     );
     const Response page = get(path + "?limit=1", token_);
     ASSERT_EQ(json(page).find("data")->array()->size(), 1U) << page.body;
@@ -197,7 +200,13 @@ TEST_F(Credits, RetirementsOfUsersAreNotListed) {
     EXPECT_EQ(get("/v1/retirements/" + id_of(30)).status, 200);
 }
 
-TEST_F(Credits, SupplyAddsUpAndObligationsAreListed) {
+// Rules 1 publish exact amounts.
+class CreditsUnderRules1 : public Credits {
+protected:
+    CreditsUnderRules1() : Credits(1) {}
+};
+
+TEST_F(CreditsUnderRules1, SupplyAddsUpAndObligationsAreListed) {
     ASSERT_EQ(retire(30, "200").status, 201);
     const std::string path = "/v1/classes/" + std::string(bike_class);
     EXPECT_EQ(at(get(path), "issued"), R"("465")");

@@ -164,7 +164,13 @@ TEST_F(Batches, ListsAreFilteredAndPaged) {
     );
 }
 
-TEST_F(Batches, ABatchShowsItsStateAndSignedHeader) {
+// Rules 1 publish exact amounts.
+class BatchesUnderRules1 : public Batches {
+protected:
+    BatchesUnderRules1() : Batches(1) {}
+};
+
+TEST_F(BatchesUnderRules1, ABatchShowsItsStateAndSignedHeader) {
     const Response submitted = upload_lines(first_batch());
     const Response shown = get("/v1/activities/" + id_of(10));
     ASSERT_EQ(shown.status, 200);

@@ -7,7 +7,6 @@
 namespace tanji::api {
 
 BusyCity::BusyCity(std::uint64_t rules, std::uint32_t riders, int batches) : Mall(rules) {
-    header_version_ = rules >= 3 ? 2 : 1;
     for (std::uint32_t n = 0; n < riders; ++n) {
         riders_.push_back(sha256(std::to_string(n)).hex().substr(0, 32));
         apply(

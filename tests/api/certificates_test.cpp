@@ -10,6 +10,8 @@ namespace {
 
 class Certificates : public City {
 protected:
+    using City::City;
+
     void SetUp() override {
         ASSERT_EQ(upload_lines(first_batch()).status, 201);
         ASSERT_EQ(attest(first_batch(), 20).status, 200);
@@ -239,7 +241,13 @@ TEST_F(Certificates, TheProofOfARevokedRecordContainsTheRevocation) {
     EXPECT_EQ(refused.error().pointer, "/revocations/0");
 }
 
-TEST_F(Certificates, AnExcludedRecordHasNoRevocation) {
+// Rules 1 publish exact amounts, and take the first version of a verdict.
+class CertificatesUnderRules1 : public Certificates {
+protected:
+    CertificatesUnderRules1() : Certificates(1) {}
+};
+
+TEST_F(CertificatesUnderRules1, AnExcludedRecordHasNoRevocation) {
     const Batch batch = this->batch(
         12, {{'7', alice, 500, yesterday - 86'400}, {'8', alice, 600, yesterday - 80'000}}
     );
@@ -266,7 +274,7 @@ TEST_F(Certificates, RetirementListReportsOmissions) {
     EXPECT_EQ(at(list, "omitted"), R"(["user"])");
 }
 
-TEST_F(Certificates, ABatchShowsWhatRevocationsTookBack) {
+TEST_F(CertificatesUnderRules1, ABatchShowsWhatRevocationsTookBack) {
     const std::string path = "/v1/activities/" + id_of(10);
     EXPECT_EQ(at(get(path), "corrections/reversed"), R"("0")");
     EXPECT_EQ(at(get(path), "corrections/live"), "3");

@@ -205,7 +205,7 @@ TEST_F(ClearingMonths, TheTotalsOfAProgrammeArePublic) {
     EXPECT_EQ(get("/v1/programmes/none/months").status, 404);
 }
 
-using ClearingUnderRules1 = Mall;
+using ClearingUnderRules1 = MallUnderRules1;
 
 TEST_F(ClearingUnderRules1, HasNoMonths) {
     ASSERT_EQ(reserve(30).status, 201);

@@ -67,7 +67,12 @@ TEST_F(Decisions, AnOperatorSeesWhatWaitsForTheVoteOfHisMember) {
     EXPECT_EQ(client.get("/admin/proposals")->body, R"({"data":[]})");
 }
 
-TEST_F(Decisions, ShowsWhoWantsTheNextRules) {
+class DecisionsUnderRules2 : public SmallAlliance {
+protected:
+    DecisionsUnderRules2() : SmallAlliance(2) { admit("bank", bank_); }
+};
+
+TEST_F(DecisionsUnderRules2, ShowsWhoWantsTheNextRules) {
     apply("rules.activate", R"({"rules":3,"block":900000})", {&bank_});
     EXPECT_EQ(at(get("/v1/ledger"), "rules_votes/votes"), R"([{"member":"bank","block":900000}])");
     EXPECT_EQ(at(get("/v1/ledger"), "next_rules"), "null");
@@ -156,7 +161,7 @@ TEST_F(Decisions, AreAllThatAClientNeedsToFollowTheAlliance) {
     } while (!cursor.empty());
     EXPECT_EQ(
         types,
-        "ledger.genesis factors.publish methodology.publish programme.publish rules.activate "
+        "ledger.genesis factors.publish methodology.publish programme.publish "
         "member.admit member.admit role.grant shop.enrol proposal.open proposal.expire "
         "proposal.open proposal.vote proposal.vote "
     );
@@ -193,7 +198,7 @@ TEST_F(Decisions, EventKeysAndTermsAreShown) {
     EXPECT_EQ(at(get("/v1/schemes"), "data/0/recovery_days"), "10");
 }
 
-using LedgerRulesVersion = Mall;
+using LedgerRulesVersion = MallUnderRules1;
 
 TEST_F(LedgerRulesVersion, ADecidedStepIsShownUntilItsBlock) {
     EXPECT_EQ(at(get("/v1/ledger"), "rules"), "1");

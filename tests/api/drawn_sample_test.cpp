@@ -52,7 +52,13 @@ TEST_F(DrawnSample, NamesNoDrawKeyToOtherMembers) {
     EXPECT_EQ(sample_for(token_, batch, "draw_key"), "") << "metro draws nothing";
 }
 
-TEST_F(City, TheLogDrawsUnderEarlierRulesWithoutADrawKey) {
+// Rules 1 have no draw keys.
+class CityUnderRules1 : public City {
+protected:
+    CityUnderRules1() : City(1) {}
+};
+
+TEST_F(CityUnderRules1, TheLogDrawsUnderEarlierRulesWithoutADrawKey) {
     ASSERT_EQ(upload_lines(first_batch()).status, 201);
     const Response sample = get("/v1/activities/" + id_of(10) + "/sample", verifier_token_);
     EXPECT_EQ(json(sample).find("draw_key"), nullptr);

@@ -6,6 +6,8 @@ namespace {
 
 class DryRuns : public City {
 protected:
+    using City::City;
+
     // The body without the fields that only one of the two replies has, or that name its position
     // in the log.
     static std::string comparable(const Response& response) {
@@ -66,7 +68,13 @@ TEST_F(DryRuns, WarnOfANameThatWouldBePublicForEver) {
     EXPECT_EQ(warnings(R"("beneficiary":null,"commitment":")" + std::string(64, 'd') + "\""), "[]");
 }
 
-TEST_F(DryRuns, PredictTheRealOutcome) {
+// Under rules 1 a dry run withholds no amount from those who sign.
+class DryRunsUnderRules1 : public DryRuns {
+protected:
+    DryRunsUnderRules1() : DryRuns(1) {}
+};
+
+TEST_F(DryRunsUnderRules1, PredictTheRealOutcome) {
     const Response dry = upload_lines(first_batch(), "?dry_run=true");
     expect_same(dry, upload_lines(first_batch()));
     const auto attestation =
@@ -185,6 +193,8 @@ TEST_F(DryRuns, ARepeatedHeaderWithoutItsRecordsQuotesNoRecord) {
 // Dry runs of commands that nobody has signed, by somebody with or without a credential.
 class UnsignedDryRuns : public DryRuns {
 protected:
+    using DryRuns::DryRuns;
+
     void SetUp() override {
         DryRuns::SetUp();
         EXPECT_EQ(upload_lines(first_batch()).status, 201);
@@ -230,8 +240,14 @@ TEST_F(UnsignedDryRuns, RevealRideGramsOnlyToAuthorizedMembers) {
     EXPECT_NE(at(ask("activity.revoke", revoke_one_ride(), token_), "result"), "");
 }
 
+// Under rules 1 the result of a verdict has its grams.
+class UnsignedDryRunsUnderRules1 : public UnsignedDryRuns {
+protected:
+    UnsignedDryRunsUnderRules1() : UnsignedDryRuns(1) {}
+};
+
 // Otherwise anybody could leave out one ride and compare.
-TEST_F(UnsignedDryRuns, RevealIssuanceOnlyToVerifiers) {
+TEST_F(UnsignedDryRunsUnderRules1, RevealIssuanceOnlyToVerifiers) {
     const std::string whole = attest_body(id_of(10), 4);
     std::string without_one = whole;
     without_one.replace(without_one.find("[]"), 2, "[[3,3]]");

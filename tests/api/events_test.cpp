@@ -47,7 +47,7 @@ TEST_F(Events, ContainEveryLeafOnceAndInOrder) {
     const Response last = get("/v1/events?after=" + ids[ids.size() - 2]);
     EXPECT_EQ(at(last, "events/0/type"), R"("activity.attest")");
     EXPECT_EQ(at(last, "events/0/outcome"), R"("applied")");
-    EXPECT_EQ(at(last, "events/0/effects/batch/points"), R"("465")");
+    EXPECT_EQ(at(last, "events/0/effects/batch/points"), "") << "only figures are public";
     EXPECT_EQ(at(last, "caught_up"), "true");
     EXPECT_EQ(at(get("/v1/events?after=" + ids.back()), "events"), "[]");
     EXPECT_EQ(at(get("/v1/events?after=" + ids.back()), "next"), "\"" + ids.back() + "\"");
@@ -109,7 +109,15 @@ TEST_F(Events, AreFilteredByTypesThatExist) {
     EXPECT_EQ(get("/v1/events?merchant=mall").status, 400);
 }
 
-TEST_F(Events, PublicEventsDoNotNameAccounts) {
+TEST_F(Events, PublicEventsNameNeitherAccountNorOffer) {
+    ASSERT_EQ(reserve(30).status, 201);
+    EXPECT_FALSE(get("/v1/events?limit=500").body.contains(alice));
+    const Response reserved = get("/v1/events?types=redemption.reserve");
+    ASSERT_EQ(count(reserved, "events"), 1U);
+    EXPECT_EQ(at(reserved, "events/0/public/offer"), "");
+}
+
+TEST_F(MallUnderRules1, PublicEventsDoNotNameAccounts) {
     ASSERT_EQ(reserve(30).status, 201);
     const Response all = get("/v1/events?limit=500");
     EXPECT_EQ(all.body.find(alice), std::string::npos);

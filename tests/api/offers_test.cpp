@@ -6,7 +6,7 @@ namespace {
 
 using Offers = Mall;
 
-TEST_F(Offers, AProgrammeVersionNeverChangesAndItsSlugIsTheNewestOne) {
+TEST_F(MallUnderRules1, AProgrammeVersionNeverChangesAndItsSlugIsTheNewestOne) {
     const Response first = get("/v1/programmes/sz-green@1");
     ASSERT_EQ(first.status, 200) << first.body;
     EXPECT_EQ(*first.field("Cache-Control"), "public, max-age=600");

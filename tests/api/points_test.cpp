@@ -60,7 +60,7 @@ TEST_F(Points, AccountsAndLotsShowWhenPointsComeAndExpire) {
     EXPECT_EQ(at(get("/v1/accounts/" + bob, token_), "points/0/available"), R"("200")");
 }
 
-TEST_F(Points, UnspentPointsExpireAtTheEndOfTheirDay) {
+TEST_F(MallUnderRules1, UnspentPointsExpireAtTheEndOfTheirDay) {
     for (int week = 0; week < 5; ++week) {
         node_.pass(7 * ms_per_day);
         tick(week);
@@ -182,7 +182,7 @@ TEST_F(Points, ClearingComesAsCsvToo) {
     EXPECT_EQ(get("/v1/clearing", mall_token_, {{"accept", "image/png"}}).status, 406);
 }
 
-TEST_F(Points, ARevocationTakesBackUnspentPoints) {
+TEST_F(MallUnderRules1, ARevocationTakesBackUnspentPoints) {
     ASSERT_EQ(reserve(30).status, 201);
     const auto revoke = node_.command(
         "activity.revoke",

@@ -6,6 +6,8 @@ namespace {
 
 class Recompute : public City {
 protected:
+    using City::City;
+
     void SetUp() override {
         ASSERT_EQ(upload_lines(first_batch()).status, 201);
         ASSERT_EQ(upload_container(second_batch()).status, 201);
@@ -19,7 +21,13 @@ protected:
     }
 };
 
-TEST_F(Recompute, ABatchGivesTheIssuedAmounts) {
+// Under rules 1 a header has the sums to compare with.
+class RecomputeUnderRules1 : public Recompute {
+protected:
+    RecomputeUnderRules1() : Recompute(1) {}
+};
+
+TEST_F(RecomputeUnderRules1, ABatchGivesTheIssuedAmounts) {
     ASSERT_EQ(attest(first_batch(), 20).status, 200);
     ASSERT_EQ(attest(second_batch(), 22).status, 200);
     for (const Batch& batch : {first_batch(), second_batch()}) {

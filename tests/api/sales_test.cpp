@@ -92,8 +92,6 @@ TEST_F(Counter, NoReadTakesAPrunedSaleForOneThatNeverHappened) {
     const ledger::Envelope with_voucher = reservation(30);
     ASSERT_EQ(desk_.post("/v1/commands", with_voucher).status, 200);
     ASSERT_EQ(confirm(31, 30, "50").status, 200);
-    apply("rules.activate", R"({"rules":3,"block":null})", governors_);
-    apply("rules.activate", R"({"rules":4,"block":null})", governors_);
     apply("history.set", R"({"days":90})", governors_);
     EXPECT_EQ(at(get("/v1/clearing?detail=true", token_), "redemptions_more"), "false");
     node_.pass(15 * ms_per_day);

@@ -24,6 +24,9 @@ class SavingsBooks : public City, public ::testing::WithParamInterface<std::uint
 protected:
     using Grams = std::map<std::string, Int128>;
 
+    // Rules 1 publish every batch by itself, and its exact grams.
+    SavingsBooks() : City(1) {}
+
     struct Issued {
         std::string id;
         std::string credit_class;

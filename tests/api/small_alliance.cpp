@@ -5,10 +5,6 @@
 
 namespace tanji::api {
 
-SmallAlliance::SmallAlliance() {
-    apply("rules.activate", R"({"rules":2,"block":null})", governors_);
-}
-
 std::string SmallAlliance::new_key(
     const SigningKey& key, std::string_view member, std::string_view purpose, std::string_view limit
 ) const {

@@ -8,12 +8,11 @@
 
 namespace tanji::api {
 
-// The small mall under rules 2. Metro is the only governor at first.
+// The small mall. Metro is the only governor at first.
 class SmallAlliance : public Mall {
 protected:
+    using Mall::Mall;
     using Signers = std::vector<const SigningKey*>;
-
-    SmallAlliance();
 
     static SigningKey key(char seed) { return SigningKey::from_seed(std::string(32, seed)); }
     // A key with the proof that it belongs to the member. `limit` is JSON, as in `"refund_limit"`.

@@ -21,7 +21,9 @@ std::string id_of(int n) {
     return "01a1fb6718007000" + std::string(16 - digits.size(), '0') + digits;
 }
 
-City::City(std::uint64_t rules, std::uint64_t crowd) : node_(rules, crowd) {
+City::City(std::uint64_t rules, std::uint64_t crowd)
+    : header_version_(rules >= 3 ? 2 : 1),
+      node_(rules, crowd) {
     publish();
     open(alice, alice_key_, 1);
     open(bob, bob_key_, 2);

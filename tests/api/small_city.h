@@ -39,7 +39,8 @@ protected:
         std::vector<ledger::Record> records;
     };
 
-    explicit City(std::uint64_t rules = 1, std::uint64_t crowd = 20);
+    // With a crowd of one, every figure is public at once.
+    explicit City(std::uint64_t rules = newest_rules, std::uint64_t crowd = 1);
     ~City() override;
 
     // --- requests ---
@@ -82,7 +83,7 @@ protected:
 
     const std::string token_ = member_token_text("00000001", std::string(32, 's'));
     std::optional<std::string> programme_;  // the programme of all further batches
-    std::uint64_t header_version_ = 1;      // of all further batches. Version 2 has no sums
+    std::uint64_t header_version_;          // of all further batches. Version 2 has no sums
     int days_ago_ = 0;                      // all further batches are so much older
     std::optional<CommandId> corrects_;     // the batch that all further ones correct
     const std::string mall_token_ = member_token_text("00000003", std::string(32, 'u'));

@@ -13,16 +13,20 @@ std::string programme_body(int version, int delay_days) {
            R"("clearing":{"currency":"CNY","micro_per_point":"10000"}})";
 }
 
-Mall::Mall(std::uint64_t rules) : City(rules, rules >= 3 ? 3 : 20) {
+Mall::Mall(std::uint64_t rules, std::uint64_t crowd) : City(rules, crowd) {
     publish_programme(1, 0);
     publish_offer(71, coffee, R"("10")");
     programme_ = "sz-green";
 }
 
-Mall::Mall() : Mall(1) {
+Mall::Mall() : Mall(newest_rules, 1) {
+    award_first_points();
+}
+
+void Mall::award_first_points() {
     EXPECT_EQ(upload_lines(first_batch()).status, 201);
     const Response attested = attest(first_batch(), 20);
-    EXPECT_EQ(at(attested, "result/points"), R"("465")") << attested.body;
+    EXPECT_EQ(attested.status, 200) << attested.body;
 }
 
 Response Mall::publish_programme(int version, int delay_days) {

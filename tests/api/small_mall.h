@@ -20,8 +20,9 @@ class Mall : public City {
 protected:
     Mall();
     // Without a batch, so nobody has points.
-    explicit Mall(std::uint64_t rules);
+    explicit Mall(std::uint64_t rules, std::uint64_t crowd = 3);
 
+    void award_first_points();
     Response publish_programme(int version, int delay_days);
     static std::string terms(std::string_view price);
     ledger::Envelope by_mall(std::string_view type, int n, const std::string& body);
@@ -38,6 +39,12 @@ protected:
     void tick(int n);
     std::string available(const std::string& account);
     std::size_t count(const Response& list, std::string_view member = "data");
+};
+
+// Rules 1 publish exact amounts, and who bought what.
+class MallUnderRules1 : public Mall {
+protected:
+    MallUnderRules1() : Mall(1) { award_first_points(); }
 };
 
 }  // namespace tanji::api

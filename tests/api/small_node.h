@@ -3,6 +3,7 @@
 #include "api/server/credentials.h"
 #include "api/service.h"
 #include "ledger/base/crypto.h"
+#include "ledger/base/rules.h"
 #include "ledger/ledger.h"
 #include "ledger/log/policy.h"
 #include "tests/api/small_read_book.h"
@@ -26,7 +27,7 @@ public:
     static constexpr TimeMs begun = 1'795'219'200'000;
 
     // From rules 3 on, so many people are a crowd.
-    explicit SmallNode(std::uint64_t rules = 1, std::uint64_t crowd = 20);
+    explicit SmallNode(std::uint64_t rules = newest_rules, std::uint64_t crowd = 20);
     ~SmallNode() override;
 
     // The member that is operator, provider, registrar and governor.
