@@ -66,6 +66,7 @@ protected:
 };
 
 TEST_F(AllianceTest, EveryDecisionHasItsCommand) {
+    rules = 5;  // so that there are rules to vote for
     const std::string key_id = std::string(32, 'b');
     const std::vector<std::pair<std::vector<std::string>, std::string>> all{
         {{"member", "suspend", "mall", "--reason", "fees"},
@@ -98,7 +99,7 @@ TEST_F(AllianceTest, EveryDecisionHasItsCommand) {
          R"(methodology.withdraw {"methodology":"bike@1","from":1798732800,"reason":"wrong"})"},
         {{"node", "move", "2", "a.example:8461"},
          R"(node.move {"node":2,"address":"a.example:8461"})"},
-        {{"rules", "activate", "2"}, R"(rules.activate {"rules":2,"block":null})"},
+        {{"rules", "activate", "6"}, R"(rules.activate {"rules":6,"block":null})"},
     };
     for (const auto& [words, command] : all) {
         EXPECT_EQ(saved(words), command);

@@ -7,6 +7,7 @@
 #include "ledger/log/sample.h"
 #include "tests/tools/points_fixture.h"
 #include "tests/tools/terminal.h"
+#include "tools/lib/client/commands.h"
 #include "tools/lib/client/documents.h"
 
 #include <gmock/gmock.h>
@@ -541,6 +542,7 @@ TEST_F(RecheckTest, ANumberOfRecordsIsNoFinding) {
 }
 
 TEST_F(RecheckTest, ARevocationPrintsWhatItTakesBack) {
+    rules = 2;  // later ones keep the sums out of the outcome
     keep_batch();
     objects.emplace_back("/v1/keys/" + key.id().hex(), R"({"owner":"check"})");
     verdict = {

@@ -93,7 +93,7 @@ TEST_F(WaitingTest, ANewDrawKeyIsNotForBatchesThatWaitAlready) {
     objects.emplace_back("/v1/keys/" + key.id().hex(), R"({"owner":"verifier-a"})");
     objects.emplace_back("/v1/activities/" + std::string(32, 'a'), R"({"drawn_by":"verifier"})");
     EXPECT_EQ(run({"key", "draw"}), 0) << err.str();
-    EXPECT_THAT(only_command(), HasSubstr("draw_key.add"));
+    EXPECT_THAT(only_decision(), HasSubstr("draw_key.add"));
     EXPECT_THAT(err.str(), HasSubstr("batches that wait for you already need the draw key from"));
 }
 
