@@ -64,7 +64,6 @@ void refresh_pin(Gateway& gateway) {
 
 void add_ledger_pin(Gateway& gateway, FieldReader& settings) {
     tools::FollowOptions& options = gateway.state<LedgerPin>().options;
-    settings.boolean("confirm_signers", true);
     if (settings.has("confirmed_policy")) {
         options.confirmation.policy =
             Hash::from_hex(settings.hex("confirmed_policy", 2 * Hash::length));

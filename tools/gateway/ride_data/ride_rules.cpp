@@ -136,9 +136,7 @@ RideRulesPtr load_ride_rules(
     rules->import.account_salt = "unused";  // the link names the account
     const ledger::Genesis genesis = load_genesis(remote);
     rules->k_anonymity = genesis.k_anonymity;
-    load_ride_keys(
-        gateway.state<RideSetup>().settings.event_keys, event_keys_of(remote, genesis), *rules
-    );
+    load_ride_keys(gateway.state<RideSetup>().settings.event_keys, event_keys_of(remote), *rules);
 
     ledger::BatchHeader& header = rules->header;
     header.provider = gateway.member();

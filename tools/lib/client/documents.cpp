@@ -193,7 +193,7 @@ std::string event_key_in(const SecretFile& file, const std::vector<ledger::YearK
     return found != file.readings.end() ? *found : file.likeliest();
 }
 
-std::vector<ledger::YearKey> event_keys_of(Remote& remote, const ledger::Genesis& /*genesis*/) {
+std::vector<ledger::YearKey> event_keys_of(Remote& remote) {
     std::vector<ledger::YearKey> stated;
     for (const JsonValue& key : remote.get_list("/v1/event-keys")) {
         stated.push_back(

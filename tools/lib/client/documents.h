@@ -52,7 +52,7 @@ std::string rank_of_provider(
 );
 
 // All event keys of the ledger.
-std::vector<ledger::YearKey> event_keys_of(Remote& remote, const ledger::Genesis& genesis);
+std::vector<ledger::YearKey> event_keys_of(Remote& remote);
 // The reading of an event key whose digest the ledger has, or else the likeliest.
 std::string event_key_in(const SecretFile& file, const std::vector<ledger::YearKey>& stated);
 

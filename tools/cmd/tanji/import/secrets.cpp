@@ -331,7 +331,7 @@ std::string load_account_salt(
 
 FoundSecrets find_secrets(Remote& remote, const fs::path& folder, std::string_view methodology) {
     const ledger::Genesis genesis = load_genesis(remote);
-    const std::vector<ledger::YearKey> keys = event_keys_of(remote, genesis);
+    const std::vector<ledger::YearKey> keys = event_keys_of(remote);
     FoundSecrets found;
     for (const std::string& file : files_around(folder)) {
         if (!file.ends_with(".hex")) {

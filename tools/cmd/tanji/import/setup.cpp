@@ -113,7 +113,7 @@ void set_up_event_keys(
     const CliContext& tool, const ImportOptions& options, Remote& remote, ImportSetup& setup
 ) {
     const std::vector<ledger::YearKey> stated =
-        setup.genesis ? event_keys_of(remote, *setup.genesis) : std::vector<ledger::YearKey>{};
+        setup.genesis ? event_keys_of(remote) : std::vector<ledger::YearKey>{};
     for (const std::string& given : options.event_keys) {
         const bool with_year = given.size() > 5 && given[4] == '=';
         const int year =  // 0: any year

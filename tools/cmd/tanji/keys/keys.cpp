@@ -521,8 +521,8 @@ void register_draw_key(Group& keys) {
         const PublicKey drawing = ledger::draw_key_of(key).public_key();
         const std::string verifier = own_member(tool, remote);
         const Draft draft = client::add_draw_key(verifier, drawing);
-        if (!older_rules::lacks_attestation_methods(facts.rules
-            )) {  // the founding may have registered it
+        // The founding may have registered it.
+        if (!older_rules::lacks_attestation_methods(facts.rules)) {
             const auto tried = ledger::sign_command(compose(draft, facts), {});
             if (simulate(remote, tried).code == name_of(ErrorCode::key_exists)) {
                 return tool.log_info("this is already the sampling key of " + verifier);

@@ -544,7 +544,7 @@ private:
         };
         if (!older_rules::lacks_service_keys(rules_) && std::ranges::none_of(operators, signs_up)) {
             note("wallet_gateway", tr("no gateway signs citizens up"), false);
-            ask("tanji-gateway init --defaults 0.7 --member MEMBER --part wallet", operators);
+            ask("tanji-gateway init --member MEMBER --part wallet", operators);
         }
         std::map<std::string, Names> owners{
             {text_of(part(ledger_, "gateways"), "wallet"), operators},
