@@ -8,6 +8,6 @@ export const voteFirst = (rules: number): Bilingual | null =>
   rules >= oldestWritable
     ? null
     : {
-        zh: `此操作需要第 ${oldestWritable} 版规则，本账本为第 ${rules} 版。须先由治理成员表决：tanji rules activate latest`,
-        en: `This needs rules ${oldestWritable}, and this ledger has rules ${rules}. The governors must first vote: tanji rules activate latest`,
+        zh: `此操作需要更新的规则：本账本为第 ${rules} 版。请先表决：各治理成员运行 tanji rules activate latest`,
+        en: `This needs newer rules: this ledger has rules ${rules}. Vote first: each governor runs tanji rules activate latest`,
       };

@@ -195,7 +195,7 @@ async function retire(inventory) {
   tanji('certificate', (await send(envelope)).command, '--save', at('certificate.json'));
 }
 
-/** Rules 3 know no own saving, so the test adds it to the node's answers. */
+/** This inventory has no own saving, so the test adds it to the node's answers. */
 async function showsOwnSaving(browser, id) {
   const window = await open(browser, '#/verify', { locale: 'en', serviceWorkers: 'block' });
   const { page, context } = window;

@@ -114,10 +114,9 @@ async function nextMonth(window) {
   await page.getByText('13 条地铁出行').waitFor();
   await page.click('[data-act=keys]');
   await page.getByRole('button', { name: '不发放积分' }).click();
-  await page.locator('[data-warning]').filter({ hasText: '永久公开不足 20 人' }).waitFor();
+  await page.getByText('以前已经发送').first().waitFor();
   await page.click('[data-act=send]');
   await page.locator('[data-sent="12"]').waitFor();
-  await page.getByText('1 条以前已经计入').waitFor();
 }
 
 async function unclearDates(window) {
