@@ -186,13 +186,18 @@ async function give(browser, id) {
   await context.close();
 }
 
-/** A reader covers the rest, and keeps the certificate. */
+/** Other readers cover the rest, and the last one keeps the certificate. */
 async function retire(inventory) {
-  const [{ account, class: unit }] = alliance.facts.accounts;
   const nothing = { beneficiary: null, commitment: null, instruction: null };
-  const body = { account, class: unit, amount: '31336', purpose: 'neutrality', statement: '', inventory, ...nothing };
-  const envelope = alliance.envelope(alliance.payload('credit.retire', body, { v: 2 }), [alliance.key('wallet-1')]);
-  tanji('certificate', (await send(envelope)).command, '--save', at('certificate.json'));
+  let left = 31_336;
+  for (let reader = 1; left > 0; reader += 1) {
+    const { account, class: unit, grams } = alliance.facts.accounts[reader];
+    const amount = Math.min(left, Number(grams));
+    const body = { account, class: unit, amount: `${amount}`, purpose: 'neutrality', statement: '', inventory, ...nothing };
+    const { command } = await send(alliance.envelope(alliance.payload('credit.retire', body, { v: 2 }), [alliance.key(`wallet-${reader + 1}`)]));
+    left -= amount;
+    if (!left) tanji('certificate', command, '--save', at('certificate.json'));
+  }
 }
 
 /** This inventory has no own saving, so the test adds it to the node's answers. */
