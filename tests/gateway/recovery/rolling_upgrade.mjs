@@ -1,13 +1,16 @@
-// The last release founds a city whose four members each run a node and a gateway. They follow docs/upgrading.md while
-// gate files arrive and riders buy coffee, and then adopt the settings of docs/reference/older-ledgers.md.
-// Only the café's gateway goes before all nodes, like that of a member whose host upgrades later.
+// The last release founds a city from its own plan, and each of four members runs a node and a gateway. They follow
+// docs/upgrading.md while gate files arrive, and riders buy coffee at the café's gateway and at its till. After the
+// changelog's steps, every protection is on. Only the café's gateway goes before all nodes, like that of a member whose
+// host upgrades later. The options go to the release's `tanji found plan`.
 //
-//     TANJI_RELEASED=FOLDER tests/end_to_end/gateway_recovery.sh build/release rolling_upgrade.mjs
+//     TANJI_RELEASED=FOLDER tests/end_to_end/gateway_recovery.sh build/release rolling_upgrade.mjs [--defaults 0.7]
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
 import path from 'node:path';
 import { addToken, approvePlan, launchCity, launchNode, read, tanji, write } from '../founding.mjs';
 import { Proxy, client, request, requestOnce, until } from '../http.mjs';
-import { env, isAlive, port, programs, run } from '../machine.mjs';
+import { env, folder, isAlive, port, programs, root, run, sha256 } from '../machine.mjs';
+import { weChat } from '../stand_ins.mjs';
 import { DAY, HOUR, city, members, node, now, ok, ports } from './node.mjs';
 
 // The gateways read their ports on import, and the usual ones leave no room for more nodes.
@@ -26,6 +29,7 @@ client.attempt = (send, url) => until(() => send().then((reply) => ![0, 503].inc
 
 const nodes = {};
 const urlOf = (member) => `http://127.0.0.1:${ports[member]}`;
+const keyOf = (member) => `--key ${member}/member/${member}.key`;
 const adminOf = (member) => `http://127.0.0.1:${ports[member] + 2}`;
 
 /** @param {string} member */
@@ -51,11 +55,19 @@ async function findLeader() {
   return gateways.find((_, n) => /^tanji_raft_is_leader 1/m.test(metrics[n].text));
 }
 
-async function foundCity() {
-  const plan = world.plan
+/** The terms of the release's template, and the members of the tests' city. */
+async function writePlan() {
+  await tanji(['found plan', ...process.argv.slice(3)].join(' '));
+  const terms = read('plan.toml').split(/^\[members\./m)[0].replace('accept_risks = []', 'accept_risks = ["example-name", "no-anchor"]');
+  const founders = world.plan
+    .slice(world.plan.indexOf('[members]'))
     .replace('carrier = "SZMC"', 'map = "metro-gates"')
     .replace(/port = (\d+)\b(?!, node)/g, (text, api) => `${text}, node = "127.0.0.1:${Number(api) + 1}"`);
-  write('plan.toml', plan);
+  write('plan.toml', terms + founders);
+}
+
+async function foundCity() {
+  await writePlan();
   write('metro-distances.csv', world.distances);
   await approvePlan(members, { metro: 'metro-distances.csv' });
   for (const gateway of gateways) await gateway.configure();
@@ -63,6 +75,9 @@ async function foundCity() {
   city.ledger = ok(await request(`${node}/v1/ledger`)).ledger;
   await Promise.all([launchCity(members), ...gateways.map((each) => each.start())]);
   ok(await cafe.call('/v1/offers', { offer: 'coffee', title: { zh: '咖啡', en: 'Coffee' }, price: coffeePrice }));
+  for (const words of ['new --out till.key', 'request till.key --member cafe --purpose till', `add till.request.json ${keyOf('cafe')}`]) {
+    await tanji(`key ${words}`);
+  }
 }
 
 // --- the city's business, with books in which no amount comes from a server ---
@@ -70,7 +85,21 @@ async function foundCity() {
 const riders = [];
 const files = [];
 const startedAt = now();
-const signUp = async () => riders.push(Object.assign(await world.person(), { due: 0 }));
+
+/** With `verifiesPhones`, the operator's login gives a number. Otherwise it never does. */
+async function newCitizen(sharesNumber = verifiesPhones) {
+  const me = Object.assign(new world.Citizen(), { card: world.freshCard(), due: 0 });
+  if (!sharesNumber) me.logIn = async () => ok(await request(`${wallet.url}/v1/logins`, { body: { login: 'wechat', code: weChat.code(me.openid) } }));
+  return Object.assign(me, { opening: await me.open() });
+}
+
+async function newRider() {
+  const me = await newCitizen();
+  ok(me.opening);
+  return Object.assign(me, { linkId: ok(await me.link(me.card, 25)).id });
+}
+
+const signUp = async () => riders.push(await newRider());
 
 /** One ride for everybody. The files spread over 20 days, so that nobody reaches a daily cap. */
 function dropFile() {
@@ -98,9 +127,18 @@ function reserveCoffee(rider) {
 
 const pickUp = async ({ id, code }) => ok(await cafe.call('/v1/redemptions/confirm', { code }, id));
 
+/** A machine on which nobody has pinned the ledger. */
+const till = { programs: released, env: { ...env, HOME: `${folder}/till`, TANJI_NODE: `${members.map(urlOf)}` } };
+
+/** @param {{code: string}} order */
+async function pickUpAtTill({ code }) {
+  const said = await run(`${till.programs}/tanji`, `confirm ${code} --key till.key --yes --until certified --timeout 120`, { env: till.env });
+  assert.match(said, /^sold: 1 × /m);
+}
+
 async function doBusiness() {
   dropFile();
-  await Promise.all([payRides(), reserveCoffee(riders[0]).then(pickUp)]);
+  await Promise.all([payRides(), reserveCoffee(riders[0]).then(pickUp), reserveCoffee(riders[3]).then(pickUpAtTill)]);
 }
 
 async function compareWithBooks() {
@@ -137,7 +175,7 @@ async function verifyOldReceipts() {
 
 /** Operator and provider each end a new link, tell the other, and compare their lists. */
 async function endLinks() {
-  const [leaver, removed] = await world.people(2);
+  const [leaver, removed] = [await newRider(), await newRider()];
   ok(await leaver.ask(`/v1/me/links/${leaver.linkId}/end`, {}));
   ok(await metro.call('/v1/links/end', { card: removed.card }));
   for (const [gateway, table] of [[wallet, 'user_links'], [metro, 'links']]) {
@@ -175,10 +213,11 @@ async function upgradeNode(member) {
   await Promise.all([startNode(member), business]);
 }
 
-/** Step 4. @param {typeof wallet} gateway */
+/** Step 4, with the changelog's step for a login without phone numbers. @param {typeof wallet} gateway */
 async function restartGateway(gateway) {
   const business = doBusiness();
   assert.deepEqual(await gateway.stop(), [0], gateway.log());
+  if (gateway === wallet && !verifiesPhones) wallet.edit((text) => text.replace('[wallet.login]\n', '$&phone = false\n'));
   dropFile();
   await Promise.all([gateway.start(), business]);
   ok(await request(`${gateway.url}/readyz`));
@@ -198,6 +237,7 @@ async function upgradeAll() {
     if (next !== cafe) await backUp(next);
     await upgradeNode(next.member);
     upgraded.add(next);
+    if (next === cafe) till.programs = programs;
     for (const gateway of waiting) {
       if (!upgraded.has(gateway) || mustWait(gateway)) continue;
       await restartGateway(gateway);
@@ -207,12 +247,74 @@ async function upgradeAll() {
   }
 }
 
-// --- docs/reference/older-ledgers.md ---
+// --- the changelog's steps, and the protections ---
 
-/** @param {typeof wallet} gateway */
-async function confirmSigners(gateway) {
-  gateway.set({ confirm_signers: true });
-  await restartGateway(gateway);
+/** Each governor votes by itself, until the ledger has the newest rules. */
+async function voteForNewestRules() {
+  const rules = async () => ok(await request(`${node}/v1/ledger`)).rules;
+  const newest = Number(/closed_rules = (\d+)/.exec(fs.readFileSync(`${root}/ledger/base/rules.h`, 'utf8'))[1]);
+  for (let before; (before = await rules()) < newest; ) {
+    for (const member of members) await tanji(`rules activate latest ${keyOf(member)} --until certified`);
+    await until(async () => (await rules()) > before);
+  }
+}
+
+async function nodesWithholdText() {
+  const marker = '13900000042';
+  ok(await cafe.call('/v1/offers', { offer: 'marked', title: { zh: marker, en: marker }, price: 1 }));
+  const [{ leaf_index: leaf }] = await until(async () => {
+    const found = JSON.parse(await tanji(`--quiet --json withhold --find ${marker}`));
+    return found.length && found;
+  });
+  await tanji(`withhold ${leaf} ${keyOf('city')} --until certified`);
+  for (const url of members.map(urlOf)) {
+    await until(async () => ok(await request(`${url}/v1/offers/cafe.marked`)).title.en === '***', `${url} withholds the title`);
+    assert.equal(ok(await request(`${url}/v1/ledger`)).public_text, 'organisations');
+  }
+}
+
+async function cardsMoveOnce() {
+  const [first, second] = [await newRider(), await newRider()];
+  ok(await second.link(first.card));
+  assert.equal((await first.link(first.card)).body.code, 'too_many_moves');
+}
+
+async function badRidesEarnNothing() {
+  const me = await newRider();
+  const held = await world.deliver('miscounted.csv', `共9笔记录\n${world.csv(world.taps(me, 10))}`);
+  assert.deepEqual([held.state, held.reason], ['held', 'count_differs']);
+  const [entry, exit] = world.taps(me, 70);
+  files.push('too-fast.csv');
+  await world.deliver(files.at(-1), [{ ...entry, deal_date: world.localTime(now() - DAY - 301_000) }, exit]);
+  await payRides();
+  assert.equal(await me.points(), 0);
+}
+
+async function nullsKeepALimit() {
+  const limitOf = async () => ok(await request(`${node}/v1/offers/cafe.limited`)).limit;
+  await tanji(`offer publish cafe.limited --title Cake --price 1 --limit 2/day ${keyOf('cafe')} --until certified`);
+  const limit = await limitOf();
+  await cafe.call('/v1/offers/cafe.limited', { price: 2, title: null, limit: null, closes_at: null });
+  assert.deepEqual(await limitOf(), limit);
+}
+
+async function cheatsAreSuspended() {
+  const cheat = riders[4];
+  const suspension = { account: cheat.account, instruction: sha256('fraud'), until: now() + 300 * DAY };
+  ok(await world.send(world.memberKey('city'), 'account.freeze', suspension, { v: 2 }));
+  await assert.rejects(cheat.reserve(), /account_frozen/);
+}
+
+async function checkProtections() {
+  for (const member of members) assert.doesNotMatch(await run('tanjid', `config check -c ${member}/node.toml`), /retired/);
+  for (const gateway of gateways) assert.doesNotMatch(await gateway.tool('check'), /^note: /m);
+  assert.match(await run('tanji', 'trust list', { env: till.env }), RegExp(city.ledger.slice(0, 8)), 'the till has not pinned itself');
+  if (verifiesPhones) assert.equal((await newCitizen(false)).opening.body.code, 'phone_required');
+  await nodesWithholdText();
+  await cardsMoveOnce();
+  await badRidesEarnNothing();
+  await nullsKeepALimit();
+  await cheatsAreSuspended();
 }
 
 /** @type {(member: string, work: () => Promise<unknown>) => Promise<void>} */
@@ -226,13 +328,14 @@ async function withoutNode(member, work) {
 
 use(released);
 await foundCity();
+const verifiesPhones = /^phone = true/m.test(read('city/gateway/gateway.toml'));
 while (riders.length < 6) await signUp();
 dropFile();
 dropFile();
 await payRides();
 const staff = await Promise.all([wallet, metro, certco].map((gateway) => world.hire(gateway, 'manager')));
 write('audit.token', await addToken('certco', 'read'));
-const [byWeChat, byKey] = await world.people(2);
+const [byWeChat, byKey] = [await newRider(), await newRider()];
 const [weChatToken, keyToken] = [(await byWeChat.logIn()).token, ok(await byKey.keyLogin()).token];
 const reservation = await reserveCoffee(riders[1]);
 
@@ -246,11 +349,13 @@ for (const manager of staff) {
 }
 await compareWithBooks();
 
+await voteForNewestRules();
+await doBusiness();
 await tanji('doctor');
-for (const gateway of gateways) await confirmSigners(gateway);
 await withoutNode('city', async () => ok(await riders[1].keyLogin()));
 const order = await reserveCoffee(riders[1]);
 await withoutNode('cafe', () => pickUp(order));
+await checkProtections();
 await compareWithBooks();
 const doubts = gateways.flatMap((each) => each.log().match(/(?<=alarm )(proof_failed|verdict_unproven|links_lost|endings_unknown).*/g) ?? []);
 assert.equal(doubts.length, 1, `only the café's proxy has caused such an alarm:\n${doubts.join('\n')}`);
