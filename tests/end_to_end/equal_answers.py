@@ -74,7 +74,7 @@ class Story(horizon.Story):
         self.clients = {member: Client(self.port + 10 * NODES.index(member), PATIENCE_S) for member in (OLD, NEW)}
         self.holders, self.keyless, self.retirements = {}, [], []
         self.questions, self.grants, self.leaves_seen = set(), {}, 0
-        self.differences, self.has_erased = 0, False
+        self.differences = 0
 
     def launch(self, member, programs):
         settings = ("rate.ip=[0,0]", "rate.member=[0,0]", "storage.log_keep_blocks=0", "storage.min_free_mb=64",
@@ -100,8 +100,8 @@ class Story(horizon.Story):
         roles = ("registry:registrar", "wallet:programme:green-points", "grid:merchant",
                  "metro:provider:metro-shenzhen:operator", "certco:verifier:metro-shenzhen")
         self.run("tanjid", "cluster", "new", "--members", ",".join(NODES), "--guests", "grid", "--out", "city",
-                 "--origin", "log.example/city", "--loopback", "--port", self.port, "--rules", 4, "--scheme", "sz-ph",
-                 *(f"--role={role}" for role in roles))
+                 "--origin", "log.example/city", "--loopback", "--port", self.port, "--scheme", "sz-ph",
+                 "--rules", "latest", *(f"--role={role}" for role in roles))
         self.add_tokens()
         add = ("tanjid", "token", "add", "--days", 365, "--scope", "read", "stream")
         self.tokens_at = {node: {member: self.run(*add, "--member", member, "--data-dir", f"city/{node}/data").strip()
@@ -175,7 +175,7 @@ class Story(horizon.Story):
         until(lambda: all(self.metric(each, "log_first_block") > block for each in members), "the blocks are pruned")
 
     def erase(self, account):
-        self.has_erased, self.block_before_erasure = True, self.get("/v1/ledger")["index"]
+        self.block_before_erasure = self.get("/v1/ledger")["index"]
         self.as_holder(account, "account", "erase")
 
     def await_erasure(self):
@@ -300,7 +300,7 @@ class Story(horizon.Story):
         assert reply.status < 500, f"{member}: {path}: {reply.text}"
         return reply.status, reply.text
 
-    def comparable(self, reader, path, status, text):
+    def comparable(self, path, status, text):
         """The lines of an answer, without what two correct nodes may say differently."""
         lines = [json.loads(line) for line in SIGNATURES.sub("signatures", text).split("\n") if line]
         route = route_of(path) if status == 200 else ""
@@ -310,11 +310,6 @@ class Story(horizon.Story):
         elif route == "/v1/blocks":
             lines[0]["data"] = [without(each, "header") if each["index"] in self.uneven_blocks else each
                                 for each in lines[0]["data"]]
-        elif route == "/v1/activities/*":
-            if reader == VERIFIER:  # 0.3.0 tells only the provider
-                lines[0].pop("erased", None)
-            if self.has_erased and lines[0]["exact"]:  # 0.3.0 omits erased people's points only after a restart
-                del lines[0]["corrections"]["points_revoked"]
         return {"status": status, "lines": lines}
 
     def compare(self, step):
@@ -332,7 +327,7 @@ class Story(horizon.Story):
                 old, new = (self.answer(member, reader, path) for member in (OLD, NEW))
                 count += 1
                 answered[route_of(path)] += old[0] == 200
-                if old != new and (said := difference(*(self.comparable(reader, path, *each) for each in (old, new)))):
+                if old != new and (said := difference(*(self.comparable(path, *each) for each in (old, new)))):
                     wrong[route_of(path)].append(f"  {reader or 'stranger'}: {path} {said}")
                 if not (path := next_page(first, old[1])):
                     break

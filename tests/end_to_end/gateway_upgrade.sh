@@ -13,6 +13,5 @@ if [ ! -x "$released/tanji-gateway" ]; then
 fi
 TANJI_RELEASED=$(cd "$released" && pwd)
 export TANJI_RELEASED
-export TANJI_FOUNDING_RULES=5  # the newest that the release accepts in a genesis file
 "$here/gateway.sh" "$1" upgrade
 exec "$here/gateway_postgresql.sh" "$1" upgrade

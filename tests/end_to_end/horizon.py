@@ -100,8 +100,7 @@ class Story(City):
         self.processes.pop(name).wait()
 
     def launch(self, member, *more):
-        settings = ["rate.ip=[0,0]", "rate.member=[0,0]", "storage.log_keep_blocks=1", "storage.min_free_mb=64",
-                    "api.withhold=true"]
+        settings = ["rate.ip=[0,0]", "rate.member=[0,0]", "storage.log_keep_blocks=1", "storage.min_free_mb=64"]
         if member in ARCHIVING:
             settings += self.archive_settings(member)
         self.spawn(member, [self.programs / "tanjid", "start", "-c", f"city/{member}/node.toml",
@@ -136,7 +135,7 @@ class Story(City):
                  "metro:provider:metro-shenzhen:operator", "grid:provider:office-electricity:operator",
                  "certco:verifier:metro-shenzhen", "certco:verifier:office-electricity"]
         self.run("tanjid", "cluster", "new", "--members", ",".join(NODES), "--guests", "grid", "--out", "city",
-                 "--origin", "log.example/city", "--loopback", "--port", self.port, "--rules", 4, "--scheme", "sz-ph",
+                 "--origin", "log.example/city", "--loopback", "--port", self.port, "--scheme", "sz-ph",
                  "--snapshot-every", 16, *(word for role in roles for word in ("--role", role)))
         self.add_tokens()
         self.launch("metro")

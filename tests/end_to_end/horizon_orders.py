@@ -12,14 +12,21 @@ OFFER = "/v1/offers/grid.marked"
 
 def before_sweep(story: Any) -> None:
     """A sealed and an open entry, in a bundle whose other leaves the sweep partly deletes."""
+    lines = [{"source": "power", "what": "lamps", "unit": "Wh", "amount": "9000000", "factor": "530600",
+              "from": "a bill"}]
+    scope = {"kind": "place", "region": "440300", "from": f"{YEAR}-01-01", "to": f"{YEAR}-12-31", "boundary": "all"}
+    unset = dict.fromkeys(("people", "left_out", "verifier", "report", "replaces", "instruction"))
+    body = {"account": "grid", "title": MARKER, "lines": lines, "cuts": [], **scope, **unset}
     first = story.get("/v1/ledger")["size"]
-    story.tanji("retire", "--account", story.account(story.old_rides[9].card), "--amount", "900t", "--for", MARKER,
-                "--class", f"sz-ph:metro-shenzhen@1:440300:{YEAR}", "--purpose", "voluntary", "--instruction", DIGEST,
-                "--anyway", by="wallet", status=1)
+    inventory = story.send("inventory.file", body, "grid")[1]["command"]
+    # A person publishes no text, but the leaf repeats the inventory's title.
+    story.tanji("retire", "--account", story.account(story.old_rides[9].card), "--amount", "100g", "--inventory",
+                inventory, "--class", f"sz-ph:metro-shenzhen@1:440300:{YEAR}", "--purpose", "neutrality",
+                "--instruction", DIGEST, by="wallet")
     story.tanji("offer", "publish", "grid.marked", "--title", MARKER, "--price", 100, "--until", "certified", by="grid")
     leaves = story.get(f"/v1/leaves?from={first}")["data"]
-    story.withheld = [each["leaf_index"] for each in leaves if MARKER in each["text"]]
-    story.tanji("withhold", *story.withheld, by="registry")
+    filing, *story.withheld = (each["leaf_index"] for each in leaves if MARKER in each["text"])
+    story.tanji("withhold", filing, *story.withheld, by="registry")
 
 
 def check_masked(url: str, *paths: str) -> None:

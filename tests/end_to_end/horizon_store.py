@@ -114,7 +114,6 @@ def at_end(story):
     init_learner(story, "restored", 6, "--from", "backup")
     for name in ("certco", "joiner", "restored"):
         story.run("tanjid", "fsck", "--data-dir", f"city/{name}/data")
-    story.run("tanjid", "downgrade", "--data-dir", "city/restored/data", refused="the ledger has rules 4")
 
     story.run("tanjid", "init", "--keys-only", "--member", "metro", "--address", f"127.0.0.1:{story.port + 1}",
               "--data-dir", "city/successor/data", "--out", "city/metro")
@@ -127,7 +126,7 @@ def at_end(story):
                                        "--data-dir", "city/successor/data").strip()
     story.launch("successor")
     until(lambda: story.is_ready() and ask(story.url + "/readyz")[0] == 200, "the successor is ready")
-    story.tanji("trust", "update")
+    story.tanji("trust", "add", "successor.json")
     assert cursor_at(story.url) >= cursor
     status, text = Api(story.port).ask("POST", "/v1/commands", story.old_sale)
     assert status == 410 and "command_too_old" in text, text

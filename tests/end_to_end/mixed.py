@@ -14,10 +14,9 @@ import time
 from alliance import Api
 from cluster import RECOVERY_S, UNREACHABLE, Client, Cluster
 from cluster_check import Checker
-from cluster_load import Book, Clients, Gap
+from cluster_load import Book, Clients, Gap, Teller
 from kill_desk import ANY
 from story import Failed, check
-from upgrades import LaterTeller
 
 NODES = 4
 SEED = 5
@@ -35,9 +34,9 @@ class Story:
     def prepare(self):
         """The released programs found the alliance, seed its ledger and start all nodes."""
         cluster = self.cluster
-        cluster.alliance.options = ("--rules", "5")
+        cluster.alliance.options = ("--rules", "latest")
         cluster.alliance.start_demo()
-        desk = LaterTeller(cluster.alliance, random.Random(f"{SEED}/desk"))
+        desk = Teller(cluster.alliance, random.Random(f"{SEED}/desk"))
         api = Api(cluster.alliance.port)
         desk.prologue(api)
         desk.open_counters(api)
@@ -193,7 +192,6 @@ class Story:
             self.upgrade(second)
             self.upgrade(first)
             self.suspend_and_restore(second)
-        check(all(node.ledger()["rules"] == 5 for node in self.cluster.nodes), "a node lacks rules 5")
         self.check_with(self.build)
         for node in self.cluster.nodes:
             node.stop()

@@ -57,8 +57,8 @@ class CycleNode(Node):
 
 
 class Story:
-    def __init__(self, programs, old=None):
-        self.folder, self.old = pathlib.Path(tempfile.mkdtemp(prefix="tanji-cycle-")), old
+    def __init__(self, programs):
+        self.folder = pathlib.Path(tempfile.mkdtemp(prefix="tanji-cycle-"))
         self.cluster = Cluster(programs, self.folder, 1, 4, {"storage.min_free_mb": 16}, places=5)
         self.nodes = self.cluster.nodes = [CycleNode(self.cluster, number) for number in range(1, 5)]
         self.alliance = self.cluster.alliance
@@ -99,11 +99,6 @@ class Story:
             node.offset_clock(self.ahead_s)
         self.send("account.open", {"account": self.alliance.draw(16).hex(), "kind": "user", "owner": None, "keys": []})
 
-    def restart(self, node, programs):
-        node.stop()
-        node.build = programs
-        self.cluster.await_ready()
-
     def back_up(self, node):
         self.run(node, "tanjid", "backup", "--data-dir", node.folder, "--to", node.backup)
 
@@ -118,9 +113,7 @@ class Story:
     # --- the story ---
 
     def prepare(self):
-        self.alliance.options = ("--rules", "5", "--empty")
-        if self.old:
-            self.alliance.build = self.nodes[0].build = self.old
+        self.alliance.options = ("--empty",)
         self.alliance.start_demo()
         self.alliance.stop_demo()
         self.operator = self.alliance.key("wallet")
@@ -222,31 +215,14 @@ class Story:
         self.tanji(GOVERNORS, "membership", "decide", "--remove", 5)
         self.nodes.pop().kill()
 
-    def erase_before_downgrade(self):
-        node = self.nodes[0]
-        self.restart(node, self.cluster.build)
-        for _ in range(2):  # the ledger asks for the last snapshots of the daily erasures
-            self.pass_day()
-        self.erase()
-        self.expect_present(self.day)
-        written = node.count("snapshot.written")
-        self.pass_day()
-        check(node.count("snapshot.written") == written, "the upgraded node declined no snapshot")
-        self.restart(node, self.old)
-        for _ in range(LAST_DAY - 1):
-            self.pass_day()
-        self.expect_gone()
-
     def play(self):
         with contextlib.closing(self.cluster):
             self.prepare()
             self.erase_daily()
             self.join()
-            if self.old:
-                self.erase_before_downgrade()
         shutil.rmtree(self.folder)
         print("purge_cycle: ok")
 
 
 if __name__ == "__main__":
-    Story(*(pathlib.Path(each).resolve() for each in sys.argv[1:])).play()
+    Story(pathlib.Path(sys.argv[1]).resolve()).play()

@@ -3,9 +3,6 @@
 # majority still shares one, and most days have none. No erasure is late: the person's ride is then in no node's files
 # or backup. A new node is sent hardly more than the stored snapshot.
 #
-#     purge_cycle.sh PROGRAMS [OLD_PROGRAMS]
-#
-# With the programs of 0.6.0, one node runs those. It is then upgraded, declines a snapshot for a lone erasure, is
-# downgraded, and still completes that erasure in time.
+#     purge_cycle.sh PROGRAMS
 set -eu
 exec python3 "$(dirname "$0")/purge_cycle.py" "$@"

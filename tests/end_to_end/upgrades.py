@@ -8,8 +8,9 @@ begins with a copy of it: clients write and read at all nodes, and the nodes get
 after the other, the leader last, as docs/upgrading.md says. Then cluster_check.py compares every
 answer with the tree, `tanji audit` and `tanji verify` check the history, and `tanjid fsck` the folders.
 
-With --vote, the old programs (0.3.0 or later) found the alliance under their latest rules. After the
-upgrade, the governors activate the next rules, which must change no balance, and the load goes on.
+The old programs are those of the last release, and found the alliance under their latest rules. With --vote, they
+found it under the rules before the newest. After the upgrade, the governors activate the newest, which must change no
+balance, and the load goes on.
 
 A pause is the longest time without an answer to any writer. For comparison, the leader is killed
 afterwards, and an election has to find another one."""
@@ -28,7 +29,7 @@ import time
 import traceback
 from typing import Any
 
-from alliance import Api
+from alliance import NEWEST_RULES, Api
 from cluster import Client, Cluster
 from cluster_check import Checker
 from cluster_load import Book, Clients, Teller
@@ -75,15 +76,6 @@ class TimedBook(Book):  # type: ignore[misc]
         return max(after - before for before, after in itertools.pairwise(times))
 
 
-class LaterTeller(Teller):  # type: ignore[misc]
-    """From rules 4 on, an attestation names its method."""
-
-    def attest(self, batch: str) -> tuple[dict[str, Any], list[Any]]:
-        return {"batch": batch, "verdict": "accept", "except": [], "method": "all", "draw": None,
-                "level": "limited", "statement": "SYNTHETIC",
-                "report": self.alliance.draw(32).hex()}, [self.keys["verico"]]
-
-
 class Upgrades:
     def __init__(self, options: argparse.Namespace, folder: pathlib.Path) -> None:
         self.new: pathlib.Path = options.new
@@ -95,9 +87,9 @@ class Upgrades:
     def found(self) -> None:
         """The old programs found the alliance. Its folders are kept as they are then."""
         alliance = self.cluster.alliance
-        alliance.options = ("--rules", "latest") if self.votes else ()
+        alliance.options = ("--rules", str(NEWEST_RULES - 1) if self.votes else "latest")
         alliance.start_demo()
-        self.desk = (LaterTeller if self.votes else Teller)(alliance, random.Random(f"{self.seed}/desk"))
+        self.desk = Teller(alliance, random.Random(f"{self.seed}/desk"))
         api = Api(alliance.port)
         self.desk.prologue(api)
         self.desk.open_counters(api)
