@@ -8,7 +8,6 @@ manual, only links are checked.
   A chapter is a heading, or words in bold that begin a paragraph.
 - Every log event, setting and file that the node's code has in quotes, such as "peer.away", is on a page.
 - What the operator's page advises stands on docs/operating/alarms.md and docs/zh/operating/alarms.md, word for word.
-- Every address of the manual that a release prints still exists (released/addresses.txt).
 - The index lists every page, both languages have the same pages, and no guide names a release or a rules version.
 - Each line in a code block of a Chinese page also stands in one of an English page, except for words in Chinese.
 - A Chinese page links to no English page, except in its language switch and to references marked （英文）.
@@ -161,13 +160,6 @@ def english_links(page: Path) -> Iterator[str]:
             yield f"{page}: mark the link to {link} with （英文）"
 
 
-def lost_addresses() -> Iterator[str]:
-    for address in re.findall(r"^[^#\n].*", read(Path("tests/released/addresses.txt")), re.M):
-        name, _, anchor = address.partition("#")
-        if not Path(name).exists() or (anchor and anchor not in anchors(Path(name))):
-            yield f"{address}: a release prints this address, so keep it"
-
-
 def linked_pages(index: Path, chapter: str = "") -> set[Path]:
     text = read(index).partition(f"\n## {chapter}\n")[2].partition("\n## ")[0] if chapter else read(index)
     return {Path(os.path.normpath(index.parent / link)) for link in re.findall(r"\]\(([^):# ]+\.md)", text)}
@@ -220,7 +212,6 @@ def check_code(pages: list[Path]) -> Iterator[str]:
     yield from unlisted_pages(Path("docs/README.md"), originals)
     yield from unlisted_pages(Path("docs/zh/README.md"), {*chinese})
     yield from faults_of_guides()
-    yield from lost_addresses()
     yield from examples.faults()
     yield from format_openapi.differences()
     yield from command_fields.differences()

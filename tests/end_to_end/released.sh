@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# What a release wrote opens in this one, and whatever was written against it still works:
-# tests/released/ has its data directories, its answers, and every name that scripts use.
+# What any release stored opens in this one, and each recorded ledger can be voted up to the newest rules. Of the last
+# release's commands, settings and routes, only those in breaks.txt are gone. tests/released/ has the recordings.
 #
 #     tests/end_to_end/released.sh FOLDER_OF_THE_PROGRAMS [RELEASE…]
 #
@@ -14,6 +14,7 @@ shift
 cd "$here"
 [ $# -gt 0 ] || set -- */city.tar.xz  # the others only closed rules
 export LD_PRELOAD="$LD_PRELOAD $TANJI_STORY/no_sync.so"
+newest_rules=$(python3 -c 'import alliance; print(alliance.NEWEST_RULES)')
 on_that_day=(env "TANJI_TEST_CLOCK=$work/clock")
 tanji() { "${on_that_day[@]}" tanji "$@"; }
 tanjid() { "${on_that_day[@]}" tanjid "$@"; }
@@ -73,8 +74,9 @@ for name in "${@%/*}"; do
     began=$(jq .rules city/genesis.json)
     [ "$(rules)" -eq "$began" ] || fail "the ledger has other rules"
     tanji audit "$TANJI_NODE" --policy city/genesis.json
-    # Some metrics come with the first command.
-    python3 "$here/interface.py" "$programs" "$TANJI_NODE" "$admin" "$release/interface.txt" "$work/command_lines"
+    if [ -f "$release/interface.txt" ]; then # here, because some metrics come with the first command
+        python3 "$here/interface.py" "$programs" "$TANJI_NODE" "$admin" "$release/interface.txt"
+    fi
 
     governors=(--key city/keys/metro.key)
     for member in $(jq -r '.members[].member' city/genesis.json); do
@@ -112,11 +114,21 @@ for name in "${@%/*}"; do
         python3 -B "$here/archive.py" "$programs" "$release"
         python3 -B "$here/consortium.py" "$programs" "$release"
     fi
+    if [ -f "$release/local_files.tar.xz" ]; then
+        python3 -B "$here/local_files.py" "$programs" "$release"
+        python3 -B "$here/plans.py" "$programs" "$release"
+    fi
+    [ "$name" != 5a729b68 ] || python3 -B "$here/changed_voters.py" "$programs"
 
     here_and_now pruned pruned/metro/node.toml
     open pruned/metro/node.toml
     tanji open --key pruned/metro/metro.key --until certified ||
         fail "the ledger that begins with a snapshot takes no command"
+    for ((next = $(rules) + 1; next <= newest_rules; next++)); do
+        for key in pruned/*/*.key; do tanji rules activate "$next" --key "$key" --until certified; done
+    done
+    [ "$(rules)" -eq "$newest_rules" ] || fail "the ledger that begins with a snapshot has rules $(rules)"
+    tanji audit "$TANJI_NODE" --policy pruned/genesis.json
     close
     tanjid fsck --data-dir pruned/metro/data
 done

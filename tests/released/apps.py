@@ -27,7 +27,7 @@ def change_voters(consortium):
         return newest["phase"] == "final" and len(newest["voters"]) == count
 
     api, peers, admin = (f"127.0.0.1:{consortium.ports['metro'] + offset}" for offset in range(3))
-    consortium.start("start", "-c", "city/node.toml", "--set", "drain.delay_s=0")
+    consortium.start_node()
     consortium.run("tanjid", "init", "--genesis", "city/genesis.json", "--member", "metro", "--join", 2,
                    "--data-dir", "../second/data", "--out", "../second",
                    "--listen", api, "--address", peers, "--peers", peers, "--admin", admin)

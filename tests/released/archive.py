@@ -3,7 +3,7 @@
     tests/released/archive.py PROGRAMS FOLDER_OF_A_RELEASE
 
 make.py records the node, its archive and its answers. With today's programs, the node must give the same answers
-from those files, and the audit must pass.
+from those files, and the audit must pass under the newest rules.
 """
 
 import json
@@ -47,7 +47,8 @@ def check(programs, release):
                 assert status == 200, f"{each['path']}: {text}"
                 lost = missing(each["body"], body(text), each["path"], fixed="/receipt" not in each["path"])
                 assert not lost, lost
-            print(copy.run("tanji", "audit", copy.url, "--policy", "city/genesis.json"))
+            copy.vote_for_newest_rules(copy.governors)
+            copy.audit_and_fsck("city/genesis.json", copy.data)
         finally:
             if copy.node:
                 copy.node.kill()

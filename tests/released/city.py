@@ -1,4 +1,4 @@
-"""Two months of a city under rules 5, on one node.
+"""Two months of a city on one node.
 
 Riders earn points and spend them at tills, members come and go, keys are replaced, records are revoked,
 a library files an inventory, a shop declares a target, a rider is erased, and a month is closed.
@@ -120,7 +120,7 @@ class City:
         release.run("tanjid", "cluster", "new", "--members", "metro", "--guests",
                     ",".join(each for each in MEMBERS if each != "metro"), "--origin",
                     "log.example/city", "--out", "city", "--loopback", "--port", release.port,
-                    "--snapshot-every", SNAPSHOT_EVERY, "--scheme", "sz-ph", "--rules", 5, *roles)
+                    "--snapshot-every", SNAPSHOT_EVERY, "--scheme", "sz-ph", *roles)
         keys = release.folder / "city/keys"
         keys.mkdir()
         for member in MEMBERS:
@@ -293,7 +293,7 @@ class City:
         release = self.release
         held = release.rows("/v1/classes")[0]["class"]
         self.tanji("retire", "--account", self.accounts["alice"], "--class", held, "--amount", "5000g",
-                   "--purpose", "event", "--beneficiary", "Green Cup", by="alice")
+                   "--purpose", "event", by="alice")
         self.tanji("assign", "--account", self.accounts["bob"], "--to", "metro", "--class", held,
                    "--amount", "500g", "--consideration", "a day pass", "--also-key", "city/keys/metro.key",
                    by="bob")

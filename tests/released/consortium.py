@@ -27,7 +27,7 @@ import urllib.request
 from answers import missing
 from apps import Apps, add_partner, change_voters
 from office import Office
-from programs import STORIES, Release, ask, free_ports, pack, unpack, until
+from programs import STORIES, Release, ask, free_ports, pack, signed_by, unpack, until
 from restores import Restores
 from story import start
 
@@ -122,15 +122,23 @@ class Consortium(Release):
     def finish_founding(self):
         for member in self.ports.keys() - {"city"}:
             self.run("tanji", "found", "approve", "founding.json", "--dir", member, "--yes")
-        self.start("start", "-c", "city/node.toml", "--set", "drain.delay_s=0")
+        self.start_node()
         self.run("tanji", "found", "launch", *(f"{member}.approval.json" for member in self.ports), "--timeout", 600)
         self.stop()
 
     # --- running ---
 
+    def start_node(self):
+        self.start("start", "-c", "city/node.toml", "--set", "drain.delay_s=0")
+
     def change_settings(self, member, change):
         file = self.folder / member / "gateway/gateway.toml"
         file.write_text(change(file.read_text()))
+
+    def allow_logins_without_phone(self):
+        """The changelog's step for an operator whose login verifies no number."""
+        self.change_settings("city", lambda text: re.sub(r"(?m)^phone = .*\n", "", text).replace(
+            "[wallet.login]\n", "[wallet.login]\nphone = false\n"))
 
     def has_postgresql(self):
         return "postgresql://" in (self.folder / "city/gateway/gateway.toml").read_text().partition("\n")[0]
@@ -141,7 +149,14 @@ class Consortium(Release):
 
     @contextlib.contextmanager
     def running(self):
-        self.start("start", "-c", "city/node.toml", "--set", "drain.delay_s=0")
+        self.start_node()
+        with self.running_gateways():
+            yield
+        self.stop()
+
+    @contextlib.contextmanager
+    def running_gateways(self):
+        self.allow_logins_without_phone()
         gateways = [start([self.programs / "tanji-gateway", "run", "-c", f"{each}/gateway/gateway.toml"],
                           self.folder / "node.log", cwd=self.folder, env=self.environment) for each in self.ports]
 
@@ -156,7 +171,6 @@ class Consortium(Release):
                 each.terminate()
             for each in gateways:
                 each.wait()
-            self.stop()
 
     def api_key(self, member):
         return (self.folder / member / "member/api-key").read_text().strip()
@@ -273,6 +287,12 @@ class Consortium(Release):
         if "grid" in self.ports:
             Restores(self).check_backups()
 
+    def vote_and_audit(self):
+        """REQUIRES: all programs are stopped."""
+        self.start_node()
+        self.vote_for_newest_rules(signed_by([f"{each}/member/{each}.key" for each in self.ports]))
+        self.audit_and_fsck("city/genesis.json", "city/data")
+
     def load_replica(self):
         """The number of leaves and the grams that the replica then has."""
         self.run("tanji", "trust", "add", "city/genesis.json")
@@ -342,12 +362,14 @@ def check(programs, release):
         consortium.finish_founding()
         with consortium.running():
             consortium.sign_up("li", "880011")
+        consortium.vote_and_audit()
     print("the founding in progress is launched")
     with unpacked(programs, release / "sqlite.tar.xz") as consortium:
         print(consortium.run("tanjid", "fsck", "--data-dir", "city/data"))
         with consortium.running():
             consortium.continue_after(json.loads((consortium.folder / "day.json").read_text()))
         consortium.continue_from_backups()
+        consortium.vote_and_audit()
     print("the gateways continue on SQLite")
     if not shutil.which("pg_restore"):
         print("skipped: no PostgreSQL server (apt install postgresql)")
@@ -363,6 +385,7 @@ def check(programs, release):
             consortium.continue_after(day)
             assert consortium.load_replica()[0] > day["leaves"], "the replica loads no new leaves"
         consortium.continue_from_backups()
+        consortium.vote_and_audit()
     print("the gateways and the replica continue on PostgreSQL")
 
 

@@ -1,8 +1,8 @@
-"""A release's ledger goes to rules 4, and a history horizon sweeps it.
+"""A release's ledger is voted up to the newest rules, and a history horizon sweeps it.
 
     tests/released/horizon.py PROGRAMS FOLDER SECONDS_AHEAD
 
-FOLDER/city is stopped and under rules 3 or newer, and its clock is so far ahead of the real one. Two copies live
+FOLDER/city is stopped, and its clock is so far ahead of the real one. The votes must change no balance. Two copies live
 through the same dates, one with a horizon. Their balances and totals must be equal while the points are still valid,
 and again when no batch can be corrected.
 """
@@ -103,10 +103,8 @@ def play(swept, kept):
     before = swept.balances(accounts)
     assert any(all(each) for each in before.values()), "nobody has points, credits and a lifetime total"
     for copy in (swept, kept):
-        if copy.get("/v1/ledger")["rules"] == 3:
-            copy.run("tanji", "rules", "activate", 4, *copy.governors)
-        until(lambda: copy.get("/v1/ledger")["rules"] >= 4, "rules 4 are active")
-    assert swept.balances(accounts) == before, "rules 4 changed a balance"
+        copy.vote_for_newest_rules(copy.governors)
+    assert swept.balances(accounts) == before, "newer rules changed a balance"
     swept.run("tanji", "send", "history.set", "days=90", *swept.governors)
 
     for archived_on, swept_on in ((10, 110), (120, 800)):
@@ -117,9 +115,8 @@ def play(swept, kept):
     for account in accounts:
         until(lambda: not swept.get(f"/v1/accounts/{account}/earned")["months"], "the allocations are deleted")
     await_equal(swept, kept, accounts)
-    print(swept.run("tanji", "audit", swept.url, "--policy", "city/genesis.json"))
-    swept.stop()
-    print(swept.run("tanjid", "fsck", "--data-dir", swept.data))
+    for copy in (swept, kept):
+        copy.audit_and_fsck("city/genesis.json", copy.data)
     print(f"{len(accounts)} accounts are equal with and without a horizon")
 
 

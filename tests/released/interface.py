@@ -1,11 +1,10 @@
 #!/usr/bin/env python3
 """Everything that a program or script can hold on to, one name a line.
 
-    tests/released/interface.py FOLDER_OF_THE_PROGRAMS URL_OF_A_NODE URL_OF_ITS_ADMIN [EARLIER_LIST [CACHE]]
+    tests/released/interface.py FOLDER_OF_THE_PROGRAMS URL_OF_A_NODE URL_OF_ITS_ADMIN [EARLIER_LIST]
 
 Command lines, settings, exit codes, routes with their parameters, fields and codes, metrics. With
-the list of a release it names what is gone, and ends with 1 if anything is. The file CACHE keeps
-the command lines for the next call, because reading them starts hundreds of processes.
+the list of the last release, it ends with 1 unless breaks.txt names exactly what is gone.
 """
 
 import json
@@ -33,13 +32,8 @@ def command_lines(program: pathlib.Path, words: tuple[str, ...] = ()) -> set[str
     return found
 
 
-def all_command_lines(programs: pathlib.Path, cache: str) -> set[str]:
-    if cache and pathlib.Path(cache).exists():
-        return set(pathlib.Path(cache).read_text().splitlines())
-    found = {line for name in ("tanjid", "tanji", "tanji-gateway") for line in command_lines(programs / name)}
-    if cache:
-        pathlib.Path(cache).write_text("\n".join(found))
-    return found
+def all_command_lines(programs: pathlib.Path) -> set[str]:
+    return {line for name in ("tanjid", "tanji", "tanji-gateway") for line in command_lines(programs / name)}
 
 
 def settings(programs: pathlib.Path) -> set[str]:
@@ -97,9 +91,9 @@ def read(url: str) -> str:
         return answer.read().decode()
 
 
-def everything(programs: pathlib.Path, url: str, admin: str, cache: str = "") -> set[str]:
+def everything(programs: pathlib.Path, url: str, admin: str) -> set[str]:
     gateway = json.loads((ROOT / "tools/gateway/openapi.json").read_text())
-    return (all_command_lines(programs, cache) | settings(programs)
+    return (all_command_lines(programs) | settings(programs)
             | exit_codes() | contract(json.loads(read(url + "/v1/openapi.json"))) | metrics(admin)
             | {f"{name} (gateway)" for name in contract(gateway)})
 
@@ -111,15 +105,18 @@ def on_the_wire(names: set[str]) -> set[str]:
 
 
 def main() -> int:
-    now = everything(pathlib.Path(sys.argv[1]).resolve(), *sys.argv[2:4], *sys.argv[5:])
+    now = everything(pathlib.Path(sys.argv[1]).resolve(), *sys.argv[2:4])
     if len(sys.argv) < 5:
         print("\n".join(sorted(now)))
         return 0
     released = set(pathlib.Path(sys.argv[4]).read_text().splitlines())
-    gone = sorted(on_the_wire(released) - on_the_wire(now))
-    print("\n".join(f"gone: {each}" for each in gone))
-    print(f"{len(released)} released names, {len(gone)} of them gone")
-    return 1 if gone or not released else 0
+    gone = on_the_wire(released) - on_the_wire(now)
+    breaks = re.findall(r"(?m)^[^#\n].*", pathlib.Path(__file__).with_name("breaks.txt").read_text())
+    covered = {line: {name for name in gone if f"{name} ".startswith(f"{line} ")} for line in breaks}
+    faults = [f"gone, and not in breaks.txt: {name}" for name in sorted(gone.difference(*covered.values()))]
+    faults += [f"in breaks.txt, but not gone: {line}" for line, names in covered.items() if not names]
+    print(*faults, f"{len(released)} released names, {len(gone)} of them gone", sep="\n")
+    return 1 if faults or not released else 0
 
 
 if __name__ == "__main__":

@@ -7,20 +7,17 @@ make.py records them on a small ledger. This script uses each with today's progr
 """
 
 import datetime
-import http.server
 import json
 import os
 import pathlib
-import re
 import shutil
 import subprocess
 import sys
 import tempfile
-import threading
-import urllib.request
 
 from city import CHINA, PACKS
 from programs import STORIES, Release, ask_with_retries, pack, signed_by, unpack, until
+from proxy import Proxy
 
 HERE = pathlib.Path(__file__).resolve().parent
 DAY_S = 86_400
@@ -31,7 +28,7 @@ ROLES = ("wallet:registrar", "metro:provider:bike-demo:operator", "certco:verifi
 RIDERS = ("alice", "bob", "carol")
 PACKAGES = ("api/js", "api/pages")
 STOCK, RESTOCK, PRICE = 50, 5, 20
-# `order` is the older name of `number`, and gives the same rides other tags.
+# `columns.order` gives the same rides other tags than `columns.number`. 0.7.0 sent its file with `import csv`.
 IMPORTS = {"numbered": "number", "ordered": "order"}
 MAP = """operator = "Bikes"
 zone = "Asia/Shanghai"
@@ -50,32 +47,12 @@ def key_of(member):
     return f"ledger/{member}/{member}.key"
 
 
-class LosingProxy(http.server.BaseHTTPRequestHandler):
-    """Three ports above its node. It forwards reads and dry runs, and loses commands."""
-
-    def do_GET(self, body=None):
-        target = f"http://127.0.0.1:{self.server.server_port - 3}{self.path}"
-        request = urllib.request.Request(target, body, {"Content-Type": "application/json"})
-        with urllib.request.urlopen(request) as reply:
-            self.send_response(reply.status)
-            self.end_headers()
-            self.wfile.write(reply.read())
-
-    def do_POST(self):
-        body = self.rfile.read(int(self.headers["Content-Length"]))
-        if "dry_run" in self.path:
-            self.do_GET(body)
-
-    def log_message(self, *_):
-        pass
-
-
 class Machine(Release):
     """One node, whose machine also has the importer, the till and the browser."""
 
-    def open(self, *settings):
+    def open(self):
         listen = [f"{name}.listen=127.0.0.1:{self.port + n}" for n, name in enumerate(("api", "peers", "admin"))]
-        words = [f"--set={each}" for each in (*listen, "drain.delay_s=0", *settings)]
+        words = [f"--set={each}" for each in (*listen, "drain.delay_s=0")]
         self.start("start", "-c", "ledger/metro/node.toml", *words)
 
     def stop(self):
@@ -102,7 +79,7 @@ class Machine(Release):
         (self.folder / "node.log").touch()
         self.run("tanjid", "cluster", "new", "--members", "metro", "--guests", ",".join(MEMBERS[1:]), "--origin",
                  "log.example/local", "--out", "ledger", "--loopback", "--port", self.port, "--scheme", "sz-ph",
-                 "--rules", 6, *(word for role in ROLES for word in ("--role", role)))
+                 *(word for role in ROLES for word in ("--role", role)))
         self.open()
         for member in MEMBERS:
             self.write_secret(f"{member}.token", self.run("tanjid", "token", "add", "--member", member, "--scope",
@@ -113,10 +90,10 @@ class Machine(Release):
         self.run("tanji", "publish", "programme", PACKS / "green-points.json", *GOVERNORS)
         self.tanji("key", "draw", by="certco")
 
-    def restart_a_day_later(self, *settings):
+    def restart_a_day_later(self):
         self.stop()
         self.clock.shift(self.clock.ahead + DAY_S)
-        self.open(*settings)
+        self.open()
         self.tanji("open", "--until", "certified", by="wallet")
 
 
@@ -126,8 +103,8 @@ class Imports:
     def __init__(self, machine):
         self.machine = machine
 
-    def send(self, file, name, *words, form=(), refused=""):
-        return self.machine.tanji("import", *form, file, "--map", f"imports/{name}.toml", "--region", "440300",
+    def send(self, file, name, *words, refused=""):
+        return self.machine.tanji("import", file, "--map", f"imports/{name}.toml", "--region", "440300",
                                   "--methodology", "bike-demo@1", "--programme", "green-points", "--account-salt",
                                   "salt.hex", "--event-key", "event.hex", *words, by="metro", refused=refused)
 
@@ -153,8 +130,7 @@ class Imports:
                      for n, rider in enumerate(RIDERS)]
             (folder / f"imports/{name}.csv").write_text("rider,ride,start,end,km\n" + "".join(rides))
             (folder / f"imports/{name}.toml").write_text(MAP.format(column))
-            self.send(f"imports/{name}.csv", name, "--open-accounts", "--operator-key", key_of("wallet"),
-                      form=["csv"] if column == "order" else [])
+            self.send(f"imports/{name}.csv", name, "--open-accounts", "--operator-key", key_of("wallet"))
         assert self.grams() == [2 * 953] * 3, self.grams()
 
     def check(self):
@@ -205,10 +181,8 @@ class Tills:
         self.file.write_text(json.dumps({**orders, "bob": machine.account_of("bob")}))
         machine.tanji("confirm", orders["voucher"]["code"], "--voucher-file", "voucher.json", by="shop")
         machine.tanji("offer", "restock", "shop.tea", RESTOCK, "--envelope", "restock.json", by="shop")
-        proxy = http.server.HTTPServer(("127.0.0.1", machine.port + 3), LosingProxy)
-        threading.Thread(target=proxy.serve_forever, daemon=True).start()
-        machine.run("tanji", "submit", "restock.json", "--node", f"http://127.0.0.1:{machine.port + 3}", "--timeout", 3,
-                    refused="tanji resume")
+        proxy = Proxy(machine.port + 3, machine.port, loses=lambda verb, path: verb == "POST" and "dry_run" not in path)
+        machine.run("tanji", "submit", "restock.json", "--node", proxy.url, "--timeout", 3, refused="tanji resume")
         self.in_browser("record")
         machine.stop()
         machine.tanji("confirm", orders["offline"]["code"], "--points", PRICE, "--offline-points", 100, by="shop")
@@ -261,7 +235,7 @@ class AccessLog:
             self.machine.get(f"/v1/accounts/{account}", "wallet")
 
     def record(self):
-        """The operator turns compression off in the end, so that files of both kinds stay."""
+        """Leaves a compressed day, a plain one that the node has yet to compress, and today."""
         machine = self.machine
         self.read_accounts()
         machine.restart_a_day_later()
@@ -269,13 +243,12 @@ class AccessLog:
         machine.stop()
         machine.open()
         until(lambda: [name.endswith(".zst") for name in sorted(self.texts())] == [False, True], "a day is compressed")
-        settings = machine.folder / "ledger/metro/node.toml"
-        settings.write_text(re.sub("(?m)^compress = true", "compress = false", settings.read_text()))
         machine.restart_a_day_later()
         self.read_accounts()
 
-    def check(self):
-        machine, before = self.machine, self.texts()
+    def check(self, before):
+        """`before` is from before the node's start, which compresses the plain day."""
+        machine = self.machine
         assert len(before) == 3 and all(self.erased in text for text in before.values()), before
         machine.tanji("account", "erase", "--account", self.erased, by="carol")
 
@@ -290,8 +263,9 @@ class AccessLog:
             machine.restart_a_day_later()
             until(lambda: is_done() or snapshots() - earlier, "a snapshot")
         until(is_done, "the erasure is done")
-        machine.stop()
+        machine.stop()  # so that no file is being compressed
         after = "".join(self.texts().values())
+        machine.open()
         assert self.erased not in after, "the access log still names the erased account"
         kept = [line for text in before.values() for line in text.splitlines() if self.other in line]
         assert all(line in after for line in kept), "the access log has lost reads of another account"
@@ -321,11 +295,17 @@ def check(programs, release):
         machine = Machine(programs, folder)
         machine.clock.shift(recorded + 60 - machine.clock.now())
         try:
+            access_log = AccessLog(machine)
+            recorded_lines = access_log.texts()
             machine.open()
-            for part in (Tills, Imports, AccessLog):
-                part(machine).check()
+            Tills(machine).check()
+            Imports(machine).check()
+            machine.vote_for_newest_rules(GOVERNORS)
+            access_log.check(recorded_lines)
+            machine.audit_and_fsck("ledger/genesis.json", "ledger/metro/data")
         finally:
-            machine.node.kill()
+            if machine.node:
+                machine.node.kill()
 
 
 if __name__ == "__main__":

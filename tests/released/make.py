@@ -9,7 +9,7 @@ roots and manifests that it had. archive.py and consortium.py add an archive, a 
 databases with their offices, a meter, an open recovery and backups, and a replica. local_files.py adds what
 importers, tills, browsers and the access log keep, and plans.py the founding plans.
 The data is synthetic. What a release wrote is never made again: it has to
-open as it is.
+open as it is. Only the newest release keeps its interface.txt, and breaks.txt begins anew with it.
 """
 
 import base64
@@ -86,6 +86,8 @@ def live_in_a_city(release: Release, target: pathlib.Path) -> None:
     with lzma.open(target / "answers.xz", "wt", encoding="utf-8", preset=9) as file:
         file.writelines(json.dumps(each, ensure_ascii=False) + "\n" for each in answers)
     names = everything(release.programs, release.url, f"http://127.0.0.1:{release.port + 2}")
+    for earlier in HERE.glob("*/interface.txt"):
+        earlier.unlink()
     (target / "interface.txt").write_text("\n".join(sorted(names)) + "\n")
     release.run("tanjid", "backup", "--data-dir", "city/metro/data", "--to", "backup")
     release.stop()
@@ -95,7 +97,7 @@ def live_with_snapshots(release: Release) -> None:
     """One node whose first blocks are pruned."""
     release.run("tanjid", "cluster", "new", "--members", "metro", "--origin", "log.example/released",
                 "--out", "pruned", "--loopback", "--port", release.port, "--snapshot-every",
-                SNAPSHOT_EVERY, "--rules", 5)
+                SNAPSHOT_EVERY)
     release.start("start", "-c", "pruned/metro/node.toml", "--set",
                   f"storage.log_keep_blocks={KEEP_BLOCKS}", "--set", "storage.flush_s=1")
     for number in range(4 * SNAPSHOT_EVERY):

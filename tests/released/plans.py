@@ -7,7 +7,6 @@ file as the others, all settings must open, and the launch must pass. The docume
 """
 
 import itertools
-import json
 import pathlib
 import re
 import shutil
@@ -15,17 +14,16 @@ import sys
 import tempfile
 import tomllib
 
-from programs import Release, ask, pack, unpack, until
+from programs import Release, ask, pack, signed_by, unpack, until
 from story import start, start_node
 
-# Give each release other ports, as in consortium.py. A plan takes 100.
-PLANS = {"plain": (10400, []), "defaults-0.7": (10500, ["--defaults", "0.7"])}
+FIRST_PORT = 10300  # give each release another hundred, as in consortium.py
 LAST = "cafe"
 
 
-def on_loopback(plan, first_port):
+def on_loopback(plan):
     """The template's examples become addresses of this machine."""
-    ports = itertools.count(first_port, 20)
+    ports = itertools.count(FIRST_PORT, 20)
 
     def place(member):
         port = next(ports)
@@ -56,7 +54,7 @@ class Founders(Release):
             self.approve(member)
 
     def launch(self):
-        """Returns the ledger's rules version."""
+        """Also votes for the newest rules, and audits the ledger."""
         log, options = self.folder / "node.log", {"cwd": self.folder, "env": self.environment}
         gateways = sorted(self.folder.glob("*/gateway/gateway.toml"))
         nodes = self.folder.glob("*/node.toml")
@@ -68,24 +66,26 @@ class Founders(Release):
                 servers.append(start([self.programs / "tanji-gateway", "run", "-c", settings], log, **options))
                 port = self.members[settings.parents[1].name]["port"] + 10
                 until(lambda: ask(f"http://127.0.0.1:{port}/readyz")[0] == 200, f"{settings} opens")
-            return json.loads(ask(self.url + "/v1/ledger")[1])["rules"]
+            self.vote_for_newest_rules(signed_by([f"{each}/member/{each}.key" for each in self.members]))
+            self.run("tanji", "audit", self.url, "--policy", "bureau/genesis.json")
         finally:
             for each in servers:
-                each.kill()
+                each.terminate()
+            for each in servers:
                 each.wait()
+        self.run("tanjid", "fsck", "--data-dir", "bureau/data")
 
 
 def record(programs, target):
-    for name, (port, options) in PLANS.items():
-        with tempfile.TemporaryDirectory(prefix="tanji-release-") as scratch:
-            folder = pathlib.Path(scratch, name)
-            folder.mkdir()
-            (folder / "node.log").touch()
-            Release(programs, folder, port).run("tanji", "found", "plan", *options)
-            (folder / "plan.toml").write_text(on_loopback((folder / "plan.toml").read_text(), port))
-            founders = Founders(programs, folder)
-            founders.sign()
-            pack(folder, target / f"plan-{name}.tar.xz", founders.clock.now())
+    with tempfile.TemporaryDirectory(prefix="tanji-release-") as scratch:
+        folder = pathlib.Path(scratch, "plain")
+        folder.mkdir()
+        (folder / "node.log").touch()
+        Release(programs, folder, FIRST_PORT).run("tanji", "found", "plan")
+        (folder / "plan.toml").write_text(on_loopback((folder / "plan.toml").read_text()))
+        founders = Founders(programs, folder)
+        founders.sign()
+        pack(folder, target / "plan-plain.tar.xz", founders.clock.now())
 
 
 def check(programs, archive):
@@ -96,14 +96,12 @@ def check(programs, archive):
         founders.approve(LAST)
         derived = (folder / LAST / "genesis.json").read_bytes()
         assert derived == (folder / "bureau/genesis.json").read_bytes(), "the document gives another genesis file"
-        rules = founders.launch()
-        planned = tomllib.loads((folder / "plan.toml").read_text()).get("rules", 0)
-        assert rules >= planned, f"the launch ends on rules {rules}, and the signed plan has {planned}"
+        founders.launch()
 
         (folder / "again").mkdir()
         shutil.copy(folder / "plan.toml", folder / "again")
         founders.found("invite", "--plan", "again/plan.toml")
-    print(f"{archive.name}: the same genesis file, a launch on rules {rules}, and a plan that still opens")
+    print(f"{archive.name}: the same genesis file, a launch, and a plan that still opens")
 
 
 if __name__ == "__main__":

@@ -16,6 +16,7 @@ from typing import Any
 
 STORIES = pathlib.Path(__file__).resolve().parents[1] / "end_to_end"
 sys.path.append(str(STORIES))
+from alliance import NEWEST_RULES  # noqa: E402
 from ports import free_ports  # noqa: E402
 from story import PATIENCE_S, clock_environment, set_clock, start, until  # noqa: E402
 
@@ -110,6 +111,21 @@ class Release:
         self.node.send_signal(signal.SIGTERM)
         if self.node.wait(PATIENCE_S) != 0:
             sys.exit("the node did not end well")
+
+    def rules(self) -> int:
+        return int(json.loads(ask_with_retries(self.url + "/v1/ledger")[1])["rules"])
+
+    def vote_for_newest_rules(self, governors: list[str]) -> None:
+        """One version after the other, as the changelog says."""
+        while (rules := self.rules()) < NEWEST_RULES:
+            self.run("tanji", "rules", "activate", "latest", "--yes", *governors)
+            until(lambda: self.rules() > rules, f"rules {rules + 1} are active")
+
+    def audit_and_fsck(self, genesis: object, data: object) -> None:
+        """Leaves the node stopped."""
+        print(self.run("tanji", "audit", self.url, "--policy", genesis))
+        self.stop()
+        print(self.run("tanjid", "fsck", "--data-dir", data))
 
     def submit(self, kind: str, body: Json, keys: list[str], refused: str = "") -> None:
         """Any command, also one that no subcommand would send."""

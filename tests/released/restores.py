@@ -106,10 +106,8 @@ class Restores:
         for member in self.consortium.ports:
             self.restore(member, f"{member}.backup")
         with self.consortium.running():
-            # Since 0.6.0, a backup waits for this in another folder than that of its recording.
-            if "careful_copies" in (self.consortium.folder / "city/gateway/gateway.toml").read_text():
-                for member in self.consortium.ports:
-                    self.gateway(member, "recover", "--begin", "--yes")
+            for member in self.consortium.ports:  # the backups start in another folder than that of their recording
+                self.gateway(member, "recover", "--begin", "--yes")
             for member in self.consortium.ports:
                 self.finish(member)
             self.consortium.ride([10, 11, 12])

@@ -1,0 +1,90 @@
+"""Gateways of 0.6.0 have stored no pin, and the changes of voters on their ledger may lack hand-over certificates.
+
+    tests/released/changed_voters.py PROGRAMS
+
+In that release's consortium, a node with new keys replaces the founding one while the gateways are stopped. A proxy
+at the old address leaves out the certificates. Today's gateways must go on without a person's confirmation, and so must
+a till without a pin. A till with a stored pin must wait for that confirmation.
+"""
+
+import hashlib
+import json
+import pathlib
+import sys
+
+from apps import GOVERNORS, SHOP
+from consortium import GRAMS_OF_A_RIDE, unpacked
+from programs import ask, free_ports, until
+from proxy import Proxy
+from story import start_node
+
+RELEASE = pathlib.Path(__file__).resolve().parent / "5a729b68"
+
+
+def without_handovers(path, content):
+    if not path.startswith("/v1/memberships"):
+        return content
+    return json.dumps(json.loads(content, object_hook=lambda each: {
+        name: value for name, value in each.items() if name != "handover"})).encode()
+
+
+def replace_the_node(consortium):
+    """Returns the new node, and the port of its API."""
+    port = free_ports(3)
+    api, peers, admin = (f"127.0.0.1:{port + offset}" for offset in range(3))
+
+    def is_replaced():
+        status, text = ask(f"http://{api}/v1/memberships")
+        newest = status == 200 and json.loads(text)["data"][-1]
+        return newest and newest["phase"] == "final" and [each["node"] for each in newest["voters"]] == [3]
+
+    consortium.start_node()
+    consortium.run("tanjid", "init", "--genesis", "city/genesis.json", "--member", "city", "--join", 3, "--data-dir",
+                   "new/data", "--out", "new", "--listen", api, "--address", peers, "--peers", peers, "--admin", admin)
+    consortium.run("tanji", "membership", "decide", "--add", "new/node-3.json", "--remove", 1, "--yes", *GOVERNORS)
+    node = start_node(consortium.programs / "tanjid", "new/node.toml", consortium.folder / "node.log",
+                      cwd=consortium.folder, env=consortium.environment)
+    consortium.node.may_end = lambda: True
+    until(is_replaced, "the new node is the only voter")
+    consortium.node.kill()
+    consortium.node.wait()
+    consortium.node = node
+    return port
+
+
+def sell_at_gateway(consortium):
+    day = json.loads((consortium.folder / "day.json").read_text())
+    assert consortium.sell("order-1", day["code"]) == day["sale"], "the stored response is lost"
+    consortium.expect_grams("li", GRAMS_OF_A_RIDE)
+    consortium.sign_up("qian", "880017")
+    consortium.ride([10, 11])
+    assert consortium.sell("order-2", consortium.reserve())["state"] == "confirmed"
+
+
+def sell_at_tills(consortium):
+    def confirm(code, refused=""):
+        return consortium.run("tanji", "confirm", code, "--yes", "--until", "certified", *SHOP, refused=refused)
+
+    code = consortium.reserve()
+    confirm(code, refused="--confirmed-policy")
+    digest = hashlib.sha256(ask(consortium.url + "/log/policy")[1].encode()).hexdigest()
+    consortium.run("tanji", "trust", "update", "--confirmed-policy", digest)
+    assert "sold: " in confirm(code)
+
+    code = consortium.reserve()
+    (consortium.folder / "new-till").mkdir()
+    consortium.environment["HOME"] = str(consortium.folder / "new-till")
+    assert "sold: " in confirm(code)
+
+
+def check(programs):
+    with unpacked(programs, RELEASE / "sqlite.tar.xz") as consortium:
+        with Proxy(consortium.port, replace_the_node(consortium), change=without_handovers):
+            with consortium.running_gateways():
+                sell_at_gateway(consortium)
+                sell_at_tills(consortium)
+    print("gateways and tills of 0.6.0 go on after a change of voters without a certificate")
+
+
+if __name__ == "__main__":
+    check(sys.argv[1])
