@@ -132,7 +132,6 @@ RideRulesPtr load_ride_rules(
                          : std::vector{load_factors(&remote, settings.factors)};
     rules->import.methodology = &rules->methodology;
     rules->import.factors = &rules->factors.front();
-    rules->import.ledger_rules = gateway.node().refresh_rules();
     rules->import.account_salt = "unused";  // the link names the account
     const ledger::Genesis genesis = load_genesis(remote);
     rules->k_anonymity = genesis.k_anonymity;
