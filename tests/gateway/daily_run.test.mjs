@@ -75,6 +75,7 @@ describe('the daily run', () => {
     assert.deepEqual(await days(), ['issued 5000 cut', 'issued -636.1', 'issued 636.1']);
 
     await meterDay(me, 1, 18);
+    await metro.releaseHeldRides();
     await metro.sql(`UPDATE rides SET wanted = NULL, state = 'new' WHERE link = '${me.link}' AND capped IS NOT NULL`);
     assert.deepEqual(countsOf(await issue()), [1]);
     assert.deepEqual(await days(), ['cancelled 0', 'issued -636.1', 'issued 1272.2']);

@@ -221,6 +221,13 @@ export class Gateway {
 
   finishRecovery = () => this.run('recover --finish --yes');
 
+  /** Lets the rides go that may be older than what a restore has lost. Returns how many deliveries had some. */
+  async releaseHeldRides() {
+    const { deliveries } = JSON.parse(/^\{.*\}$/m.exec(await this.run('recover --json'))[0]);
+    for (const delivery of deliveries) await this.run(`recover --delivery ${delivery} --yes`);
+    return deliveries.length;
+  }
+
   /** Its recovery stays open. */
   async loseDatabase() {
     await this.kill();

@@ -390,6 +390,7 @@ describe('grants', () => {
   });
 
   test('a login gets one welcome, also with a new account', async () => {
+    await wallet.restart({ wallet: { login: { phone: false } } }); // or the number would be held
     const openid = `o${fresh()}`;
     weChat.unionids.set(openid, fresh());
     const [first, counter] = [await person({ cards: [], openid }), await atCounter()];

@@ -281,7 +281,7 @@ describe('rides', () => {
     await havePoints(all, 60);
   });
 
-  test('a restored backup doubles nothing, and its rides can still be corrected and cancelled', async () => {
+  test('a restored backup doubles nothing, and its rides are corrected and cancelled once staff confirm that', async () => {
     const all = await riders(1);
     const [a, b, c, d] = [10, 20, 30, 40].map((km) => all[0].trip(km));
     await results(a);
@@ -301,6 +301,9 @@ describe('rides', () => {
     await issue();
     await havePoints(all, 140);
     await results(withKm(a, 10), withKm(b, 10), cancelled(c), withKm(d, 10));
+    await issue();
+    await havePoints(all, 130);
+    assert.equal(await metro.releaseHeldRides(), 1);
     await issue();
     await havePoints(all, 30);
   });
@@ -336,9 +339,9 @@ describe('rides', () => {
   test('a file cancels by its status column, and its first row with a number counts', async () => {
     await useMap((map) => `${map}[only]\nstatus = ["成功"]\n`);
     const all = await riders(1);
-    const [a, b, c] = [10, 20, 40].map((km) => ({ ...all[0].trip(km), status: '成功' }));
+    const [a, b, c, d] = [10, 20, 40, 30].map((km) => ({ ...all[0].trip(km), status: '成功' }));
     const fileOf = (...rides) => deliver(csvOf(rides, [...columns, 'status']));
-    const first = [{ ...a, status: '失败' }, a, withKm(a, 90), b, c];
+    const first = [a, withKm(a, 90), b, c, d, { ...d, status: '失败' }];
     fileOf(...first);
     await issue();
     await havePoints(all, 70);

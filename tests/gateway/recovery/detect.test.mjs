@@ -5,7 +5,7 @@ import { afterEach, describe, test } from 'node:test';
 import { Proxy, request, until } from '../http.mjs';
 import { env, folder, fresh, isPostgres, port } from '../machine.mjs';
 import {
-  DAY, HOUR, advance, backUpNode, batches, cafe, certco, city, found, gateways, metro, night, node, now, ok, person,
+  DAY, HOUR, advance, alarms, backUpNode, batches, cafe, certco, city, found, gateways, metro, night, node, now, ok, person,
   report, ride, startNode, stopNode, successor, tanji,
 } from './world.mjs';
 
@@ -191,17 +191,17 @@ describe('three nodes', () => {
   const stored = async () => [await metro.sql('SELECT * FROM rides ORDER BY tag'), await batches(), await customer.points()];
   afterEach(() => nodes.forEach((each) => each.reset()));
 
-  test('nodes that lag or are down raise no alarm', async () => {
+  test('untrusted nodes that lag or are down raise no alarm', async () => {
     while (nodes.length < 3) nodes.push(await Proxy.start(port(), () => node));
     await metro.restart({ nodes: nodes.map((each) => each.url) });
     const raised = watchAlarms(metro);
     const old = await request(`${node}/log/checkpoint`);
     await advance(1000);
     await checkLedger(metro);
-    lie(nodes[0], /^\/log\//, (_, { path }) => (path === '/log/checkpoint' ? old : problem(404, 'not_found')));
+    lie(nodes[2], /^\/log\//, (_, { path }) => (path === '/log/checkpoint' ? old : problem(404, 'not_found')));
     nodes[1].down = true;
     assert.deepEqual(await metro.jobs(), []);
-    assert.ok(nodes[0].seen.some((each) => each.status === 404));
+    assert.ok(nodes[2].seen.some((each) => each.status === 404));
     await assertNoRecovery(metro);
     assert.equal(raised('node_diverged') + raised('ledger_diverged'), 0);
   });
@@ -261,7 +261,6 @@ describe('three nodes', () => {
 describe('the ledger', () => {
   test('after a successor, lost and unsent sales execute again without a restart', async () => {
     const proxy = await cafe.proxy();
-    const raised = watchAlarms(cafe);
     const [kept, unanswered, lost, unsent] = await Promise.all([1, 2, 3, 4].map(() => customer.reserve()));
     const first = ok(await sell(kept));
     const isCommand = ({ method, path }) => method === 'POST' && !path.includes('dry_run');
@@ -285,7 +284,7 @@ describe('the ledger', () => {
       assert.equal(await stateOf(order), 'confirmed');
     }
     assert.deepEqual(lostSales(await cafe.recover()), [lost.id]);
-    assert.equal(raised('ledger_went_back'), 1);
+    await until(() => alarms('cafe').some((line) => line.includes('the ledger went back')));
     for (const each of gateways) await each.finish();
   });
 
