@@ -292,7 +292,7 @@ async function readYear(browser, id) {
   const batches = await page.locator('main .entries li').allInnerTexts();
   assert.ok(batches.length > 0 && batches.every((text) => text.includes('Futian')), batches.join());
   await show(window, await page.locator('main .entries li:not(.off) a').first().getAttribute('href'));
-  assert.match(await page.innerText('.tally'), /Accounts received [\d,]+ g, and [\d,]+ g went to the buffer/);
+  assert.match(await page.innerText('.tally'), /Any buffer for later corrections is set aside first/);
   await show(window, `#/inventory/${id}`);
   assert.equal(await page.getByRole('link', { name: /^Give/ }).count(), 0);
   await look(window, 'inventory');
