@@ -90,6 +90,20 @@ TEST(EarlierTags, EachEarlierTagOfARideIsAskedForInABatchLikeItsOwn) {
     }
 }
 
+TEST(EarlierTags, AMeterKeepsItsEarlierTagIfTheLedgerHasAnyOfItsDays) {
+    std::vector<ImportedRecord> days(10, rides(1).imported.front());
+    for (TimeS start = 0; ImportedRecord & day : days) {
+        day.record.source = ledger::Source::interval;
+        day.record.start = start++;
+    }
+    BatchDraft draft = draft_of(days);
+    restore_earlier_tags(draft, [](const BatchDraft& asked) {
+        const auto is_counted = [](const ledger::Record& day) { return day.start >= 5; };
+        return static_cast<std::uint64_t>(std::ranges::count_if(asked.records, is_counted));
+    });
+    EXPECT_THAT(draft.records, testing::Each(testing::Field(&ledger::Record::tag, tag_of(1'000))));
+}
+
 TEST(EarlierTags, ANodeThatDoesNotAnswerStopsTheImport) {
     BatchDraft draft = rides(3);
     const auto silent = [](const BatchDraft&) -> std::uint64_t {

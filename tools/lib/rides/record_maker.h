@@ -89,9 +89,8 @@ struct ImportRules {
     // By the local year in which a record begins (0: any year), and by the time from which they
     // count. An empty key is one that is not known here.
     std::map<int, std::map<TimeS, std::string>> event_keys;
-    std::uint64_t ledger_rules = 0;  // unused
-    std::int64_t shift_days = 0;     // added to all times, but not to the text of tags
-    TimeS latest_end = 0;            // later records lie in the future; 0: the time is unknown
+    std::int64_t shift_days = 0;  // added to all times, but not to the text of tags
+    TimeS latest_end = 0;         // later records lie in the future; 0: the time is unknown
     TimeMs horizon = 0;     // the latest time that the history horizon reaches during the import
     bool corrects = false;  // its rows may replace older records
     bool keeps_uncovered = false;  // a record without its factor is made, with 0 micrograms

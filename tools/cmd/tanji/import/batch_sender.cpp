@@ -356,10 +356,13 @@ OutboxEntry BatchSender::make_outbox_entry(const UnsignedBatch& batch, const fs:
 }
 
 void restore_earlier_tags(BatchDraft& draft, const CountConflicts& count_conflicts) {
-    std::set<Tag> asked;
+    // All intervals of a meter have one tag, and the ledger may have any of them.
+    std::set<std::pair<Tag, TimeS>> asked;
     std::vector<const EarlierRecord*> candidates;
     for (const EarlierRecord& earlier : draft.earlier) {
-        if (asked.insert(earlier.imported.record.tag).second) {
+        const ledger::Record& record = earlier.imported.record;
+        const bool is_interval = record.source == ledger::Source::interval;
+        if (asked.emplace(record.tag, is_interval ? record.start : 0).second) {
             candidates.push_back(&earlier);
         }
     }

@@ -245,7 +245,9 @@ std::string region_of(
 
 // A ready map describes a format, which providers elsewhere can have too. So its region holds only
 // with its own methodology, and its operator only in that region.
-void drop_foreign_place(MapTitle& about, const ImportOptions& options, const ImportSetup& setup) {
+void drop_foreign_place(
+    const CliContext& tool, MapTitle& about, const ImportOptions& options, const ImportSetup& setup
+) {
     const std::string home = about.region;
     if (home.empty() || options.demo) {
         return;
@@ -255,8 +257,14 @@ void drop_foreign_place(MapTitle& about, const ImportOptions& options, const Imp
         about.region.clear();
     }
     const std::string region = region_of(options, about, *setup.methodology);
-    if (!about.operator_name.empty() && !region_covers(home, region)) {
+    if (!about.operator_name.empty() && options.operator_name.empty() &&
+        !region_covers(home, region)) {
         about.open.emplace_back("operator");
+        tool.log_info(
+            tr("the map's operator {0} runs elsewhere. But if you have imported under that name, "
+               "keep it with --operator {0}, or rides count again",
+               about.operator_name)
+        );
     }
 }
 
@@ -528,7 +536,7 @@ ImportSetup set_up(CliContext& tool, ImportOptions& options, Remote& remote) {
         set_up_provider(tool, options, remote, setup);
     }
     if (is_ready_map) {
-        drop_foreign_place(about, options, setup);
+        drop_foreign_place(tool, about, options, setup);
     }
     prompt_rest(tool, about, setup, options);
     setup.rules.region = region_of(options, about, *setup.methodology);
