@@ -7,6 +7,7 @@ manual, only links are checked.
 - Every docs/PAGE.md that the code names exists, and so does the chapter named after it: docs/PAGE.md, "Chapter".
   A chapter is a heading, or words in bold that begin a paragraph.
 - Every log event, setting and file that the node's code has in quotes, such as "peer.away", is on a page.
+  Retired settings are only in the changelog.
 - What the operator's page advises stands on docs/operating/alarms.md and docs/zh/operating/alarms.md, word for word.
 - The index lists every page, both languages have the same pages, and no guide names a release or a rules version.
 - Each line in a code block of a Chinese page also stands in one of an English page, except for words in Chinese.
@@ -105,7 +106,7 @@ def wrong_names(file: Path) -> Iterator[str]:
 
 def undescribed_words() -> Iterator[str]:
     word = r"[a-z_]+\.[a-z_]+"
-    sources = [file for file in files_in("node") if file.suffix == ".cpp"]
+    sources = [file for file in files_in("node") if file.suffix == ".cpp" and "retired" not in file.parts]
     quoted = {each for file in sources for each in re.findall(f'"({word})"', read(file))}
     described = {each for page in files_in("docs") if page.suffix == ".md" for each in re.findall(word, read(page))}
     yield from (f"node: no page describes {each}" for each in sorted(quoted - described))
