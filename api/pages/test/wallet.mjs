@@ -222,6 +222,7 @@ try {
   await olderMonth(old);
   await shop(old);
   await readers(old);
+  await tap(old.page, 'me');
   await retire(old);
   await visit(old.page, '');
   assert.equal(await old.page.innerText(`${checked} [data-total]`), total);
