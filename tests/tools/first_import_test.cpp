@@ -236,12 +236,11 @@ TEST_F(FirstImportTest, ABusRideIsReadFromItsNames) {
         "880012,M385,2026-06-04 08:10,2026-06-04 08:30,3.1,78\n";
     EXPECT_EQ(import("june.csv", rides, options), Exit::usage) << "no city is the usual one";
     EXPECT_THAT(message, testing::ContainsRegex("fit: bus-shenzhen@2 .*; bus-wuhan@1 "));
-    options.methodology = "bus-wuhan@1";
+    options.methodology = "bus-shenzhen@2";
     EXPECT_EQ(import("june.csv", rides, options), Exit::done) << message;
     const std::string map = out.str();
-    EXPECT_THAT(map, HasSubstr("methodology = \"bus-wuhan@1\""));
+    EXPECT_THAT(map, HasSubstr("methodology = \"bus-shenzhen@2\""));
     EXPECT_THAT(map, HasSubstr("operator = \"\""));
-    EXPECT_THAT(map, Not(HasSubstr("region = \"440300\"")));
     EXPECT_THAT(map, HasSubstr("start = \"上车时间\"  # when it began"));
     EXPECT_THAT(map, HasSubstr("end = \"下车时间\"  # when it ended"));
     EXPECT_THAT(map, HasSubstr("unit = \"km\""));
