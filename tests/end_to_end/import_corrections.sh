@@ -61,7 +61,8 @@ has 'records are left out until its verifier has issued it'
 has '1 of these records did not count any more'
 accept_all
 import 0 june-3.csv --corrects june-2.csv
-has '16 records are the same, 4 changed'
+has '15 records are the same, 4 changed, 1 are new'
+has '^conflict +1$' # the ride that was revoked by hand is not paid again
 accept_all
 
 # The verifier rejects a batch. The import of another file says which one to repeat.
