@@ -57,7 +57,7 @@ has 'from .*june.csv, line 5$'
 said 8 import june.csv --map gates.toml --yes
 has '^12 +sent before'
 has '^expected +0 g$'
-has '^sent before +12$'
+lacks '^batch '
 
 # A run that was killed before it knew the node's answer sends the same bytes again.
 rm june.csv.tanji/{batch-*.outcome.json,rows.csv}
@@ -150,7 +150,7 @@ said 0 import "${charging[@]}" --yes "${accounts[@]}"
 has '^map ocpi-cdrs, methodology ev-session-gb@1, region GB$'
 has '^counted +8$'
 said 8 import "${charging[@]}" --yes
-has '^sent before +8$'
+has '^8 +sent before'
 
 # A second company has only its file. Without a node, it sees what the file would give.
 unset TANJI_ACCOUNT_SALT TANJI_EVENT_KEY TANJI_KEY

@@ -311,8 +311,10 @@ std::string methodology_for_map(
 ) {
     const auto found = try_call([&] { return load_methodology(&remote, named); });
     // The version without caps, which `tanji found` withdraws, would still take earlier rides.
+    // Ledgers that began before rules 5 have no such withdrawal, and theirs may lie far ahead.
     const auto is_withdrawn = [&](const JsonValue& each) {
-        return text_of(each, "ref") == named && each.find("withdrawn_from") != nullptr;
+        return text_of(each, "ref") == named && each.find("withdrawn_from") != nullptr &&
+               !older_rules::lacks_grants(load_genesis(remote).rules);
     };
     if (found && is_ref(named) &&
         std::ranges::any_of(
