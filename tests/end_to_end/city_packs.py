@@ -361,7 +361,8 @@ accept_risks = ["few-voters", "no-anchor", "no-caps"]'''
         subprocess.run("tanji-gateway init --member certco --out later".split(), check=True, capture_output=True)
         for folder in ("later", "certco/gateway"):
             text = Path(folder, "gateway.toml").read_text()
-            assert "points_a_day = 10000000 " in text and "grams_a_person_and_day = 50400\n" in text, text
+            assert "grams_a_person_and_day = 50400\n" in text, text
+        assert "points_a_day = 10000000 " in text, text  # without it, a gateway derives that from the price
         Path("certco/gateway/old.toml").write_text(text.replace("= 50400", "= 8000"))
         said = subprocess.run("tanji-gateway check -c certco/gateway/old.toml".split(), capture_output=True, text=True)
         assert "set grams_a_person_and_day = 50400" in said.stderr, said
