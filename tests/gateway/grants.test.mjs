@@ -61,7 +61,7 @@ describe('grants', () => {
     await setBudget(plenty, plenty);
     await addGrantKey(wallet);
     await wallet.restart();
-    assert.match(await wallet.run('check'), /^[^\n]*each batch waits for a person[^\n]*\n[^\n]*not ready for users\n$/);
+    assert.match(await wallet.run('check'), /^note: [^\n]*\n[^\n]*each batch waits for a person[^\n]*\n[^\n]*not ready for users\n$/);
     await setReview(0);
     assert.match(await wallet.run('check'), /ready to run/);
 

@@ -124,7 +124,9 @@ describe('links', () => {
   test('unlinking a card that has moved back also withdraws its first link', async () => {
     const [ann, bo] = [await person(), await person({ cards: [] })];
     const [card, first] = [ann.cards.metro, ann.links.metro];
-    for (const holder of [bo, ann]) await holder.link('metro', card);
+    await bo.link('metro', card);
+    await metro.sql(`UPDATE links SET since = since - ${31 * 86_400} WHERE hint = '${card.slice(-4)}'`); // one move a month
+    assert.equal((await ann.link('metro', card)).status, 200);
     await ann.ask(`/links/${ann.links.metro}/end`, {});
     await until(async () => (await ann.ask()).body.links.find(({ id }) => id === first).reason === 'user');
     assert.deepEqual(await metro.sql(`SELECT id FROM links WHERE account = '${ann.account}' AND covers_until IS NOT NULL`), []);
