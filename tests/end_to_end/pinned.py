@@ -28,6 +28,7 @@ from collections.abc import Iterator
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/released"))
+from ports import free_ports  # noqa: E402
 from programs import Release, ask, signed_by  # noqa: E402
 from story import PATIENCE_S, until  # noqa: E402
 
@@ -141,7 +142,8 @@ def open_ledger(terminal: Terminal) -> None:
 def script_transcript(terminal: Terminal, script: pathlib.Path) -> Iterator[str]:
     """A line is `NAME=words`, or a command with `$NAME` and perhaps `<<< typed,lines`. `once` keeps to one run."""
     open_ledger(terminal)
-    names = {"NODE": terminal.release.url, "ADMIN": f"127.0.0.1:{terminal.release.port + 2}"}
+    names = {"NODE": terminal.release.url, "ADMIN": f"127.0.0.1:{terminal.release.port + 2}",
+             "NOWHERE": f"http://127.0.0.1:{free_ports()}"}
     for line in script.read_text().splitlines():
         full = re.sub(r"\$([A-Z]+)", lambda found: names[found[1]], line)
         terminal.fixed.update(HEX.findall(full))
