@@ -98,7 +98,7 @@ export async function openSender(options: SenderOptions): Promise<Sender> {
     client.call<Ledger>('/v1/ledger'),
     pinLedger(options, patienceMs),
   ]);
-  const tooOld = voteFirst(rules);
+  const tooOld = voteFirst('groups', rules);
   if (tooOld) throw refuse({ code: 'forbidden', detail: tooOld.en, detail_zh: tooOld.zh });
   const fresh = async (): Promise<string> => toHex(Uint8Array.from(await options.random(16)));
   const waiting: Waiting[] = [];

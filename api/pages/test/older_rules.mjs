@@ -4,20 +4,22 @@
 //     node test/older_rules.mjs PROGRAMS FOLDER
 //
 // They show its data, and say "vote first" in place of their forms. After the votes the till sells, and the verifier
-// decides a batch that was submitted before them.
+// decides a batch that was submitted before them. A till says if it had to take its voters on the node's word.
 /* global console, fetch, process */
 import assert from 'node:assert/strict';
-import { Alliance } from '../../../tests/contract/alliance.mjs';
-import { until } from '../../../tests/end_to_end/story.mjs';
+import { execFileSync } from 'node:child_process';
+import { Alliance, sha256 } from '../../../tests/contract/alliance.mjs';
+import { freePorts, until } from '../../../tests/end_to_end/story.mjs';
 import { look, openDesk } from './at_desk.mjs';
 import { failures, openBrowser, openPages, show } from './browser.mjs';
 import { openWithKey, visit } from './in_wallet.mjs';
-import { Shop, outcomeAt, scan } from './tills.mjs';
+import { Shop, openTill, outcomeAt, scan } from './tills.mjs';
 
 const [programs, folder] = process.argv.slice(2);
 const alliance = await Alliance.start(programs, folder, '--nodes', '1', '--rules', '2');
 const { url, facts } = alliance;
 const shop = new Shop(programs, folder, alliance);
+const otherGovernors = ['ev', 'wallet', 'registry', 'shop'].flatMap((name) => ['--also-key', shop.keyFile(name)]);
 const answer = async (path) => (await fetch(`${url}/v1/${path}`)).json();
 
 async function saysVoteFirst({ page }, selector = '[data-old-rules]') {
@@ -47,12 +49,41 @@ async function readsButDoesNotWrite(browser) {
   return window;
 }
 
-async function voteUpToRules4() {
-  const others = ['ev', 'wallet', 'registry', 'shop'].flatMap((name) => ['--also-key', shop.keyFile(name)]);
-  for (const rules of [3, 4]) {
-    await shop.tanji(shop.keyFile('metro'), 'rules', 'activate', `${rules}`, ...others, '--yes');
-    await until(async () => (await answer('ledger')).rules === rules, `the ledger has rules ${rules}`);
-  }
+async function voteFor(rules) {
+  await shop.tanji(shop.keyFile('metro'), 'rules', 'activate', `${rules}`, ...otherGovernors, '--yes');
+  await until(async () => (await answer('ledger')).rules === rules, `the ledger has rules ${rules}`);
+}
+
+async function offersErasure(browser) {
+  const { page, context } = await openPages(browser, url, { locale: 'en' });
+  await openWithKey(page, url, facts.accounts[1], 'me');
+  await page.click('[data-erase]');
+  await page.waitForSelector('[data-erase-now]');
+  await context.close();
+}
+
+/** The node shows no certificates, as for a change of voters before they existed. */
+async function pinsUnconfirmedVoters(browser, locale) {
+  const till = await openPages(browser, url, { locale, width: 360 });
+  const { page } = till;
+  await page.route('**/v1/memberships?*', (route) => route.fulfill({ json: { data: [], next: null } }));
+  await page.goto(`${url}/#/shop`);
+  await page.setInputFiles('input[name=file]', shop.keyFile('shop'));
+  await page.click('.key-file .key');
+  const digest = sha256(await (await fetch(`${url}/log/policy`)).text()).toString('hex');
+  assert.equal((await page.innerText('[data-unconfirmed] code')).replace(/\s/g, ''), digest);
+  await look(till, `unconfirmed-${locale}`);
+  await till.context.close();
+}
+
+/** A learner changes the policy. Its voters still follow from the ID. */
+async function changeThePolicy() {
+  const port = freePorts(3);
+  const local = (offset) => `127.0.0.1:${port + offset}`;
+  const places = ['--data-dir', 'learner/data', '--out', 'learner', '--listen', local(0), '--peers', local(1), '--admin', local(2), '--address', local(1)];
+  execFileSync(`${programs}/tanjid`, ['init', '--member', 'registry', '--join', '2', '--learner', '--genesis', facts.genesis, ...places], { cwd: folder });
+  await shop.tanji(shop.keyFile('metro'), 'membership', 'decide', '--add', 'learner/node-2.json', ...otherGovernors);
+  await until(async () => /^# tanji policy [^1]/.test(await (await fetch(`${url}/log/policy`)).text()), 'the policy has changed');
 }
 
 async function sells(till) {
@@ -94,14 +125,19 @@ try {
   const openBatch = () => openDesk(browser, alliance, shop.keyFile('verico'), `#/verifier/${batch}`);
   const till = await readsButDoesNotWrite(browser);
   const early = await openBatch();
-  await saysVoteFirst(early);
-  await look(early, 'vote-first-console');
+  await early.page.waitForSelector('.record');
   await show(early, '#/verifier');
   await refusesAnotherSample(early, batch);
-  await voteUpToRules4();
+  await voteFor(3);
+  await offersErasure(browser);
+  await voteFor(4);
   await sells(till);
   const later = await openBatch();
   await accepts(later, batch);
+  await changeThePolicy();
+  const confirmed = await openTill(browser, url, shop.keyFile('shop'));
+  assert.equal(await confirmed.page.locator('[data-unconfirmed]').count(), 0);
+  for (const locale of ['zh-CN', 'en']) await pinsUnconfirmedVoters(browser, locale);
   assert.deepEqual([...till.faults, ...early.faults, ...later.faults], []);
   console.log('older rules: the pages asked for the vote, and worked after it');
 } finally {

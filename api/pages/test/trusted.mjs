@@ -36,6 +36,7 @@ const ended = new Set();
 let losesAnswer = false;
 let hasLine = true;
 let hasReceipts = true;
+let claimsReport = false;
 
 const refusal = (code, status = 409) => ({ status, code, detail: code, retryable: false });
 
@@ -44,6 +45,7 @@ function execute({ type, id, body }, key, isTry) {
   if (used.has(id)) return refusal('id_reused');
   if (ended.has(key)) return refusal('key_revoked', 403);
   if (type === 'redemption.unpaid') {
+    if (claimsReport) return refusal('already_reported');
     if (body.at > Date.now()) return refusal('time_invalid', 422);
     if (!isTry) unpaid.push(body);
     return null;
@@ -68,6 +70,10 @@ globalThis.fetch = async (url, { body }) => {
 const tillWith = (key) => ({
   ...{ key, shop: 'shop', maySell: true, ledger: 'a'.repeat(64) },
   signer: { id: key, sign: () => new Uint8Array(64) },
+  apply: async ({ text }) => {
+    const problem = execute(JSON.parse(text), key, !hasReceipts);
+    if (problem || !hasReceipts) throw Object.assign(new Error(), { problem });
+  },
   entryOf: async (id) => {
     if (!hasReceipts) throw new Error('no receipt');
     const [redemption, { confirmed }] = [...purchases].find(([, { steps }]) => steps[0]?.command === id);
@@ -126,6 +132,20 @@ purchases.get(copied.redemption).state = 'confirmed';
 await settleAll(till);
 assert.deepEqual([fates(), unpaid.length], ['spent 20', 1]);
 see();
+
+// A node calls an open order sold, and its report done or repeated, without a receipt. Then it tells the truth.
+const denied = reserve();
+accept(till, denied, '20');
+purchases.get(denied.redemption).state = 'confirmed';
+hasReceipts = false;
+await settleAll(till);
+assert.equal(fates(), 'waits 20', 'a report without a receipt ends the sale');
+claimsReport = true;
+await settleAll(till);
+assert.equal(fates(), 'doubt 20');
+[hasReceipts, claimsReport, purchases.get(denied.redemption).state] = [true, false, 'reserved'];
+await settleAll(till);
+assert.deepEqual([fates(), purchases.get(denied.redemption).confirmed], ['', '20']);
 
 // A forged code takes the purchase from nobody.
 const real = reserve();

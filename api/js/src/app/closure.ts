@@ -12,7 +12,7 @@ export const closesAt = (home?: Home): number | null =>
   home?.warnings.find(({ kind }) => kind === 'closing')?.until ?? null;
 
 export const rulesObstacle = async ({ wallet }: Context): Promise<Bilingual | null> =>
-  voteFirst((await wallet.internal.call<Ledger>('/v1/ledger')).rules);
+  voteFirst('erasure', (await wallet.internal.call<Ledger>('/v1/ledger')).rules);
 
 /** The stored profile may predate a lifting, so the ledger has to agree. */
 export const suspensionObstacle = ({ stored }: Context, { warnings }: Home): Bilingual | null =>

@@ -245,7 +245,7 @@ export function DeclarationForm({
   const kinds = useKinds();
   const { isBusy, run, fault } = useWork();
   const [prepared, setPrepared] = useState<Prepared | null>(null);
-  const voteFirst = useVoteFirst();
+  const voteFirst = useVoteFirst('declarations');
   const {
     value: preset,
     check,

@@ -187,7 +187,7 @@ function Making({ first, kept }: Beginning): View {
   const [cleared, setCleared] = useState(0);
   const { value: grids } = useAnswer('grids', readGrids);
   const { value } = useAll<Member>('v1/members');
-  const voteFirst = useVoteFirst();
+  const voteFirst = useVoteFirst('inventories');
   const members = value ?? [];
   const change = (more: Partial<Draft>): void =>
     setDraft((now) => {

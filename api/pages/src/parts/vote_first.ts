@@ -1,6 +1,6 @@
 // What stands in place of a form on a ledger whose rules are too old for it.
 import type { Bilingual, Ledger } from '../../../js/src/contract.js';
-import { voteFirst } from '../../../js/src/rules.js';
+import { type Feature, voteFirst } from '../../../js/src/rules.js';
 import { say } from '../text.js';
 import { type View, html, useJson } from '../view.js';
 
@@ -13,8 +13,8 @@ export const voteFirstNote = ({ zh, en }: Bilingual): View => html`<p
 </p>`;
 
 /** The note, once the node has said that the ledger needs it. */
-export function useVoteFirst(): View {
+export function useVoteFirst(feature: Feature): View {
   const { value } = useJson<Ledger>('v1/ledger');
-  const text = value && voteFirst(value.rules);
+  const text = value && voteFirst(feature, value.rules);
   return text && voteFirstNote(text);
 }

@@ -6,7 +6,7 @@ import { type Pin, followsFrom, pinOfGenesis } from '../../../js/src/proof/pin.j
 import { askText } from '../node.js';
 import { secondNode } from '../shop/second_node.js';
 import { say } from '../text.js';
-import { keepPin, recallPin, versionOf } from './pin.js';
+import { type StoredPin, keepPin, recallPin, versionOf } from './pin.js';
 import { withSignatures } from './signature.js';
 import { fail, failAsUnendorsed, trust } from './trust.js';
 
@@ -23,15 +23,16 @@ const foundingRules = ({ rules = 0, before }: Founded): number =>
 
 /**
  * People compare the ID, so a node must not show the right one with voters of its own choice. Only on a ledger that
- * is older than hand-over certificates, the nodes' word has to do for later voters.
+ * is older than hand-over certificates, the nodes' word has to do for later voters, and the pin says so.
  */
-async function checkVoters({ ledger, policy }: Pin): Promise<void> {
+async function checkedPin({ ledger, policy }: Pin): Promise<StoredPin> {
   const genesis = await askText('v1/genesis');
   const founding = pinOfGenesis(genesis);
   if (founding.ledger !== ledger) failAsUnendorsed();
+  if (await followsFrom(founding, policy, askText, withSignatures)) return { ledger, policy };
   const mayLackCertificates = foundingRules(JSON.parse(genesis) as Founded) < rulesWithCertificates;
-  if (mayLackCertificates && versionOf(policy) > 1) return;
-  if (!(await followsFrom(founding, policy, askText, withSignatures))) failAsUnendorsed();
+  if (!mayLackCertificates || versionOf(policy) === 1) failAsUnendorsed();
+  return { ledger, policy, isUnconfirmed: true };
 }
 
 /** A second node that does not answer has no say. */
@@ -50,9 +51,7 @@ async function secondNodeAgrees({ ledger, policy }: Pin): Promise<boolean> {
 }
 
 async function pinAtFirstUse(): Promise<Pin> {
-  const { ledger, policy } = await trust();
-  const pin = { ledger, policy };
-  await checkVoters(pin);
+  const pin = await checkedPin(await trust());
   if (!(await secondNodeAgrees(pin)))
     fail(
       'pin',

@@ -2,8 +2,13 @@
 import type { Pin } from '../../../js/src/proof/pin.js';
 import { recallJson, remember } from '../memory.js';
 
-export const recallPin = (): Pin | null => recallJson<Pin>('pin');
-export const keepPin = (pin: Pin | null): void => remember('pin', pin && JSON.stringify(pin));
+export interface StoredPin extends Pin {
+  /** The voters are the nodes' word at first use, because no certificates lead to them from the ID. */
+  isUnconfirmed?: true;
+}
+
+export const recallPin = (): StoredPin | null => recallJson<StoredPin>('pin');
+export const keepPin = (pin: StoredPin | null): void => remember('pin', pin && JSON.stringify(pin));
 
 /** Who has signed. While a member changes its node, it signs with two keys (docs/formats.md §5), and is still one. */
 export const membersOf = (cosigners: string[]): string[] => [

@@ -31,7 +31,7 @@ export const Erasure = ({ account }: { account: string }): View => html`<${Accou
 
 /** Each of `credits` is like `560:CLASS`. */
 export function Closure({ account, credits }: { account: string; credits: string[] }): View {
-  const voteFirst = useVoteFirst();
+  const voteFirst = useVoteFirst('erasure');
   const [held] = useState(() =>
     credits.flatMap((each) => {
       const [, amount, name] = /^(\d+):([\w.:@-]+)$/.exec(each) ?? [];

@@ -120,6 +120,10 @@ const fateText = (fate: Fate): string =>
   ({
     waits: say('待补传', 'awaiting upload'),
     other: say('本店查无此订单', 'Order not found at this shop'),
+    doubt: say(
+      '节点称已登记为未付款（未经验证）',
+      'Already reported as unpaid, says the node (unverified)',
+    ),
     wrong: say('取货码与订单不符', 'The pickup code does not match the order'),
     spent: say('取货码已核销或已过期', 'The code was used or had expired'),
     short: say('订单积分少于输入的积分', 'The order is for fewer points'),

@@ -11,10 +11,11 @@ import type {
 } from '../../../js/src/contract.js';
 import type { Leaf } from '../../../js/src/proof/verify.js';
 import { voteFirst } from '../../../js/src/rules.js';
-import { compose, envelopeOf } from '../command.js';
+import { type Command, compose, envelopeOf } from '../command.js';
 import { Refused, readUpTo } from '../node.js';
 import { client, read } from '../parts/client.js';
 import { type Key, keyOf } from '../parts/key.js';
+import { sendProven } from '../parts/signing.js';
 import { pinned } from '../proof/first_use.js';
 import { proveReceipt } from '../proof/outcome.js';
 import { type Bilingual, clock, say } from '../text.js';
@@ -45,6 +46,8 @@ export interface Till {
   read<T>(path: string, node?: Client): Promise<T>;
   /** The certified entry that the node shows for a command's id. */
   entryOf(command: string): Promise<Leaf>;
+  /** Signs and sends a command once. Rejects unless a receipt proves that the ledger applied it. */
+  apply(command: Command): Promise<void>;
   /** Returns the id of the command. */
   send<T extends CommandType>(path: string, type: T, body: BodyOf<T>, about: About): string;
 }
@@ -145,10 +148,11 @@ async function openTill(secret: Uint8Array): Promise<Till> {
     ...{ maySell, mayManage, seesAll, ledger, signer: key },
     managesTills:
       mayManage && (rules > 2 || member.acquirer !== null || purposes.includes('governor')),
-    voteFirst: voteFirst(rules),
+    voteFirst: voteFirst('sales', rules),
     refundLimit: mayManage ? null : (refund_limit ?? '0'),
     read: reader(key, ledger, shop),
     entryOf: (command) => read<Receipt>(`/v1/commands/${command}/receipt`).then(proveReceipt),
+    apply: (command) => sendProven(envelopeOf(command, key)),
     send: sender(key, ledger),
   };
 }

@@ -15,7 +15,7 @@ import { type Shown, proofIn } from './pickup.js';
 import type { Till } from './till.js';
 
 /** Words of one length, so that a full store can take the change. All but the first: the shop gets nothing. */
-export type Fate = 'waits' | 'other' | 'wrong' | 'spent' | 'short';
+export type Fate = 'waits' | 'other' | 'doubt' | 'wrong' | 'spent' | 'short';
 
 export interface Trusted extends Shown {
   /** What the shop gets nothing for, once that is known. */
@@ -155,10 +155,17 @@ async function settle(till: Till, each: Trusted): Promise<boolean> {
   }
   // The clock of this device may have been ahead.
   const body = { redemption, points, at: Math.min(at, client.now()) };
-  const code = await codeOf(till, compose(till.ledger, 'redemption.unpaid', body, validMs));
-  return (!code || code === 'already_reported') && decide(till, each, isWrong ? 'wrong' : 'spent');
+  try {
+    await till.apply(compose(till.ledger, 'redemption.unpaid', body, validMs));
+  } catch (fault) {
+    // No receipt proves a refusal, so the cashier sees it, and the till goes on trying to sell.
+    return (fault as Refusal).problem?.code === 'already_reported' && decide(till, each, 'doubt');
+  }
+  return decide(till, each, isWrong ? 'wrong' : 'spent');
 }
 
+/** The fates that no receipt has proven. */
+const undecided: Fate[] = ['waits', 'other', 'doubt'];
 let isSettling = false;
 
 /** Sells what waits. Without a line it goes on waiting. Returns whether something has changed. */
@@ -166,7 +173,7 @@ export async function settleAll(till: Till): Promise<boolean> {
   if (isSettling || !till.maySell) return false;
   isSettling = true;
   let hasChanged = false;
-  for (const each of trusted(till).filter(({ fate }) => fate === 'waits' || fate === 'other')) {
+  for (const each of trusted(till).filter(({ fate }) => undecided.includes(fate))) {
     hasChanged = (await settle(till, each).catch(() => false)) || hasChanged;
   }
   isSettling = false;

@@ -312,11 +312,11 @@ export function Sign(signing: Signing): View {
   const [report, setReport] = useState<Report | null>(null);
   const [tried, setTried] = useState<Tried | null>(null);
   const { isBusy, run, fault } = useWork();
-  const voteFirst = useVoteFirst();
+  const voteFirst = useVoteFirst('methods');
   const excepted = recordsWith(work.notes, 'except');
   // Another finding makes another verdict.
   useEffect(() => setTried(null), [work.notes.findings]);
-  if (voteFirst) return voteFirst;
+  if (voteFirst && work.review.draw) return voteFirst;
   const left = missing(signing, isRejected, report);
   const look = (event: SubmitEvent): void => {
     event.preventDefault();
