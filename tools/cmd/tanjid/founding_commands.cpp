@@ -236,10 +236,19 @@ int run_found_from_member_files(ClusterRequest request, const std::vector<std::s
     return 0;
 }
 
-CLI::Option* add_founding_rules(CLI::App* sub, std::uint64_t& rules) {
-    return add_rules_option(*sub, rules)->each([](const std::string& chosen) {
+void add_founding_rules(CLI::App* sub, std::uint64_t& rules) {
+    add_rules_option(*sub, rules)->each([](const std::string& chosen) {
         warn_of_inactive_rules(std::stoull(chosen));
     });
+}
+
+// With CLI::Option::excludes(), the help of these options would refer to the hidden one.
+void refuse_unused_rules(const CLI::App& init) {
+    for (const char* option : {"--genesis", "--join", "--from", "--keys-only"}) {
+        if (init.count("--rules") > 0 && init.count(option) > 0) {
+            throw CLI::ExcludesError(option, "--rules");
+        }
+    }
 }
 
 void refuse_invisible(CLI::App* sub, std::initializer_list<const char*> options) {
@@ -337,10 +346,12 @@ void add_init(CLI::App& app, int& status) {
     sub->add_option("--name-zh", init.request.name_zh, "its name in Chinese");
     sub->add_option("--region", init.request.region, "region of the member, GB/T 2260 or ISO 3166")
         ->capture_default_str();
-    add_founding_rules(sub, init.request.rules)
-        ->excludes("--genesis", "--join", "--from", "--keys-only");
+    add_founding_rules(sub, init.request.rules);
     refuse_invisible(sub, {"--member", "--origin", "--address"});
-    sub->callback([&status, shared_options] { status = run_init(*shared_options); });
+    sub->callback([&status, shared_options, sub] {
+        refuse_unused_rules(*sub);
+        status = run_init(*shared_options);
+    });
 }
 
 void add_cluster(CLI::App& app, int& status) {

@@ -70,7 +70,7 @@ int main(int argc, char** argv) {
     // Set last, or every subcommand would inherit these examples.
     app.footer(
         "  tanjid demo --city --keep demo    try a synthetic city\n"
-        "  tanji found plan   begin to found a consortium, with its nodes\n"
+        "  tanji found plan                  begin to found a consortium, with its nodes\n"
         "  tanjid start -c node.toml         run a node\n"
         "  tanjid status                     show its state\n"
         "  tanjid backup --to /mnt/backup    back it up while it runs\n"
