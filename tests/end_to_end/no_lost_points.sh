@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
 # Random imports, corrections, rejections, revocations and erasures across New Year cost no person their points.
-# Odd seeds play under rules 3, and even ones under rules 4.
 #
 #     tests/end_to_end/no_lost_points.sh FOLDER_OF_THE_PROGRAMS [--seeds 20 --steps 40]
 set -euo pipefail
