@@ -136,11 +136,11 @@ class Imports:
     def check(self):
         folder, before = self.machine.folder, self.grams()
         for name in IMPORTS:
-            self.send(f"imports/{name}.csv", name, refused="nothing_counted")
+            self.send(f"imports/{name}.csv", name, refused="nothing was counted")
             (folder / f"elsewhere-{name}").mkdir()
             shutil.copy(folder / f"imports/{name}.csv", folder / f"elsewhere-{name}")
             self.send(f"elsewhere-{name}/{name}.csv", name, "--waiting-folder", f"elsewhere-{name}/waiting",
-                      refused="nothing_counted")
+                      refused="nothing was counted")
             assert self.grams() == before, f"the rides of {name}.csv count twice"
         shorter = (folder / "imports/numbered.csv").read_text().replace(",10\n", ",5\n", 1)
         (folder / "imports/shorter.csv").write_text(shorter)

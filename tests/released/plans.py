@@ -9,7 +9,6 @@ file as the others, all settings must open, and the launch must pass. The docume
 import itertools
 import pathlib
 import re
-import shutil
 import sys
 import tempfile
 import tomllib
@@ -99,7 +98,10 @@ def check(programs, archive):
         founders.launch()
 
         (folder / "again").mkdir()
-        shutil.copy(folder / "plan.toml", folder / "again")
+        plan = (folder / "plan.toml").read_text()
+        if sum("node" in each for each in founders.members.values()) < 4:  # the changelog's step
+            plan = plan.replace("accept_risks = [", 'accept_risks = ["few-voters", ')
+        (folder / "again/plan.toml").write_text(plan)
         founders.found("invite", "--plan", "again/plan.toml")
     print(f"{archive.name}: the same genesis file, a launch, and a plan that still opens")
 
