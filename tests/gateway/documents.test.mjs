@@ -2,11 +2,11 @@
 // 467 g, and by bicycle 953 g. The verifier's program signs every batch.
 import assert from 'node:assert/strict';
 import { afterEach, describe, test } from 'node:test';
-import { bike, chat, city, fresh, metro, request, sha256, until, verifier, wallet } from './city.mjs';
+import { bike, chat, city, fresh, metro, policyText, request, sha256, until, verifier, wallet } from './city.mjs';
 import { advanceTo, capGrams, dateOf, decide, deliver, haveBalances, nights, pack, publish, publishCaps, publishFactors, publishRate, riders, send, timesOn, today, trip } from './governors.mjs';
 import { look, lookOnPhone, openOffice, press, skip, textIn } from './office/browser.mjs';
 import { staffOf } from './office/office.mjs';
-import { attest, report, submit } from './people.mjs';
+import { attest, grantPoints, report, submit } from './people.mjs';
 
 const tell = async (...rides) => (await report('metro', rides)).results;
 const cancelled = (ride) => ({ ...ride, cancelled: true });
@@ -146,6 +146,16 @@ describe('rates and factors', () => {
     await tell(trip(me, 10));
     await nights();
     await haveBalances(all, 1401);
+  });
+
+  test('without `points_a_day`, an API key may reserve points worth ¥1,000 a day', async () => {
+    const user = `u${fresh()}`;
+    const { account } = await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true, id_seen: true });
+    await grantPoints([account], 600);
+    await publishRate(1, null, { clearing: { currency: 'CNY', micro_per_point: '2500000' } }); // a coffee is ¥500
+    await wallet.restart();
+    const reserve = (quantity) => wallet.post('/v1/redemptions', { user, offer: 'shop.coffee', quantity, order: fresh() }, { as: 'reserve' });
+    assert.deepEqual([(await reserve(2)).status, (await reserve(1)).body.code], [200, 'daily_limit_reached']);
   });
 
   test('under rules 4, `check` warns that spent points may be paid again', async () => {

@@ -68,13 +68,15 @@ export async function riders(count, { days = 5, providers = ['metro'] } = {}) {
   return all;
 }
 
-let tripsMade = 0;
+const tripsByDay = new Map();
 
-/** The times of a ride on that day. Later calls give later times, all before 10:00. */
+/** The times of a ride on that day: the next of its first 19 half hours, so that one person's rides do not overlap. */
 export function timesOn(day) {
-  const end = day * dayMs - 7 * 3_600_000 + (tripsMade++ % 30_000) * 1000;
+  const [halfHourMs, made] = [1_800_000, tripsByDay.get(day) ?? 0];
+  tripsByDay.set(day, made + 1);
+  const end = day * dayMs - 8 * 3_600_000 + (1 + (made % 19)) * halfHourMs;
   const text = (ms) => new Date(ms).toISOString().replace('.000', '');
-  return { start: text(end - 1_500_000), end: text(end) };
+  return { start: text(end - halfHourMs), end: text(end) };
 }
 
 export const trip = (me, km, day = today() - 1, provider = 'metro') => ({ card: me.cards[provider], number: fresh(), ...timesOn(day), distance_m: km * 1000 });
