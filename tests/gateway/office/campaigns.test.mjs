@@ -150,8 +150,13 @@ describe('campaigns', () => {
     const backup = await wallet.backup();
     async function act(isRestored) {
       const id = await complain(late);
-      for (const each of [old, id]) await compensate(each);
-      if (isRestored) await assert.rejects((await manager()).approve(list), /preview_changed/);
+      await compensate(old);
+      const answered = await compensate(id);
+      if (isRestored) {
+        assert.equal((await (await manager()).ok(`/v1/cases/${answered.approval}`)).request.preview.limit, 'restore');
+        await (await manager()).approve(answered);
+        await assert.rejects((await manager()).approve(list), /preview_changed/);
+      }
       await (await manager()).approve(list);
       assert.equal((await me.ask('/check-in', {})).body.state, 'done');
       await pay();
@@ -160,7 +165,7 @@ describe('campaigns', () => {
     const points = await act();
     await city.advance(1);
     await wallet.restore(backup);
-    // The new case has the number of a lost one, unless an alarm takes it first, and is paid too.
+    // The new case has the number of a lost one, unless an alarm takes it first. A manager decides that it is paid too.
     assert.deepEqual([points, await act(true)], [[111, 100], [111, 200]]);
     assert.equal(refusal(await late.ask('/check-in', {})), '409 check_in_unavailable');
     assert.equal((await campaigns()).find((each) => each.campaign === campaign).state, 'stopped');
