@@ -19,6 +19,21 @@ export async function openDesk(browser, { url, folder }, keyFile, hash = '#/veri
   return window;
 }
 
+/** The records of a batch with their results, as the node serves them to verico. */
+export async function servedRecords(alliance, batch) {
+  const headers = { Accept: 'application/x-ndjson', Authorization: `Bearer ${alliance.token('verico')}`, 'Tanji-Purpose': 'test' };
+  const text = await (await fetch(`${alliance.url}/v1/activities/${batch}/records`, { headers })).text();
+  return text.trim().split('\n').map((line) => JSON.parse(line));
+}
+
+/** One of the demo's holders with a counted ride among these records erases. Returns the numbers of its records. */
+export async function eraseOneRider(shop, records) {
+  const ridesOf = ({ account }) => records.filter(({ record }) => record.account === account);
+  const holder = shop.alliance.facts.accounts.find((each) => ridesOf(each).some(({ result }) => result.outcome === 'counted'));
+  await shop.tanji(holder.key, 'account', 'erase', holder.account, '--yes');
+  return ridesOf(holder).map(({ index }) => index);
+}
+
 /** What every page has to keep to, and a picture of it. */
 export async function look(window, name) {
   await settled(window);

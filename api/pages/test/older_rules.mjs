@@ -10,7 +10,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { Alliance, sha256 } from '../../../tests/contract/alliance.mjs';
 import { freePorts, until } from '../../../tests/end_to_end/story.mjs';
-import { look, openDesk } from './at_desk.mjs';
+import { eraseOneRider, look, openDesk, servedRecords } from './at_desk.mjs';
 import { failures, openBrowser, openPages, show } from './browser.mjs';
 import { openWithKey, visit } from './in_wallet.mjs';
 import { Shop, openTill, outcomeAt, scan } from './tills.mjs';
@@ -119,6 +119,17 @@ async function accepts({ page }, batch) {
   assert.deepEqual([state, JSON.parse(value.payload).v], ['issued', 1]);
 }
 
+/** Its results have no salts, so the erased ones keep no hash. */
+async function opensAfterAnErasure({ page }, batch) {
+  const erased = await eraseOneRider(shop, await servedRecords(alliance, batch));
+  await page.evaluate(() => (globalThis.location.hash = '#/verifier'));
+  await page.locator('.batch').waitFor({ state: 'detached' });
+  await page.evaluate((hash) => (globalThis.location.hash = hash), `#/verifier/${batch}`);
+  await page.waitForSelector(`[data-erased="${erased.length}"] [data-mark=told]`);
+  await page.waitForSelector('[data-open-revoke]');
+  assert.equal(await page.locator('[data-failed], .checks [data-mark=wrong]').count(), 0);
+}
+
 const browser = await openBrowser();
 try {
   const [{ id: batch }] = (await answer('activities?state=submitted')).data;
@@ -134,6 +145,7 @@ try {
   await sells(till);
   const later = await openBatch();
   await accepts(later, batch);
+  await opensAfterAnErasure(later, batch);
   await changeThePolicy();
   const confirmed = await openTill(browser, url, shop.keyFile('shop'));
   assert.equal(await confirmed.page.locator('[data-unconfirmed]').count(), 0);

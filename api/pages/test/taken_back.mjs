@@ -4,12 +4,14 @@
 //     node test/taken_back.mjs PROGRAMS FOLDER
 //
 // The verifier finds a batch that it accepted earlier, and chooses rides by their numbers and by a file. Nothing is
-// signed before the number of rides is typed. Then the rest of the batch goes, too, and everybody can see it.
+// signed before the number of rides is typed. Then a rider erases. The rest of the batch still goes, and everybody
+// can see it.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { Alliance } from '../../../tests/contract/alliance.mjs';
-import { look, openDesk } from './at_desk.mjs';
+import { Alliance, sha256 } from '../../../tests/contract/alliance.mjs';
+import { eraseOneRider, look, openDesk, servedRecords } from './at_desk.mjs';
 import { openBrowser } from './browser.mjs';
+import { Shop } from './tills.mjs';
 
 const [programs, folder] = process.argv.slice(2);
 const alliance = await Alliance.start(programs, folder, '--nodes', '1');
@@ -21,13 +23,7 @@ const answer = async (path) => (await fetch(`${url}/v1/${path}`)).json();
 async function issuedBatch() {
   const { data } = await answer('activities?state=issued&limit=500');
   const batch = data.find(({ verifier, methodology }) => verifier === 'verico' && methodology.startsWith('metro'));
-  const headers = {
-    Accept: 'application/x-ndjson',
-    Authorization: `Bearer ${alliance.token('verico')}`,
-    'Tanji-Purpose': 'test',
-  };
-  const text = await (await fetch(`${url}/v1/activities/${batch.id}/records`, { headers })).text();
-  return { batch, records: text.trim().split('\n').map((line) => JSON.parse(line)) };
+  return { batch, records: await servedRecords(alliance, batch.id) };
 }
 
 const localText = (seconds) => new Date((seconds + 8 * 3600) * 1000).toISOString().slice(0, 19).replace('T', ' ');
@@ -96,6 +92,51 @@ async function takeBack(window, { batch }, indexes) {
   return corrections.live;
 }
 
+/** Opens the batch while the node's records are changed by `change`. Returns the check that fails. */
+async function failedCheck(batch, change) {
+  const { page, context } = await openDesk(browser, alliance, keyFile);
+  const body = (await servedRecords(alliance, batch)).map((entry) => JSON.stringify(change(entry))).join('\n');
+  await page.route(`**/v1/activities/${batch}/records`, (route) => route.fulfill({ body }));
+  await page.evaluate((id) => (location.hash = `#/verifier/${id}`), batch);
+  const failed = await page.getAttribute('[data-failed]', 'data-failed');
+  await context.close();
+  return failed;
+}
+
+/** Erasure excuses no other record or result, and hides nothing before the verdict. */
+async function stillProves({ batch }) {
+  const changed = (part, changes) => (entry) => (entry.record.erased ? entry : { ...entry, [part]: { ...entry[part], ...changes } });
+  assert.equal(await failedCheck(batch.id, changed('record', { quality: 'Z' })), 'records');
+  assert.equal(await failedCheck(batch.id, changed('result', { ug: '1' })), 'results');
+  const [waiting] = (await answer('activities?state=submitted')).data;
+  const erased = (part) => ({ erased: sha256(Buffer.from([0]), JSON.stringify(part)).toString('hex') });
+  const hidden = (entry) => (entry.index ? entry : { ...entry, record: erased(entry.record), result: erased(entry.result) });
+  assert.equal(await failedCheck(waiting.id, hidden), 'records');
+}
+
+/** The batch still opens, and an erased ride can be revoked by its number. */
+async function takeBackErased({ batch, records }, gone) {
+  const erased = await eraseOneRider(new Shop(programs, folder, alliance), records);
+  const ride = erased.find((index) => records[index].result.outcome === 'counted' && !gone.includes(index));
+  const window = await openDesk(browser, alliance, keyFile, `#/verifier/${batch.id}`);
+  const { page } = window;
+  assert.equal(await page.getAttribute('[data-erased]', 'data-erased'), `${erased.length}`);
+  assert.equal(await page.locator('.checks [data-mark=wrong], [data-erased] [data-mark=told]').count(), 0);
+  await page.click('[data-open-revoke]');
+  await page.getByLabel('Some records').check();
+  await page.fill('[name=records]', `${ride}`);
+  await page.getByText('without the 1 erased').waitFor();
+  await look(window, 'take-back-erased');
+  await page.selectOption('[name=reason]', 'false_data');
+  await page.getByRole('button', { name: 'Preview' }).click();
+  await page.fill('[name=confirm]', '1');
+  await page.click('[data-revoke]');
+  await page.locator('[data-revoked]').getByText('Revoked: 1').waitFor();
+  await page.getByText(`: record ${ride}, `).first().waitFor();
+  assert.equal((await servedRecords(alliance, batch.id))[ride].later, 'revoked');
+  return window;
+}
+
 /** What is gone cannot be chosen again. The rest goes only after its whole number was typed. */
 async function takeRest({ page }, { batch }, [first], live) {
   await page.click('[data-open-revoke]');
@@ -133,12 +174,14 @@ try {
   const indexes = await choose(window, issued);
   await look(window, 'take-back-form');
   const live = await takeBack(window, issued, indexes);
-  await takeRest(window, issued, indexes, live);
+  const later = await takeBackErased(issued, indexes);
+  await stillProves(issued);
+  await takeRest(later, issued, indexes, live - 1);
   await notItsOwn(window);
   const phone = await openDesk(browser, alliance, keyFile, '#/verifier', { locale: 'zh-CN', colorScheme: 'dark', width: 390 });
   await look(phone, 'take-back-home-phone');
-  assert.deepEqual([...window.faults, ...phone.faults], []);
-  console.log(`taken back: 3 rides, and then the other ${live}`);
+  assert.deepEqual([...window.faults, ...later.faults, ...phone.faults], []);
+  console.log(`taken back: 3 rides, an erased one, and then the other ${live - 1}`);
 } finally {
   await browser.close();
   await alliance.stop();

@@ -64,6 +64,7 @@ export interface Leaf {
     retirement?: { first: string; last: string };
     inventory?: { title: string };
     results_root?: string;
+    accounts?: number;
     conflicts?: CountRoot;
     allocations?: CountRoot;
     lines?: CountRoot;

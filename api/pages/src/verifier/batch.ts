@@ -11,12 +11,13 @@ import { count, decimal, say, sum, titleOf } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { Conflicts } from './conflicts.js';
 import { Doubles, doublesIn } from './doubles.js';
+import { ErasedRecords } from './erased.js';
 import { judged } from './judged.js';
 import { type Notes, findingOf, rangesOf, useNotes } from './notes.js';
 import { type Looked, Papers } from './papers.js';
 import { Provided } from './provided.js';
 import { RecordView } from './record.js';
-import { type Review, type Reviewed, readReview } from './review.js';
+import { type Review, type Reviewed, readReview, recordsAt } from './review.js';
 import { draw } from './sample.js';
 import type { Verifier } from './session.js';
 import { Sign } from './sign.js';
@@ -67,7 +68,7 @@ function needsSample({ batch }: Review): boolean {
 
 /** What the browser has proven or computed for all records. A failed proof would not get this far. */
 function checksOf(review: Review): Checked[] {
-  const { records, header, method, draw } = review;
+  const { records, erased, header, method, draw } = review;
   const differing = records.filter(({ agrees }) => !agrees).length;
   const reduction = sum(records.map(({ computed }) => computed.micrograms));
   return [
@@ -82,7 +83,9 @@ function checksOf(review: Review): Checked[] {
         "Methodology and factors match the provider's signature",
       ),
     },
-    ...(needsSample(review) ? [{ isGood: draw?.proof !== null, text: drawText(review) }] : []),
+    ...(needsSample(review) && !erased.length
+      ? [{ isGood: draw?.proof !== null, text: drawText(review) }]
+      : []),
     {
       isGood: true,
       text: say(
@@ -97,7 +100,7 @@ function checksOf(review: Review): Checked[] {
         `${count(records.length)} records recomputed, ${count(differing)} differ`,
       ),
     },
-    ...totalOf(header, reduction),
+    ...(erased.length ? [] : totalOf(header, reduction)),
   ];
 }
 
@@ -109,17 +112,18 @@ const ChecksOf = ({ review }: { review: Review }): View => html`<section>
       return html`<li data-fact data-mark=${is}><${Mark} is=${is} /> <span>${text}</span></li>`;
     })}
   </ul>
+  <${ErasedRecords} ...${review} />
 </section>`;
 
 /** The drawn records, and others: those that differ, and those that the verifier asked for. */
 function lookedAt(review: Review, notes: Notes): Looked {
-  const { records, sample } = review;
+  const { batch, records, sample } = review;
   const { drawn, others } = notes;
-  const first = judged(review, notes)?.sample ?? draw(sample, records.length, drawn);
+  const first = judged(review, notes)?.sample ?? draw(sample, batch.count, drawn);
   const more = records.filter(
     ({ agrees, index }) => !first.includes(index) && (!agrees || others.includes(index)),
   );
-  return { sample: first.map((index) => records[index] as Reviewed), others: more };
+  return { sample: recordsAt(review, first), others: more };
 }
 
 /** The notes of the colleague who signed first. Version 3 of a verdict names only the wrong records. */
@@ -136,7 +140,7 @@ function notesOf(handed: Handed, review: Review, own: Notes): Notes {
 
 function More({ work }: { work: Work }): View {
   const { review, notes, change } = work;
-  const last = review.records.length - 1;
+  const last = review.batch.count - 1;
   const add = (event: SubmitEvent): void => {
     event.preventDefault();
     const form = event.currentTarget as HTMLFormElement;
@@ -144,7 +148,7 @@ function More({ work }: { work: Work }): View {
     change({ others: [...new Set([...notes.others, record])] });
     form.reset();
   };
-  if (notes.drawn > last) return null;
+  if (notes.drawn > last && !review.erased.length) return null;
   return html`<form class="more" onSubmit=${add}>
     ${!review.draw && html`<button
       type="button"

@@ -10,12 +10,14 @@ import { rangeText } from './verdict.js';
 /** The ledger takes so many ranges of records at once. */
 const rangesMost = 1000;
 
-/** The records that can still be taken back: they counted, and were not left out, taken back or replaced. */
-export function countingIn({ batch, records }: Review, leaves: ProvenLeaf[]): Set<number> {
-  const counted = records.filter(
-    ({ outcome, isGone }) => !isGone && (outcome === 'counted' || outcome === 'cut'),
-  );
-  const counting = new Set(counted.map(({ index }) => index));
+/**
+ * The records that can still be taken back: they counted, and were not left out, taken back or replaced. Only the
+ * ledger knows whether an erased one counted, and it refuses the preview if not.
+ */
+export function countingIn({ batch, records, erased }: Review, leaves: ProvenLeaf[]): Set<number> {
+  const counted = records.filter(({ outcome }) => outcome === 'counted' || outcome === 'cut');
+  const left = [...counted, ...erased].filter(({ isGone }) => !isGone);
+  const counting = new Set(left.map(({ index }) => index));
   const verdict = leaves.find(
     ({ leaf }) => leaf.type === 'activity.attest' && leaf.outcome === 'applied',
   );
@@ -29,6 +31,10 @@ export function countingIn({ batch, records }: Review, leaves: ProvenLeaf[]): Se
   }
   return counting;
 }
+
+/** How many records a revocation of the whole batch takes back. */
+export const numberCounting = ({ batch, erased }: Review, counting: Set<number>): number =>
+  erased.length ? (batch.corrections?.live ?? counting.size) : counting.size;
 
 /** `3, 10-14` as numbers in ascending order. Null for another text, and for numbers above `last`. */
 export function recordsIn(text: string, last: number): number[] | null {

@@ -59,8 +59,8 @@ function ListedRows({ review, notes }: Pick<Providing, 'review' | 'notes'>): Vie
   if (!number) return null;
   return html`<li data-file="rows">
     <${Mark} is="told" /> rows.csv: ${say(
-      `含本批次 ${count(number)} / ${count(review.records.length)} 条记录`,
-      `rows of ${count(number)} of the ${count(review.records.length)} records`,
+      `含本批次 ${count(number)} / ${count(review.batch.count)} 条记录`,
+      `rows of ${count(number)} of the ${count(review.batch.count)} records`,
     )}
   </li>`;
 }

@@ -1,6 +1,6 @@
 // Reads a batch for its verifier. Everything that can be proven or computed is: the records are those
 // that the provider signed, the results those of the log, and every record is computed again.
-import { toHex } from '../../../js/src/bytes.js';
+import { fromHex, toHex } from '../../../js/src/bytes.js';
 import type {
   Activity,
   ActivitySubmit,
@@ -47,6 +47,17 @@ export interface Reviewed {
   agrees: boolean;
 }
 
+/** What a node serves of an erased record and its result: their hashes. */
+interface ErasedEntry {
+  record: { erased: string };
+  result: { erased: string };
+  later?: string | null;
+}
+
+type Entry = RecordEntry | ErasedEntry;
+
+const isErased = (entry: Entry): entry is ErasedEntry => 'erased' in entry.record;
+
 export interface Review extends Waiting {
   header: ActivitySubmit;
   submission: ProvenLeaf;
@@ -56,7 +67,11 @@ export interface Review extends Waiting {
   draw: Draw | null;
   /** So many people of the verifier have to sign the verdict. */
   people: number;
+  /** Without the erased ones. A batch that waits for its verdict has all. */
   records: Reviewed[];
+  erased: Pick<Reviewed, 'index' | 'isGone'>[];
+  /** Before rules 3 a result has no salt, so an erasure removes its hash, too. */
+  areResultsProven: boolean;
 }
 
 /** What a record is computed with. */
@@ -98,29 +113,41 @@ export function explain(
 const encoder = new TextEncoder();
 const hashOf = (value: unknown): Uint8Array => leafHash(encoder.encode(JSON.stringify(value)));
 
-/** The entries, if they and their results are those of the submission. */
-function proveRecords(
-  entries: RecordEntry[],
-  { leaf }: ProvenLeaf,
-  header: ActivitySubmit,
-): Uint8Array[] {
-  const hashes = entries.map(({ record }) => hashOf(record));
+function hashIn(entry: Entry, part: 'record' | 'result'): Uint8Array {
+  if (!isErased(entry)) return hashOf(entry[part]);
+  const hash = fromHex(String(entry[part]?.erased));
+  return hash?.length === 32 ? hash : fail('records', 'an erased record has no hash');
+}
+
+/** The hashes of the records, if they are those of the submission. */
+function proveRecords(entries: Entry[], { state }: Activity, header: ActivitySubmit): Uint8Array[] {
+  // Otherwise a node could hide false rides from the verdict.
+  if (state === 'submitted' && entries.some(isErased))
+    fail('records', 'the node hides records of a batch that waits for its verdict');
+  const hashes = entries.map((entry) => hashIn(entry, 'record'));
   if (hashes.length !== header.count || toHex(rootOver(hashes)) !== header.records_root) {
     fail('records', 'the node shows other records than the provider has signed');
-  }
-  const results = entries.map(({ result }) => hashOf(result));
-  if (toHex(rootOver(results)) !== leaf.effects.results_root) {
-    fail('results', 'the node shows other results than the log has');
   }
   return hashes;
 }
 
-async function readRecords(verifier: Verifier, id: string): Promise<RecordEntry[]> {
+/** Fails unless the results are those of the submission. False if they can no longer be proven. */
+function proveResults(entries: Entry[], { leaf: { effects } }: ProvenLeaf): boolean {
+  const hasSalts = effects.accounts !== undefined; // both since rules 3
+  if (!hasSalts && entries.some(isErased)) return false;
+  const hashes = entries.map((entry) => hashIn(entry, 'result'));
+  if (toHex(rootOver(hashes)) !== effects.results_root) {
+    fail('results', 'the node shows other results than the log has');
+  }
+  return true;
+}
+
+async function readRecords(verifier: Verifier, id: string): Promise<Entry[]> {
   const text = await verifier.readRecords(id);
   return text
     .trim()
     .split('\n')
-    .map((line) => JSON.parse(line) as RecordEntry);
+    .map((line) => JSON.parse(line) as Entry);
 }
 
 const refuseDraw = (zh: string, en: string): never => {
@@ -202,6 +229,26 @@ function describedBy(told: Activity, submission: ProvenLeaf): Activity {
   return { ...told, ...signed, submitted_at: submission.leaf.time };
 }
 
+function reviewed(
+  documents: Documents,
+  { record, result, later }: RecordEntry,
+  index: number,
+  hash: Uint8Array,
+): Reviewed {
+  const { computed } = explain(documents, record);
+  const { outcome = '', ug: said = '0' } = result ?? {};
+  const ug = BigInt(said);
+  const agrees = isPossible(outcome, ug, computed);
+  const isGone = Boolean(later);
+  return { index, record, hash: toHex(hash), outcome, ug, isGone, computed, agrees };
+}
+
+/** Those of these records that are not erased, in this order. */
+export function recordsAt({ records }: Review, indexes: number[]): Reviewed[] {
+  const byIndex = new Map(records.map((each) => [each.index, each]));
+  return indexes.flatMap((index) => byIndex.get(index) ?? []);
+}
+
 export async function readReview(verifier: Verifier, id: string): Promise<Review> {
   const told = await verifier.readBatch(id);
   if (told.grants)
@@ -221,7 +268,8 @@ export async function readReview(verifier: Verifier, id: string): Promise<Review
   const seed = await seedOf(verifier, batch, header.records_root, sample.draw_key);
   if (!seed) await proveSample(sample, submission);
   const entries = await readRecords(verifier, id);
-  const hashes = proveRecords(entries, submission, header);
+  const hashes = proveRecords(entries, batch, header);
+  const areResultsProven = proveResults(entries, submission);
   const method = await readDocument<Methodology>(
     'methodologies',
     header.methodology,
@@ -231,28 +279,20 @@ export async function readReview(verifier: Verifier, id: string): Promise<Review
   const [failed] = failedExamples(method.json);
   if (failed) fail('calculator', `this page computes the example "${failed}" in another way`);
   const documents = { method: method.json, factors: factors.json };
-  const records = entries.map(({ record, result, later }, index) => {
-    const { computed } = explain(documents, record);
-    const { outcome = '', ug: said = '0' } = result ?? {};
-    const ug = BigInt(said);
-    const agrees = isPossible(outcome, ug, computed);
-    return {
-      index,
-      record,
-      hash: toHex(hashes[index] as Uint8Array),
-      outcome,
-      ug,
-      isGone: Boolean(later),
-      computed,
-      agrees,
-    };
-  });
+  const records = entries.flatMap((entry, index) =>
+    isErased(entry) ? [] : reviewed(documents, entry, index, hashes[index] as Uint8Array),
+  );
+  const erased = entries.flatMap((entry, index) =>
+    isErased(entry) ? { index, isGone: Boolean(entry.later) } : [],
+  );
   const waiting = await waitingOf(batch, verifier);
+  // A draw needs the grams of every record.
   const draw = seed && {
     ...seed,
-    drawn: drawGrams(seed.seed, weightsOf(records)),
-    earlier: sample.earlier ?? [],
+    drawn: erased.length ? [] : drawGrams(seed.seed, weightsOf(records)),
+    earlier: erased.length ? [] : (sample.earlier ?? []),
   };
   const people = await peopleFor(batch.scheme);
-  return { ...waiting, ...documents, header, submission, sample, draw, people, records };
+  const read = { records, erased, areResultsProven };
+  return { ...waiting, ...documents, ...read, header, submission, sample, draw, people };
 }

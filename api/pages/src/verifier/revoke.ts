@@ -8,7 +8,7 @@ import { reasonText } from '../parts/taken_back.js';
 import { useWork } from '../parts/work.js';
 import { count, massText, say, titleOf } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
-import { countingIn } from './chosen.js';
+import { countingIn, numberCounting } from './chosen.js';
 import type { Review } from './review.js';
 import { RevokeForm, Rides, type Tried, gramsOf } from './revoke_form.js';
 import type { Verifier } from './session.js';
@@ -19,11 +19,11 @@ interface Revoking {
 }
 
 /** What the accounts lose, and what the provider owes. Under rules 3 the ledger may say it only later. */
-function effectOf({ result, records }: Tried, provider: string): string[] {
-  const { reversed, points_revoked: points, owed } = result;
+function effectOf(tried: Tried, provider: string): string[] {
+  const { reversed, points_revoked: points, owed } = tried.result;
   const taken =
     reversed === undefined
-      ? say(`这些记录一共 ${gramsOf(records)}。`, `These records gave ${gramsOf(records)} in all.`)
+      ? say(`这些记录一共 ${gramsOf(tried)}。`, `These records gave ${gramsOf(tried)} in all.`)
       : say(
           `从持有人和缓冲储备中扣回 ${massText(reversed)}${points && points !== '0' ? ` 和 ${count(points)} 积分` : ''}。`,
           `${massText(reversed)}${points && points !== '0' ? ` and ${count(points)} points` : ''} are taken from holders and the buffer.`,
@@ -50,9 +50,9 @@ function Preview({
   const [place, setPlace] = useState<HTMLElement | null>(null);
   useEffect(() => place?.focus(), [place]); // the keyboard was in the form
   const { batch, method } = review;
-  const { command, records, isAll, reason, isFree } = tried;
+  const { command, records, number, isAll, reason, isFree } = tried;
   const provider = titleOf(useMembers().get(batch.provider), batch.provider);
-  const what = countOf(batch.methodology, records.length);
+  const what = countOf(batch.methodology, number);
   const sign = (): void =>
     run(async () => {
       const { result } = await verifier.send<'activity.revoke'>(verifier.sign(command));
@@ -95,8 +95,8 @@ function Preview({
     </p>
     <label>
       ${say(
-        `请输入要撤销的条数（${records.length}）以确认`,
-        `To confirm, type how many records that is: ${records.length}`,
+        `请输入要撤销的条数（${number}）以确认`,
+        `To confirm, type how many records that is: ${number}`,
       )}
       ${' '}
       <input
@@ -116,7 +116,7 @@ function Preview({
         class="primary"
         data-revoke
         onClick=${sign}
-        disabled=${isBusy || typed.trim() !== `${records.length}`}
+        disabled=${isBusy || typed.trim() !== `${number}`}
       >
         ${isBusy ? say('正在发送…', 'Sending…') : say('签署并撤销', 'Sign and revoke')}
       </button>
@@ -140,7 +140,7 @@ function Open({
     setOpen(false);
     done(text);
   };
-  if (!counting.size) return null;
+  if (!numberCounting(revoking.review, counting)) return null;
   if (!isOpen) {
     return html`
       <p>

@@ -8,26 +8,38 @@ import { type Reason, reasonNames, reasonText } from '../parts/taken_back.js';
 import { useWork } from '../parts/work.js';
 import { count, say, sum } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { faultIn, recordsIn, textOfRecords } from './chosen.js';
+import { faultIn, numberCounting, recordsIn, textOfRecords } from './chosen.js';
 import { gramsText } from './computation.js';
 import { rangesOf } from './notes.js';
-import type { Review, Reviewed } from './review.js';
+import { type Review, type Reviewed, recordsAt } from './review.js';
 import { type FoundRides, findRides } from './rides_in_file.js';
 import type { Verifier } from './session.js';
 
 const shownMost = 10;
 
-/** What would be taken back, as the node says before anything is signed. */
-export interface Tried {
-  command: Command;
+interface Chosen {
+  /** Without the erased ones. */
   records: Reviewed[];
+  /** With them. */
+  number: number;
+}
+
+/** What would be taken back, as the node says before anything is signed. */
+export interface Tried extends Chosen {
+  command: Command;
   isAll: boolean;
   reason: Reason;
   isFree: boolean;
   result: Partial<RevocationResult>;
 }
 
-export const gramsOf = (records: Reviewed[]): string => gramsText(sum(records.map(({ ug }) => ug)));
+export function gramsOf({ records, number }: Chosen): string {
+  const grams = gramsText(sum(records.map(({ ug }) => ug)));
+  const erased = count(number - records.length);
+  return number > records.length
+    ? say(`${grams}（不含已清除的 ${erased} 条）`, `${grams} (without the ${erased} erased)`)
+    : grams;
+}
 
 /** The first of the chosen rides, so that somebody sees whether they are the right ones. */
 export function Rides({ review, records }: { review: Review; records: Reviewed[] }): View {
@@ -128,10 +140,13 @@ export function RevokeForm({ verifier, review, counting, tried, cancel }: Wanted
   const [isAll, setAll] = useState<boolean | null>(null);
   const [text, setText] = useState('');
   const { isBusy, run, fault } = useWork();
-  const last = review.records.length - 1;
+  const last = review.batch.count - 1;
+  const all = numberCounting(review, counting);
   const chosen = isAll ? [...counting] : recordsIn(text, last);
   const wrong = isAll || !text ? '' : faultIn(chosen, last, counting);
-  const records = wrong ? [] : (chosen ?? []).map((record) => review.records[record] as Reviewed);
+  const indexes = wrong ? [] : (chosen ?? []);
+  const records = recordsAt(review, indexes);
+  const number = isAll ? all : indexes.length;
   const look = (event: SubmitEvent): void => {
     event.preventDefault();
     const form = new FormData(event.currentTarget as HTMLFormElement);
@@ -142,22 +157,16 @@ export function RevokeForm({ verifier, review, counting, tried, cancel }: Wanted
     ];
     run(async () => {
       const evidence = file.size ? await digestOf(file) : null;
-      const ranges = isAll ? null : rangesOf(records.map(({ index }) => index));
+      const ranges = isAll ? null : rangesOf(indexes);
       const body = { batch: review.batch.id, records: ranges, reason, free: isFree, evidence };
       const command = verifier.compose('activity.revoke', body);
       const { result } = await verifier.try<'activity.revoke'>(command);
-      tried({ command, records, isAll: isAll ?? false, reason, isFree, result });
+      tried({ command, records, number, isAll: isAll ?? false, reason, isFree, result });
     });
   };
   const choices: [boolean, string][] = [
     [false, say('一部分记录', 'Some records')],
-    [
-      true,
-      say(
-        `全部仍计入的 ${count(counting.size)} 条记录`,
-        `All ${count(counting.size)} records that still count`,
-      ),
-    ],
+    [true, say(`全部仍计入的 ${count(all)} 条记录`, `All ${count(all)} records that still count`)],
   ];
   return html`<form class="fields" data-take-back onSubmit=${look}>
     <fieldset>
@@ -175,11 +184,11 @@ export function RevokeForm({ verifier, review, counting, tried, cancel }: Wanted
       )}
       ${isAll === false && html`<${Some} review=${review} text=${text} choose=${setText} />`}
       ${wrong && html`<p class="fault" role="alert">${wrong}</p>`}
-      ${isAll === false && records.length > 0 && html`
+      ${isAll === false && number > 0 && html`
         <p>
           ${say(
-            `已选 ${count(records.length)} 条，${gramsOf(records)}：`,
-            `${count(records.length)} chosen, ${gramsOf(records)}:`,
+            `已选 ${count(number)} 条，${gramsOf({ records, number })}：`,
+            `${count(number)} chosen, ${gramsOf({ records, number })}:`,
           )}
         </p>
         <${Rides} review=${review} records=${records} />
@@ -209,9 +218,7 @@ export function RevokeForm({ verifier, review, counting, tried, cancel }: Wanted
       </small>
     </label>
     <p class="buttons">
-      <button class="primary" disabled=${isBusy || !records.length}>
-        ${say('预览结果', 'Preview')}
-      </button>
+      <button class="primary" disabled=${isBusy || !number}>${say('预览结果', 'Preview')}</button>
       <button type="button" onClick=${cancel}>${say('取消', 'Cancel')}</button>
     </p>
     ${fault}

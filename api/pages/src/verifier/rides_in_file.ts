@@ -19,7 +19,7 @@ export interface FoundRides {
  * The records that a list names, such as part of `rows.csv`. Working papers have rows for all that was looked at,
  * so only those count that were to be left out. Null if it is no such list.
  */
-function namedIn([heading, ...rows]: TableRow[], { batch, records }: Review): FoundRides | null {
+function namedIn([heading, ...rows]: TableRow[], { batch }: Review): FoundRides | null {
   const column = (name: string): number =>
     heading?.cells.findIndex((cell) => cell.replace('\uFEFF', '') === name) ?? -1;
   const [of, record, finding] = [column('batch'), column('record'), column('finding')];
@@ -28,7 +28,7 @@ function namedIn([heading, ...rows]: TableRow[], { batch, records }: Review): Fo
     ({ cells }) => cells[of] === batch.id && (finding < 0 || cells[finding] === 'except'),
   );
   const isRecord = ({ cells }: TableRow): boolean =>
-    /^\d+$/.test(cells[record] ?? '') && Number(cells[record]) < records.length;
+    /^\d+$/.test(cells[record] ?? '') && Number(cells[record]) < batch.count;
   return {
     records: [...new Set(own.filter(isRecord).map(({ cells }) => Number(cells[record])))].sort(
       (a, b) => a - b,
