@@ -27,7 +27,7 @@ export async function serveUser({ servers, user, paper, card, ride, settle }: Se
   const balance = async () => (await gateway.getUser(ofUser)).data.available_points?.['green-points'];
 
   const { policy } = (await gateway.getGateway(wallet)).data;
-  await gateway.createUser({ ...wallet, body: { user, policy: policy!.digest, over_14: true } });
+  await gateway.createUser({ ...wallet, body: { user, policy: policy!.digest, over_14: true, id_seen: true } });
   const issued = (await gateway.createTicket({ ...metro, body: { card } })).data;
   if ('approval' in issued) throw new Error('only staff need an approval for a ticket');
   const { ticket } = issued;

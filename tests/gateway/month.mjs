@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { chat, city, metro, until, verifier, wallet } from './city.mjs';
-import { people, report, ride } from './people.mjs';
+import { longRideMs, people, report, ride } from './people.mjs';
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000];
 const year = new Date().getUTCFullYear();
@@ -39,7 +39,7 @@ const expectedPoints = (me) => [...said.values()]
 let [undelivered, late, yesterday] = [[], [], []];
 for (let day = 0; day < 32; day++) {
   const midnight = firstDay + (day + 1) * dayMs;
-  const trip = (card, n, end) => ({ ...ride(card, 10_000 * (1 + (day + n) % 3), end), status: 'done' });
+  const trip = (card, n, end) => ({ ...ride(card, 10_000 * (1 + (day + n) % 3), end, longRideMs), status: 'done' });
   const cards = [...riders.map((me) => me.cards.metro), ...Array.from({ length: 200 }, (_, n) => `9900${day}7${n}1`)];
   const today = cards.map((card, n) => trip(card, n, midnight - 15 * hourMs + n * 60_000));
   const changed = yesterday.slice(0, 2).map((each) => ({ ...each, distance_m: 40_000 }));

@@ -82,7 +82,7 @@ export async function foundCity({ riders, days, offers }) {
   const others = nodes.slice(1).map(({ member, api }) =>
     `${member} = { name_en = "${member}", name_zh = "${member}", roles = ["merchant"], port = ${api}, node = "127.0.0.1:${api + 1}" }\n`);
   const plan = world.plan.replace('carrier = "SZMC"', 'map = "metro-gates"');
-  write('plan.toml', `correction_days = 550\ngrant_correction_days = 90\nhistory_days = 0\n${plan}${others.join('')}`);
+  write('plan.toml', plan + others.join(''));
   const founders = [...new Set([...world.members, ...nodes.map(({ member }) => member)])];
   write('metro-distances.csv', world.distances);
   await approvePlan(founders, { metro: 'metro-distances.csv' });
