@@ -38,6 +38,9 @@ async function afterDays(days) {
   await read();
 }
 
+/** A row with the numbers of two scenes. It is so short that its two rides do not count as overlapping. */
+const inTwoScenes = (me) => ({ ...ride(me.cards.metro, 10_000, daysAgo(1)), trip: 'T1' });
+
 /** Restarts the provider, and links a card. `taken` lists the deliveries since then. */
 async function begin(rides) {
   await metro.restart({ rides });
@@ -246,7 +249,7 @@ describe('inbox', () => {
     useColumn('trip');
     const { me, csv, taken } = await begin({ files, scene: [{ name: 'tram', map: 'tram.toml' }] });
     const names = ['card', 'number', 'trip', 'start', 'end', 'distance_m'];
-    put({ 'a.csv': csv(), 'b.csv': csvOf([{ ...me.trip(10), trip: 'T1' }], names), 'x/c.csv': csv().replace('number', 'order') });
+    put({ 'a.csv': csv(), 'b.csv': csvOf([inTwoScenes(me)], names), 'x/c.csv': csv().replace('number', 'order') });
     put({ 'd.csv': csvOf([ride(newCard(), 10_000)]), 'e.csv': 'other,columns\n1,2\n' });
     await read();
     assert.deepEqual(await taken(), ['a.csv live', 'b.csv live', 'b.csv tram live', 'd.csv live']);
@@ -277,7 +280,7 @@ describe('inbox', () => {
     fs.writeFileSync(`${metro.folder}/ferry.toml`, 'no map');
     const rides = { files, scene: [{ name: 'ferry', map: 'ferry.toml' }] };
     const { me, csv, taken } = await begin(rides);
-    put({ 'a.csv': csvOf([{ ...me.trip(10), trip: 'T1' }], [...columns, 'trip']), 'b.csv': csv().replace('number', 'trip') });
+    put({ 'a.csv': csvOf([inTwoScenes(me)], [...columns, 'trip']), 'b.csv': csv().replace('number', 'trip') });
     await read();
     await hears(/"b.csv" and later files of its scene wait: ferry.toml.*restart/);
     assert.deepEqual([await taken(), left()], [['a.csv live'], ['b.csv', 'unreadable/a.csv']]);

@@ -39,6 +39,7 @@ describe('daily limits', () => {
   });
 
   test('a refused opening counts neither for the city nor for its address', async () => {
+    await wallet.restart({ wallet: { login: { phone: false } } }); // a sign-up with a number does not count for its address
     const [owner, me] = [await person({ cards: [] }), await phone()];
     await me.logIn();
     async function open(account) {
