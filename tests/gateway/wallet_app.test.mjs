@@ -147,12 +147,19 @@ async function rideWith(me, provider, distances) {
   me.books.issue(trips);
 }
 
+/** No farther than one gets in the few minutes of a `ride`. */
+const someMetres = (provider) => 500 + below({ metro: 14_500, bike: 4_500 }[provider]);
+
 /** Each acts on the city and on the books, or returns false if it cannot. */
 const actions = {
-  ride: (me) => rideWith(me, oneOf(['metro', 'bike']), Array.from({ length: 1 + below(3) }, () => 500 + below(15_000))),
+  ride(me) {
+    const provider = oneOf(['metro', 'bike']);
+    return rideWith(me, provider, Array.from({ length: 1 + below(3) }, () => someMetres(provider)));
+  },
 
   async correct(me) {
-    const [trip, metres] = [oneOf(me.books.liveTrips()), 500 + below(15_000)];
+    const trip = oneOf(me.books.liveTrips());
+    const metres = someMetres(trip?.provider ?? 'metro');
     if (!trip || trip.metres === metres) return false;
     await report(trip.provider, [{ ...trip.sent, distance_m: metres }]);
     assert.equal((await deliver(me, trip.provider)).waitingGrams, 0);
@@ -289,7 +296,7 @@ describe('wallet app', () => {
     const asked = [];
     const request = (method, url, ...rest) => {
       if (url.includes('/v1/events')) asked.push(url.includes('&checkpoints=false'));
-      return overHttp(method, url.replace('&checkpoints=false', ''), ...rest);
+      return overHttp(method, url, ...rest);
     };
     const me = await phone({ request });
     await me.logIn();

@@ -2,15 +2,13 @@
 // A guest of another operator does the first and last few, or all with TANJI_LONG=1. TANJI_PICTURES names a folder for screenshots.
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { city, fresh, gateways, lacks, policyText, sdk, sha256, shop, until, verifier, wallet, withoutPhoneCheck } from './city.mjs';
+import { city, fresh, gateways, lacks, policyText, sdk, sha256, shop, until, verifier, wallet } from './city.mjs';
 import { secondOperator } from './guests.mjs';
 import { freshCard, person, phone as sdkPhone, report, ride, settle, ticketFor } from './people.mjs';
 import { localTime } from './providing.mjs';
 import { openWallets } from './wallets.mjs';
 
-withoutPhoneCheck([wallet, secondOperator]);
-
-const accept = ['已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }, '立即开通'];
+const accept = ['已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }];
 const records = ['我的', { web: '明细', mini: '减排记录' }];
 const shareGrams = '我同意计入小组合计，组员可能由此推算出我的减排量';
 
@@ -85,7 +83,7 @@ async function hasEverydayWords({ page, does }, { source }) {
 const tasks = {
   async 'signs up on an invitation, and joins its group'(phone) {
     await followInvitation(phone);
-    await phone.does('开通碳账户', ...accept, { mini: '先逛逛，稍后再绑' });
+    await phone.does('开通碳账户', ...accept, phone.signsUp, { mini: '先逛逛，稍后再绑' });
     await acceptInvitation(phone);
   },
 
@@ -180,11 +178,11 @@ const tasks = {
   },
 
   async "claims a counter's account on another phone"(_phone, openPhone) {
-    const { account, user } = await wallet.ok('/v1/users', { user: fresh(), policy: sha256(policyText), over_14: true });
+    const { account, user } = await wallet.ok('/v1/users', { user: fresh(), policy: sha256(policyText), over_14: true, id_seen: true });
     const phone = await openPhone();
     await phone.does('开通碳账户', '我有服务网点给的认领码');
     await phone.fills({ claim: (await wallet.ok('/v1/claim-codes', { user })).code });
-    await phone.does(/立即开通/, ...accept, /第一盏灯/);
+    await phone.does(/立即开通|验证手机号并开通/, ...accept, phone.signsUp, /第一盏灯/);
     assert.equal(await phone.storedAccount(), account);
     await phone.page.close();
   },

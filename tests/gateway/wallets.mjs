@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { city, fresh, openId, wallet, weChat } from './city.mjs';
+import { freshNumber } from './office/phones.mjs';
 
 const patienceMs = Number(process.env.TANJI_PATIENCE_MS ?? 600_000);
 const redirect = `${city.url}/`;
@@ -39,6 +40,7 @@ const invitationIn = (address) => new URLSearchParams(address.split('?')[1]).get
 async function webPhone(page) {
   const [user, does] = [fresh(), stepsOn(page, 'web')];
   const visit = (screen) => page.evaluate((hash) => void (globalThis.location.hash = hash), `#/wallet/${screen}`);
+  openId.claims.set(user, { phone_number: `+86${freshNumber()}`, phone_number_verified: true });
   // The provider's own forms load a font from the internet, so `authorize` fills them in.
   await page.route(`${openId.issuer}/**`, async (route) => {
     const url = await openId.authorize(route.request().url(), user);
@@ -48,6 +50,7 @@ async function webPhone(page) {
   return {
     page,
     does,
+    signsUp: () => does('立即开通'),
     goHome: () => visit('').then(() => page.waitForSelector('.w-mode')),
     follow: (screen, query) => visit(`${screen}?${new URLSearchParams(query)}`),
     storedAccount: () => page.evaluate("JSON.parse(localStorage['tanji.wallet']).account"),
@@ -68,7 +71,7 @@ async function webPhone(page) {
   };
 }
 
-function miniPhone(page, scan) {
+function miniPhone(page, openid, scan) {
   const does = stepsOn(page, 'mini');
   const follow = (name, query) => page.evaluate(`wx.reLaunch({ url: '/pages/${name}/${name}?${new URLSearchParams(query)}' })`);
   async function saves(button) {
@@ -83,6 +86,10 @@ function miniPhone(page, scan) {
     saves,
     copies: saves,
     pastes: (text, button) => page.evaluate(`phone.shared = ${JSON.stringify(text)}`).then(() => does(button)),
+    async signsUp() {
+      await page.evaluate(`phone.number = { code: '${weChat.phoneCode(openid, freshNumber())}' }`);
+      await does('验证手机号并开通');
+    },
     goHome: () => follow('home'),
     storedAccount: () => page.evaluate('JSON.parse(localStorage.tanji).account'),
     pickupCode: () => scan(page, 'code'),
@@ -121,7 +128,7 @@ export async function openWallets(operator = wallet) {
     },
     async mini() {
       const openid = `o${fresh()}`;
-      return miniPhone(await host.openPhone({ loginCode: () => weChat.code(openid) }), scan);
+      return miniPhone(await host.openPhone({ loginCode: () => weChat.code(openid) }), openid, scan);
     },
     async close() {
       await Promise.all([browser.close(), host.close()]);

@@ -210,7 +210,7 @@ describe('campaigns', () => {
     await city.advance(86_400 + 60);
     await pay();
     await wallet.sql('DELETE FROM held_phones'); // as after the waiting time for a closed account's number
-    const again = [await person({ cards: [], openid: byLogin.openid }), await personWithPhone({ cards: [], number: byNumber.number }), await person({ cards: [] })];
+    const again = [await personWithPhone({ cards: [], openid: byLogin.openid }), await personWithPhone({ cards: [], number: byNumber.number }), await person({ cards: [] })];
     await veteran.ask('/check-in', {});
     assert.deepEqual([await ride(again), await veteran.points()], [[560, 560, 660], 1_122]);
     assert.equal((await campaigns())[1].grants, 3);

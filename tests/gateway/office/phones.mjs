@@ -15,8 +15,8 @@ export async function prove(me, number, countryCode) {
 }
 
 /** Like `person` of people.mjs, with `number`. */
-export async function personWithPhone({ number = freshNumber(), cards = ['metro'], points = 0 } = {}) {
-  const me = await prove(await phone(), number);
+export async function personWithPhone({ number = freshNumber(), openid, cards = ['metro'], points = 0 } = {}) {
+  const me = await prove(Object.assign(await phone(), openid && { openid }), number);
   await me.create().catch((refusal) => assert.fail(`${refusal.message}: ${me.answer?.text}`));
   for (const provider of cards) assert.equal((await me.link(provider)).status, 200);
   if (points) await grantPoints([me.account], points);

@@ -47,7 +47,7 @@ describe('rebinding', () => {
       }
       assert.equal(refusal(await staff.post(pathOf(other), { ...accomplice.asked, login: 'wechat x y' })), '400 fields_invalid');
     }
-    const stranger = await phone();
+    const stranger = Object.assign(await phone(), { sharesNumber: false });
     await stranger.logIn();
     assert.equal(refusal(await stranger.ask('/rebinding', {})), '403 phone_required');
     assert.equal(refusal(await (await prove(stranger, other.number)).ask('/rebinding', {})), '409 rebinding_pending');

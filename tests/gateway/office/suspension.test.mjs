@@ -147,9 +147,9 @@ describe('a suspension', () => {
     test.after(wallets.close);
     const told = /账户已封禁至 \d{4}年.*原因：作弊或骗取积分.*照常计分.*拨打 12345/;
     for (const kind of ['web', 'mini']) {
-      const { page, does, fills, follow, goHome, storedAccount } = await wallets[kind]();
+      const { page, does, fills, follow, goHome, signsUp, storedAccount } = await wallets[kind]();
       const omits = (pattern) => async () => assert.doesNotMatch(await page.innerText('body'), pattern);
-      await does('开通碳账户', '已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }, '立即开通');
+      await does('开通碳账户', '已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }, signsUp);
       await does({ web: () => page.waitForURL(/link$/), mini: '先逛逛，稍后再绑' });
       await suspend({ account: await storedAccount() });
       await goHome();
@@ -169,8 +169,8 @@ describe('a suspension', () => {
     const wallets = await openWallets();
     test.after(wallets.close);
     for (const kind of ['web', 'mini']) {
-      const { page, does, goHome, storedAccount } = await wallets[kind]();
-      await does('开通碳账户', '已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }, '立即开通');
+      const { page, does, goHome, signsUp, storedAccount } = await wallets[kind]();
+      await does('开通碳账户', '已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }, signsUp);
       await does({ web: () => page.waitForURL(/link$/), mini: '先逛逛，稍后再绑' });
       const account = await storedAccount();
       await grantPoints([account], 200);
