@@ -9,7 +9,7 @@ import { books, dueBalance, duePayments, isOfNumberedTrip } from './histories/bo
 import { oneIn, pick, seed, shuffled } from './histories/chance.mjs';
 import { consentActions, consentAgain, dropUnsentRides, linkAgain, liveLinkOf, signUp } from './histories/consents.mjs';
 import { journal, ledger, note, sentGrants, story } from './histories/journal.mjs';
-import { addRelay, killDuringJobs, sometimesKilling } from './histories/kills.mjs';
+import { addRelay, killDuringAcceptance, killDuringJobs, sometimesKilling } from './histories/kills.mjs';
 import { payments } from './histories/payments.mjs';
 import { pointActions } from './histories/points.mjs';
 import { dropNewerFile, providerActions, regulars, revokeRide, runJobs, stateNewest, watchWithdrawals } from './histories/rides.mjs';
@@ -199,7 +199,9 @@ async function loseLedger() {
 
   const restart = oneIn(2);
   note(`=== a successor starts, and the gateways ${restart ? 'restart' : 'keep running'}`);
-  await killDuringJobs(pick([metro, metro, wallet]), () => successor({ restart }));
+  const victim = pick([metro, metro, wallet]);
+  await successor({ restart, accepting: gateways.filter((each) => each !== victim) });
+  await killDuringAcceptance(victim);
   // What the manual says stays lost: sales without their reservations, and rides without consent.
   books.sales.length = saved.sales;
   for (const me of books.people.filter(({ hasWithdrawn }) => hasWithdrawn)) dropUnsentRides(me, saved.payments);

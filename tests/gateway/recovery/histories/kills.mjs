@@ -1,8 +1,10 @@
 // Kills programs in the middle of their work, and starts them again.
+import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { port, ports, startNode, stopNode } from '../world.mjs';
+import { launch } from '../../machine.mjs';
+import { city, folder, port, ports, startNode, stopNode } from '../world.mjs';
 import { oneIn, pick, random } from './chance.mjs';
 import { ledger, note } from './journal.mjs';
 
@@ -43,21 +45,38 @@ export async function addRelay(gateway) {
 }
 
 /**
- * Runs `cause` and then the gateway's jobs. Kills the victim when the node has answered one of the gateway's first
- * requests about batches, and withholds that answer. After a loss, those are the requests that reconcile.
+ * Resolves when the node has answered one of the gateway's first requests about batches, and withholds that answer.
+ * After a loss, those are the requests that reconcile.
  */
-export async function killDuringJobs(gateway, cause, victim = gateway) {
+function setTrap(gateway) {
   let left = random(8);
-  const reached = new Promise((resolve) => {
+  return new Promise((resolve) => {
     traps.set(gateway, (requestLine) => {
       const isReached = gateway.isUp() && requestLine.includes(' /v1/activities') && left-- === 0;
       if (isReached) resolve(`at ${requestLine}`);
       return isReached;
     });
   });
+}
+
+/** Runs `cause` and then the gateway's jobs. Kills the victim when the gateway reaches the trap. */
+export async function killDuringJobs(gateway, cause, victim = gateway) {
+  const reached = setTrap(gateway);
   await cause();
   const jobs = gateway.jobs();
   const when = await Promise.race([reached, jobs.then(() => 'after the jobs')]);
   traps.delete(gateway);
   await Promise.all([crash(victim, when), jobs]);
+}
+
+/** Tells the gateway to use the successor. That command reconciles too, so both die when one reaches the trap. */
+export async function killDuringAcceptance(gateway) {
+  await gateway.jobs(); // a job that began on the old ledger must not reach the trap
+  const reached = setTrap(gateway);
+  const command = launch('tanji-gateway', ['recover', '--ledger', city.ledger], { cwd: `${folder}/${gateway.folder}` });
+  const when = await Promise.race([reached, command.ended.then((status) => `after \`recover --ledger\` ended with ${status}`)]);
+  traps.delete(gateway);
+  command.kill('SIGKILL');
+  await crash(gateway, when);
+  assert.ok([0, 'SIGKILL'].includes(await command.ended), command.output);
 }
