@@ -255,10 +255,12 @@ class Counter:
             shown = {row["day"] for row in rows}
             by_day = sum(int(day[name]["points"]) for day in days if day["day"] in shown)
             check(by_day == by_row, f"{name}: {by_day} by day, {by_row} by row")
-        for each in Api(self.cluster.nodes[0].port).json("/v1/summary")["points"]:
-            rest = sum(int(each[bucket]) for bucket in (
-                "pending", "available", "held", "frozen", "redeemed", "expired", "revoked"))
-            check(rest == int(each["awarded"]) and each["conserved"], f"points are lost: {each}")
+        owner = (self.alliance.data / "keys/wallet.token").read_text().strip()  # only it reads the supply
+        supply = self.cluster.nodes[0].ask(
+            "/v1/programmes/green-points", WAIT_S, Authorization=f"Bearer {owner}").json()["supply"]
+        rest = sum(int(supply[bucket]) for bucket in (
+            "pending", "available", "held", "frozen", "redeemed", "expired", "revoked"))
+        check(rest == int(supply["awarded"]) and supply["conserved"], f"points are lost: {supply}")
         print(self.tanji("sales", key=self.folder / "reader.key"), end="")
 
 
