@@ -98,7 +98,6 @@ export class MarkedLedger {
     entries.transfer = await this.send('credit.transfer', { ...grams, account: 'shop', to: 'metro', memo: text }, ['shop']);
     const named = { purpose: 'voluntary', beneficiary: text, statement: text };
     entries.retirement = await this.send('credit.retire', this.retirement({ ...named, account: 'shop' }), ['shop'], { v: 2 });
-    entries.sealed = await this.send('credit.retire', this.retirement(named), ['wallet-1'], { v: 2 });
     entries.inventory = await this.fileInventory(text);
     for (const [name, command] of Object.entries(this.covers(entries.inventory.id))) entries[name] = await this.send(...command);
   }

@@ -116,16 +116,16 @@ await step('neither a restart nor a retired key brings the marker back', async (
   assert.match(await sh(`tanjid config check --file-only -c ${settings}`), warning);
   assert.deepEqual(await ledger.search(), []);
   for (const { leaf } of Object.values(entries)) assert.ok((await expect(200, `/v1/leaves/${leaf}`)).json.withheld_by > leaf);
-  const { offer, retirement, sealed, declaration, inventory } = entries;
+  const { offer, retirement, gift, declaration, inventory } = entries;
   await expect(451, `/v1/leaves/${offer.leaf}/receipt`);
-  await expect(451, `/v1/commands/${sealed.id}/receipt`);
+  await expect(451, `/v1/commands/${gift.id}/receipt`);
   await expect(451, `/v1/retirements/${retirement.id}/certificate`);
   await expect(451, `/v1/declarations/${declaration.id}/code`);
   await expect(451, `/v1/inventories/${inventory.id}/code`);
   await expect(451, `/log/tile/entries/00${offer.leaf >> 8}`);
   await expect(404, '/log/tile/masked-entries/000');
-  const { digest } = JSON.parse((await ledger.ask(`/v1/leaves/${sealed.leaf}/original`, { bearer: alliance.token('verico') })).json.leaf);
-  assert.ok(!(await ledger.ask(`/v1/commands/${sealed.id}`)).text.includes(digest), 'with the digest, a text could be guessed');
+  const { digest } = JSON.parse((await ledger.ask(`/v1/leaves/${gift.leaf}/original`, { bearer: alliance.token('verico') })).json.leaf);
+  assert.ok(!(await ledger.ask(`/v1/commands/${gift.id}`)).text.includes(digest), 'with the digest, a text could be guessed');
   assert.deepEqual((await expect(200, '/v1/offers?withheld=true')).json.data.map((each) => [each.offer, each.withheld_until > 0]), [['shop.marked', true], ['shop.renamed', true]]);
 });
 
@@ -243,7 +243,7 @@ await step('a withdrawn order is lifted, and a mirror sees that with --all', asy
   await tanji(`declaration withdraw ${order.value.id} --owner registry ${asRegistrar}`);
   assert.match(await tanji(`audit ${url}`), /It was lifted in leaf/);
   for (const path of [`/v1/leaves/${leaf}/receipt`, `/v1/retirements/${id}`]) assert.ok(hasMarker((await expect(200, path)).text));
-  await expect(451, `/v1/leaves/${entries.sealed.leaf}/receipt`);
+  await expect(451, `/v1/leaves/${entries.gift.leaf}/receipt`);
   await seal('site', withToken);
   assert.deepEqual(await filesWithMarker('site'), []);
   await seal('site', `--all ${withToken}`);
