@@ -54,7 +54,7 @@ function serviceKey() {
   for (const name of ['mug', 'cinema']) {
     run(0, 'web.key', `offer publish shop.${name} --title ${name} --price 10 --stock 10 --programme green-points`);
   }
-  assert.match(run(1, 'web.key', 'offer close shop.mug'), /is a service key, and may not sign/);
+  assert.match(run(1, 'web.key', 'offer close shop.mug'), /forbidden: key \w+ may not sign offer\.close/);
 }
 
 async function refunds() {
