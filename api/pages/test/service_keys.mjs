@@ -68,7 +68,9 @@ async function refunds() {
   shop(`refund ${second} --points 5 --units 1`);
   assert.equal(await stockOf('mug'), 7);
   const { id } = firstJson(shop(`refund ${second} --points 5 --units 0 --json`)).result;
-  shop(`send redemption.refund redemption=${id} points=10 stock=return reason=version-1`);
+  const body = { redemption: id, points: '10', stock: 'return', reason: 'version-1' };
+  writeFileSync(`${folder}/refund.json`, alliance.payload('redemption.refund', body));
+  shop('submit refund.json');
   assert.equal(await stockOf('mug'), 8);
 
   shop('voucher secret');
