@@ -87,7 +87,7 @@ def plans():
         ('"metro-shenzhen", "metro-shenzhen-2"', '"bike-demo"', "demo-methodology"),
         ("", "k_anonymity = 3\n", "small-k"),
         ("", "phone = false\n", "no-phone"),
-        ("history_days = 0", "history_days = 100", "short-history"),
+        ("", "history_days = 100\n", "short-history"),
         ('"operator"]', '"operator", "provider"], carrier = "X"', "own-registrar"),
         ('["provider"]', '["provider", "verifier"]', "own-verifier"),
         ('["verifier"]', '["provider", "verifier"], carrier = "X"', "cannot attest its own"),
@@ -124,7 +124,7 @@ def plans():
         ('["merchant"]', "[]", "/members/cafe/roles"),
         ("深圳市", "北京市", "does not apply"),
         ("log.example", "https://log.example", "origin must be"),
-        ('"sz-ph"', "“sz-ph”", "plan.toml, line 6"),
+        ('"sz-ph"', "“sz-ph”", "plan.toml, line 5"),
         ('"factors", ', "", "earlier versions"),
         (', "factors-4"', "", "has the factors of metro-shenzhen@2"),
         ("", 'programme = "ride-points"\n', "no member ev"),
@@ -397,7 +397,7 @@ def after_the_launch():
             assert "unchecked metro" in doctor(cwd="cafe")
         finally:
             gateway.terminate()
-    Path("plan.toml").write_text(Path("plan.toml").read_text().replace("history_days = 0", "history_days = 650"))
+    Path("plan.toml").write_text("history_days = 650\n" + Path("plan.toml").read_text())
     refused(LAUNCH, "changed after assemble")
     found("assemble")
     for member in MEMBERS:
