@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { afterEach, describe, test } from 'node:test';
-import { chat, city, fresh, policyText, request, sha256, shop, wallet, weChat } from './city.mjs';
+import { chat, city, fresh, policyText, request, sha256, shop, until, wallet, weChat } from './city.mjs';
 import { addGrantKey, addGrantRole, addGrantScheme, addGrantSection, changeProgramme, governors, setBudget, setReview } from './granting.mjs';
 import { person } from './people.mjs';
 
@@ -140,7 +140,10 @@ describe('grants', () => {
     assert.deepEqual(new Set(await sendAll()), new Set(['known']));
     await pay();
     await assertPaidOnce();
-    assert.deepEqual([alarms('grants_foreign').length, alarms('grants_restored').length], [0, 1]);
+    // `recover` may be the process that copies them, so the gateway's log need not have the alarm.
+    const heard = (text) => chat.of('wallet').filter((line) => line.includes(text)).length;
+    await until(() => heard('the database lacked grants'));
+    assert.deepEqual([heard('did not send the batch of grants'), heard('the database lacked grants')], [0, 1]);
     const before = await pointsOf(list[1].account);
     assert.deepEqual([await states(list[1]), await revoke(list[1])], [['issued'], ['revoking']]);
     await pay();
@@ -390,7 +393,6 @@ describe('grants', () => {
   });
 
   test('a login gets one welcome, also with a new account', async () => {
-    await wallet.restart({ wallet: { login: { phone: false } } }); // or the number would be held
     const openid = `o${fresh()}`;
     weChat.unionids.set(openid, fresh());
     const [first, counter] = [await person({ cards: [], openid }), await atCounter()];
@@ -398,6 +400,7 @@ describe('grants', () => {
     assert.deepEqual([await give(mistake), await give(mistake), await revoke(mistake)], [['accepted'], ['known'], ['revoked']]);
     assert.deepEqual([await welcome(first), await welcome(first), await welcome(counter)], ['accepted', 'already_welcomed', 'accepted']);
     await pay();
+    await wallet.restart({ wallet: { login: { phone: false } } }); // or number and name would be held
     await close(first.account, first.key, null);
     await close(counter.account);
     await wallet.runJobs('notices', 'reviews');
