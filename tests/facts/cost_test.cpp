@@ -34,7 +34,7 @@ TEST(DeriveCost, DISABLED_OfOneCrowdedDay) {
             provider.derive_all();
             provider.store(files[1]);
             const std::clock_t start = std::clock();
-            EXPECT_FALSE(derive(provider.all(), {}, provider).rides.empty());
+            EXPECT_FALSE(derive(provider.all(), {}, provider).empty());
             const std::clock_t ms = (std::clock() - start) * 1'000 / CLOCKS_PER_SEC;
             fmt::print("{}: {} facts in {} ms\n", shape, count, ms);
         }
