@@ -375,7 +375,8 @@ Command read_below(const CLI::App& app, const std::string& before) {
     command.examples = has_own ? app.get_footer() : "";
     command.takes_options_before = app.get_parent() != nullptr && app.get_fallthrough();
     for (const CLI::Option* option : app.get_options()) {
-        if (option == app.get_help_ptr()) {
+        const bool is_hidden = option->get_group().empty();
+        if (option == app.get_help_ptr() || is_hidden) {
             continue;
         }
         // `ACCOUNT,--account` is both.

@@ -216,7 +216,7 @@ std::optional<BackupPace> backup_pace(Gateway& gateway) {
         hours,
         tr("a backup takes {} minutes, so the timer makes one every {} hours, and a restore can "
            "lose {} hours. PostgreSQL's base backups with archived WAL lose less: see "
-           "docs/operating/backup-postgresql.md",
+           "docs/operating/backup.md",
            took / 60,
            hours_in(interval),
            hours)
@@ -241,7 +241,7 @@ Message backup_size_flaw(Gateway& gateway) {
     return tr(
         "the database has {} GB, and each backup copies all of it. Use PostgreSQL's base backups "
         "with archived WAL, and set backup.external = true: see "
-        "docs/operating/backup-postgresql.md",
+        "docs/operating/backup.md",
         size_gb
     );
 }

@@ -27,10 +27,6 @@ void purge_ended_links(Gateway& gateway) {
         const std::string& id = link.text("id");
         db.transaction([&] {
             lock_facts(db);
-            db.run(
-                "UPDATE links SET purged = COALESCE(ended, 0) + COALESCE(erased, 0) WHERE id = $1",
-                {id}
-            );
             if (const auto erased = link.optional_integer("erased")) {
                 forget_rides(db, id, *erased);
                 delete_cases_of_link(gateway, id, *erased + 1);
@@ -115,16 +111,16 @@ void migrate_wallet(Gateway& gateway) {
 
 // These totals by person follow no erasure. The verifier reads its shares from the ledger again.
 void migrate_verdicts(Gateway& gateway) {
-    for (const std::string_view table : {"verdict_shares", "verdict_people"}) {
-        gateway.delete_in_pages(
-            fmt::format(
-                "DELETE FROM {0} WHERE (day, person) IN"
-                " (SELECT day, person FROM {0} WHERE day < $1 LIMIT 5000)",
-                table
-            ),
-            INT32_MAX
-        );
-    }
+    gateway.delete_in_pages(
+        "DELETE FROM verdict_shares WHERE (day, person) IN"
+        " (SELECT day, person FROM verdict_shares WHERE day < $1 LIMIT 5000)",
+        INT32_MAX
+    );
+    gateway.delete_in_pages(
+        "DELETE FROM verdict_people WHERE (day, person) IN"
+        " (SELECT day, person FROM verdict_people WHERE day < $1 LIMIT 5000)",
+        INT32_MAX
+    );
 }
 
 void add_migration(Gateway& gateway, const std::string& part, void (*migrate)(Gateway&)) {
