@@ -122,6 +122,7 @@ Storage storage_of(
         {key(ContractSlot::running), head.running},
         {key(ContractSlot::note), head.anchor.note},
         {key(ContractSlot::ledger), ledger},
+        {key(ContractSlot::signers_block), *Hash::from(Bytes(31, '\0') + '\1')},
     };
     for (const ledger::ChainAddress& signer : signers) {
         Bytes word(24, '\0');
@@ -144,7 +145,7 @@ SmallTrie trie_of(const Storage& storage) {
 SmallTrie accounts_of(const ledger::ChainAddress& contract, const Hash& storage_root) {
     const Bytes account = to_rlp_list(
         to_rlp(std::uint64_t{1}) + to_rlp(std::uint64_t{0}) + to_rlp(storage_root.view()) +
-        to_rlp(ledger::contract_code_hash().view())
+        to_rlp(ledger::contract_code_hash(ledger::ContractKind::proves_growth).view())
     );
     return SmallTrie(std::map<Bytes, Bytes>{{Bytes(contract.view()), account}});
 }
