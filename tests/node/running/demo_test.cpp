@@ -82,7 +82,8 @@ TEST(DemoHistory, HasAllDistrictsAndNothingWasRefused) {
     find_batches(*view, {}, SIZE_MAX, [&](const CommandId&, const ledger::BatchRow& batch) {
         records += batch.count;
         if (batch.state == ledger::BatchState::issued) {
-            regions.insert(batch.credit_class.substr(batch.credit_class.size() - 11, 6));
+            const std::string submitted = view->leaf_text(batch.leaves.front()).value();
+            regions.insert(submitted.substr(submitted.find(R"("region":)"), 17));
             days.insert(local_day(batch.issued_at / ms_per_s, 480));
         }
         return false;

@@ -1,6 +1,7 @@
 #include "alliance_fixture.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/governance/proposals.h"
+#include "ledger/state/store/schema.h"
 #include "node/snapshot/alliance_history.h"
 #include "tests/node/storage/storage_fixture.h"
 
@@ -20,10 +21,16 @@ using Numbers = std::vector<std::uint64_t>;
 class AllianceFetchTest : public testing::Test {
 protected:
     AllianceFetchTest() {
-        city_.replace(4);
-        city_.replace(3);
+        replace(4);
+        replace(3);
     }
 
+    // The certificate after a replacement has three of the four voters before it: a hand-over.
+    void replace(std::uint64_t node) {
+        city_.replace(node);
+        const Bytes key = ledger::schema::certificate(city_.view()->head().size);
+        city_.store().write({{key, city_.certificate()}});
+    }
     void hear(NodeId from, const ManifestReply& offer) { fetch_.offered(from, offer, now_); }
     void hear(NodeId from) { hear(from, city_.offer()); }
     // The questions since the last call, and whom they were for.
@@ -86,8 +93,8 @@ TEST_F(AllianceFetchTest, TwoReplacedNodesAreFollowedFromGenesis) {
 // Two of its four voters have left since, and could not vouch for the snapshot any more.
 TEST_F(AllianceFetchTest, PresentVotersAreFollowedThoughTheSnapshotIsOlder) {
     const ManifestReply made = city_.offer();
-    city_.replace(1);
-    city_.replace(2);
+    replace(1);
+    replace(2);
     hear(5, city_.offer_now(made));
     answer();
     EXPECT_THAT(voters_, ElementsAre(5, 6, 7, 8));
@@ -96,7 +103,7 @@ TEST_F(AllianceFetchTest, PresentVotersAreFollowedThoughTheSnapshotIsOlder) {
 
 TEST_F(AllianceFetchTest, NodesMayChangeBeforeACertificateCoversTheSnapshot) {
     const ManifestReply made = city_.offer();
-    city_.replace(1);
+    replace(1);
     hear(5, city_.offer_covered_now(made));
     answer();
     EXPECT_THAT(voters_, ElementsAre(2, 5, 6, 7));
@@ -106,8 +113,8 @@ TEST_F(AllianceFetchTest, NodesMayChangeBeforeACertificateCoversTheSnapshot) {
 // Somebody could leave out the newest decisions, so that keys count that were replaced.
 TEST_F(AllianceFetchTest, VotersThatDidNotMakeTheNewestCertificateAreRefused) {
     const ManifestReply made = city_.offer();
-    city_.replace(1);
-    city_.replace(2);
+    replace(1);
+    replace(2);
     hear(5, city_.offer_now(made));
     const TreeSize size = ledger::decode_manifest(made.manifest)->size;
     answer([size](AllianceReply& page) {
@@ -129,7 +136,7 @@ TEST_F(AllianceFetchTest, ANodeThatDoesNotAnswerIsPassedOver) {
     EXPECT_EQ(learned_from_, 5U);
 }
 
-// The node that offers first may run an older program, and only a leader offers without a question.
+// The node that offers first may not answer, and only a leader offers without a question.
 TEST_F(AllianceFetchTest, TheOthersAreAskedForTheSameSnapshot) {
     hear(2);
     std::vector<NodeId> asked;
@@ -183,7 +190,7 @@ TEST_F(AllianceFetchTest, ASnapshotWithoutTheirCertificateIsRefused) {
 
 TEST_F(AllianceFetchTest, DecisionsOfManyYearsNeedSeveralMessages) {
     for (std::uint64_t node = 5; node < 65; ++node) {
-        city_.replace(node);
+        replace(node);
     }
     hear(2);
     answer();

@@ -483,7 +483,7 @@ Status Seeder::retire_some() {
             .credit_class = holding->first,
             .amount = holding->second.held / 2,
             .purpose = "voluntary",
-            .beneficiary = "演示音乐节 / Demo festival",
+            .commitment = sha256("SYNTHETIC").hex(),  // nodes publish no citizen's text
             .statement = "SYNTHETIC",
         };
         TRY(sender_.send(retire.draft(), {&holder_keys_[i]}));
