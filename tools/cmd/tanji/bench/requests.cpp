@@ -36,6 +36,11 @@ Hash random_digest() {
     return *Hash::from(random_bytes(Hash::length));
 }
 
+Draft confirmation_of(const MixFixture& world, const CommandId& redemption) {
+    const client::RedemptionConfirm confirm{redemption.hex(), 1, random_digest()};
+    return confirm.draft(world.facts.rules);
+}
+
 // A single command is sent as its payload with the signature in a header field, several as
 // envelopes.
 void add_command(LoadRequest& request, const ledger::Envelope& envelope, bool alone) {
@@ -367,11 +372,6 @@ Draft reservation_of(const MixFixture& world, const Spender& spender) {
         .instruction = world.custodian ? std::optional(random_digest()) : std::nullopt,
     };
     return reserve.draft(world.facts.rules);
-}
-
-Draft confirmation_of(const MixFixture& world, const CommandId& redemption) {
-    const client::RedemptionConfirm confirm{.redemption = redemption.hex(), .points = 1};
-    return confirm.draft(world.facts.rules);
 }
 
 std::vector<RequestPair> sign_pairs(const MixFixture& world, std::uint64_t pairs, unsigned lines) {

@@ -138,7 +138,6 @@ private:
 
 // A reservation of one unit for one point.
 Draft reservation_of(const MixFixture& world, const Spender& spender);
-Draft confirmation_of(const MixFixture& world, const CommandId& redemption);
 
 // Makes and signs all requests before the measurement begins. Each request has `lines` commands.
 // In a fixture with a custodian they are a group.

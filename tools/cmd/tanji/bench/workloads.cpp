@@ -299,7 +299,8 @@ struct Purchase {
 };
 
 std::string signed_confirmation(const MixFixture& world, const CommandId& id) {
-    auto payload = compose(confirmation_of(world, id), world.facts);
+    const client::RedemptionConfirm confirm{.redemption = id.hex(), .points = 1};
+    auto payload = compose(confirm.draft(world.facts.rules), world.facts);
     const auto envelope = sign(std::move(payload), std::span(&world.merchant, 1));
     return to_text(envelope);
 }
