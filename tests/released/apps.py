@@ -1,7 +1,8 @@
 """An account in two apps, a suspect file, a paused offer, and a pin from before the last change of voters.
 
 record() leaves them in the city of consortium.py. check() expects today's programs to open the account in both apps, to
-keep the file held and the offer paused, and to verify a sale under that pin.
+keep the file held and the offer paused, and to verify a sale under that pin. Without a hand-over certificate, that
+takes the changelog's step.
 """
 
 import base64
@@ -134,6 +135,8 @@ class Apps:
         self.consortium.call("city", "/v1/offers/city.tea", {"closes_at": end}, "later")
         assert self.read("/v1/offers/city.tea")["opens_at"] == end * 1000 - 1, "the offer is no longer paused"
 
+        if not any(each.get("handover") for each in self.read("/v1/memberships")["data"][-2:]):  # as 0.6.0 left it
+            self.consortium.confirm_voters()
         code = self.consortium.reserve()
         sale = self.consortium.json("tanji", "confirm", code, "--yes", "--until", "certified", *SHOP)
         assert sale["certified"], sale

@@ -7,7 +7,6 @@ at the old address leaves out the certificates. Today's gateways must go on with
 a till without a pin. A till with a stored pin must wait for that confirmation.
 """
 
-import hashlib
 import json
 import pathlib
 import sys
@@ -67,8 +66,7 @@ def sell_at_tills(consortium):
 
     code = consortium.reserve()
     confirm(code, refused="--confirmed-policy")
-    digest = hashlib.sha256(ask(consortium.url + "/log/policy")[1].encode()).hexdigest()
-    consortium.run("tanji", "trust", "update", "--confirmed-policy", digest)
+    consortium.confirm_voters()
     assert "sold: " in confirm(code)
 
     code = consortium.reserve()

@@ -293,7 +293,7 @@ class City:
         release = self.release
         held = release.rows("/v1/classes")[0]["class"]
         self.tanji("retire", "--account", self.accounts["alice"], "--class", held, "--amount", "5000g",
-                   "--purpose", "event", by="alice")
+                   "--purpose", "event", "--person", "Alice", by="alice")
         self.tanji("assign", "--account", self.accounts["bob"], "--to", "metro", "--class", held,
                    "--amount", "500g", "--consideration", "a day pass", "--also-key", "city/keys/metro.key",
                    by="bob")

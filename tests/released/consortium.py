@@ -140,6 +140,11 @@ class Consortium(Release):
         self.change_settings("city", lambda text: re.sub(r"(?m)^phone = .*\n", "", text).replace(
             "[wallet.login]\n", "[wallet.login]\nphone = false\n"))
 
+    def confirm_voters(self):
+        """The changelog's step for a stored pin, if a change of voters has no hand-over certificate."""
+        digest = hashlib.sha256(ask(self.url + "/log/policy")[1].encode()).hexdigest()
+        self.run("tanji", "trust", "update", "--confirmed-policy", digest)
+
     def has_postgresql(self):
         return "postgresql://" in (self.folder / "city/gateway/gateway.toml").read_text().partition("\n")[0]
 
