@@ -140,8 +140,8 @@ describe('campaigns', () => {
     assert.ok(!(await stored()).includes(paid.account));
   });
 
-  test('a restored backup stops campaigns, and repeats no list, check-in or goodwill', async () => {
-    const [me, late] = await people(2, { cards: [] });
+  test('a restored backup overspends no campaign, and repeats no list, check-in or goodwill', async () => {
+    const [me, late, third] = await people(3, { cards: [] });
     const clerk = await staffOf(wallet, 'clerk');
     const complain = async (who) => (await who.ask('/cases', { kind: 'other', text: 'Slow' })).body.case;
     const compensate = (id) => clerk.ok(`/v1/cases/${id}/answer`, { text: 'Sorry', points: 100 });
@@ -167,9 +167,11 @@ describe('campaigns', () => {
     await wallet.restore(backup);
     // The new case has the number of a lost one, unless an alarm takes it first. A manager decides that it is paid too.
     assert.deepEqual([points, await act(true)], [[111, 100], [111, 200]]);
-    assert.equal(refusal(await late.ask('/check-in', {})), '409 check_in_unavailable');
-    assert.equal((await campaigns()).find((each) => each.campaign === campaign).state, 'stopped');
-    await until(() => chat.of('wallet').some((line) => /lacked grants.*Campaigns were stopped/.test(line)));
+    // The lost check-in has taken half of the budget.
+    assert.equal((await late.ask('/check-in', {})).body.state, 'done');
+    assert.equal(refusal(await third.ask('/check-in', {})), '409 check_in_unavailable');
+    assert.equal((await campaigns()).find((each) => each.campaign === campaign).grants, 2);
+    await until(() => chat.of('wallet').some((line) => /lacked grants.*does not pay them again/.test(line)));
   });
 
   test('a first ride pays the bonus before and after a recount', async () => {
