@@ -19,6 +19,7 @@ class Forwarding(http.server.BaseHTTPRequestHandler):
             if name.lower() not in ("connection", "content-length", "transfer-encoding"):
                 self.send_header(name, value)
         self.send_header("Content-Length", str(len(content)))
+        self.send_header("Connection", "close")
         self.end_headers()
         self.wfile.write(content)
 
@@ -26,6 +27,8 @@ class Forwarding(http.server.BaseHTTPRequestHandler):
 
 
 class Proxy(http.server.ThreadingHTTPServer):
+    request_queue_size = 128  # several gateways connect at once
+
     def __init__(self, port, node_port, loses=lambda method, path: False, change=lambda path, content: content):
         super().__init__(("127.0.0.1", port), Forwarding)
         self.url = f"http://127.0.0.1:{port}"
