@@ -78,6 +78,8 @@ export async function hasPages(origin, dist = new URL('../dist', import.meta.url
   return (await served.text()) === readFileSync(new URL(`${dist}/tanji.html.sha256`), 'utf8');
 }
 
+const isNode = (origin) => fetch(`${origin}/v1/ledger`).then(({ ok }) => ok, () => false);
+
 /** Shows the pages in dist/, also if this tanjid was built with others. `first` is the page at `/`. */
 export async function usePages(context, origin, first = 'index.html', dist = new URL('../dist', import.meta.url)) {
   const read = (name) => readFileSync(new URL(`${dist}/${name}`), 'utf8');
@@ -86,8 +88,10 @@ export async function usePages(context, origin, first = 'index.html', dist = new
   const policy = served.headers.get('Content-Security-Policy');
   const headers = policy ? { 'Content-Security-Policy': policy } : {};
   const types = { js: 'text/javascript', css: 'text/css', html: 'text/html' };
-  await context.route(/^[^?#]*:\d+\/(pages\/.*|\?.*)?$/, (route) => {
-    const name = new URL(route.request().url()).pathname.replace(/^\/(pages\/)?/, '') || first;
+  await context.route(/^[^?#]*:\d+\/(pages\/.*|\?.*)?$/, async (route) => {
+    const asked = new URL(route.request().url());
+    if (asked.origin !== origin && !(await isNode(asked.origin))) return route.fallback(); // an office keeps its own pages
+    const name = asked.pathname.replace(/^\/(pages\/)?/, '') || first;
     const contentType = `${types[name.split('.').at(-1)]}; charset=utf-8`;
     return route.fulfill({ body: read(name), contentType, headers });
   });
