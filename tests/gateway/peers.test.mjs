@@ -174,12 +174,12 @@ describe('peers', () => {
 
   // These come last: after the clock has moved, every gateway compares its links again, at a time of its own.
   for (const [asker, liar] of [[wallet, bike], [bike, wallet]]) {
-    test(`the ${asker.member} stops an endless list at 2,000 unknown links, stores none, and resumes after a pause`, async () => {
+    test(`the ${asker.member} stops an endless list at 2,000 unknown links, ends none, and resumes after a pause`, async () => {
       const asked = (verb) => received(liar, verb).filter(({ from }) => from === asker.member).length;
       const rows = await peerRows(asker);
       await asker.end();
       liar.front.seen = [];
-      lie(liar, { endings: () => answer({ data: [], live: invented(1000, tomorrow()), next: {} }), end: () => answer({}) }, asker);
+      lie(liar, { endings: () => answer({ data: [], live: invented(1000, tomorrow()), next: {} }) }, asker);
       await asker.restart();
       // Each instance compares once after its start, and then pauses.
       const instances = [...asker.instances.keys()];
@@ -187,7 +187,7 @@ describe('peers', () => {
         assert.deepEqual((await asker.ok('/v1/jobs', { jobs: ['first_endings'] }, { instance })).failed, []);
       }
       await alarm(asker, /at least 2000 links that this gateway does not know/);
-      assert.deepEqual([asked('endings'), asked('end'), await peerRows(asker)], [2 * instances.length, 2000 * instances.length, rows]);
+      assert.deepEqual([asked('endings'), asked('end'), await peerRows(asker)], [2 * instances.length, 0, rows]);
 
       liar.front.reset();
       await city.advance(600);
