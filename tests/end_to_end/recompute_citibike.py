@@ -277,7 +277,7 @@ def main():
                 end += options.shift_days * DAY_S
                 first, last = local_date(start, offset), local_date(end, offset)
                 if first.year != last.year:
-                    raise Rejected("crosses_year")
+                    last = datetime.date(first.year, 12, 31)
                 for day in (first.isoformat(), last.isoformat()):
                     if (methodology["valid_from"] or "0") > day or (
                         methodology["valid_to"] or "9999-99"

@@ -190,7 +190,9 @@ def add_up(records, evaluator, shift, most):
             first, last = (local_date(time + shift * DAY_S, methodology["utc_offset_minutes"])
                            for time in (start, end))
             if first.year != last.year:
-                raise Rejected("crosses_year")
+                if methodology["event"]["by"] == "interval":
+                    raise Rejected("crosses_year")
+                last = datetime.date(first.year, 12, 31)
             micrograms = evaluator.micrograms(dict(zip(names, numbers, strict=True)), last)
         except Rejected as why:
             rejected[str(why)] += 1
