@@ -38,7 +38,7 @@ scheme = "sz-ph"
 factors = ["factors"]
 methodologies = ["metro-shenzhen"]
 programme = "green-points"
-accept_risks = ["few-voters"]
+accept_risks = ["few-voters", "no-anchor", "high-price"]
 [members.city]
 name_en = "City"
 name_zh = "市平台"
@@ -47,7 +47,7 @@ node = "127.0.0.1:$((port + 1))"
 port = $port
 [members]
 metro = { name_en = "Metro", name_zh = "地铁", roles = ["provider"], carrier = "SZMC", port = $((port + 3)) }
-certco = { name_en = "Certco", name_zh = "核查中心", roles = ["verifier"], port = $((port + 4)) }
+certco = { name_en = "Certco", name_zh = "核查中心", roles = ["verifier"], port = $((port + 5)) }
 END
 
 # Permanent identifiers.
