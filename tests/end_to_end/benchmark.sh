@@ -27,8 +27,8 @@ single() {
 opening="node CPU per opening, ms" visit="CPU per visit, ms"
 cat > known.json <<END
 {"machine": {"cores": "2"}, "notes": ["Left out: etcd, because it is a test."], "lines": [
-    $(line "Tanji" records "four clients" '{"1": 200, "2": 100, "3": 300}'),
-    $(line "PostgreSQL 15" records "" '{"1": 200, "2": 50, "3": 100, "4": 1}'),
+    $(line "Tanji" "issued rides" "four clients" '{"1": 200, "2": 100, "3": 300}'),
+    $(line "PostgreSQL 15" "issued rides" "" '{"1": 200, "2": 50, "3": 100, "4": 1}'),
     $(single baseline "$opening" 800), $(single Tanji "$opening" 20), $(single "Tanji, a year" "$opening" 26),
     $(single baseline "$visit" 200), $(single Tanji "$visit" 30), $(single "Tanji, no news" requests 8),
     $(line etcd commands "" '{"1": 10000}'),
@@ -40,8 +40,8 @@ END
 printf 'before\n<!-- figures -->\nold\n<!-- end of figures -->\nafter\n' > page.md
 "$benchmark" --read known.json --json again.json --markdown page.md > said
 cmp <(jq -S . known.json) <(jq -S . again.json) || fail "the values changed"
-for row in '| 3     | PostgreSQL 15 | 75.0 (1.00–200) | 2.00 (1.00–3.00)               |  |' \
-    '| 3     | Tanji         | 200 (100–300)   |                                | four clients |' \
+for row in '| 3     | PostgreSQL 15 | 75.0 (1.00–200) | 2.00 (1.00–3.00)                    |  |' \
+    '| 3     | Tanji         | 200 (100–300)   |                                     | four clients |' \
     'Left out: etcd, because it is a test.'; do
     grep -qxF -- "$row" said || fail "no row $row"
     grep -qxF -- "$row" page.md || fail "no row in the page: $row"
