@@ -47,7 +47,7 @@ test("the guide pays an old scheme's balances once, in parts, across a crash and
   const rows = [];
   for (const points of [0, 30_000, 999_999, 4_200_000]) {
     const [me, user] = [new Citizen(), `用户 ${rows.length}`];
-    const { ticket } = ok(await me.ask('/v1/login-tickets', { subject: user }, apiKey));
+    const { ticket } = ok(await me.ask('/v1/login-tickets', { subject: user, phone: `1390000000${rows.length}` }, apiKey));
     me.logIn = async () => ok(await request(`${wallet.url}/v1/logins`, { body: { login: 'app', ticket } }));
     ok(await me.open());
     ok(await me.link(freshCard()));
