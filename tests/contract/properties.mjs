@@ -305,13 +305,13 @@ async function holds(operation, { path, body: { type, body, headers: own }, bear
   }
 }
 
-// What random commands have left behind adds up.
+// What random commands have left behind adds up. Only the programme's owner reads all of its totals.
 async function pointsAddUp() {
-  const summary = await (await fetch(`${alliance.url}/v1/summary`)).json();
+  const headers = { Authorization: `Bearer ${alliance.token('wallet')}` };
+  const reply = await fetch(`${alliance.url}/v1/programmes/green-points`, { headers });
+  const { supply } = await reply.json();
   const buckets = ['pending', 'available', 'held', 'frozen', 'redeemed', 'expired', 'revoked'];
-  return summary.points.every(
-    (each) => buckets.reduce((sum, name) => sum + BigInt(each[name]), 0n) === BigInt(each.awarded),
-  );
+  return buckets.reduce((sum, name) => sum + BigInt(supply[name]), 0n) === BigInt(supply.awarded);
 }
 
 console.log(`properties: seed ${seed}`);
