@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Of three nodes, one is away while another is replaced. Then the third dies, and the first comes back.
 # Two of three are there, but the one that was away cannot vote for the new one, which it does not know.
-# It can once its operator has copied alliance.json, and the ledger goes on.
+# It can once its operator has copied alliance.json, and the ledger goes on. The change has no hand-over
+# certificate, because that needs both voters that stay. So the operator also confirms the policy.
 #
 #     tests/end_to_end/away.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
@@ -13,8 +14,8 @@ declare -A place_of=([metro]=0 [ev]=1 [wallet]=2 [wallet-4]=3)
 api() { echo "http://127.0.0.1:$((port + 10 * place_of[$1]))"; }
 admin() { echo "http://127.0.0.1:$((port + 10 * place_of[$1] + 2))"; }
 is_ready() { tanjid status --ready --admin "$(admin "$1")"; }
-start() {
-    tanjid start -c "$work/three/$1/node.toml" --set storage.flush_s=1 --set drain.delay_s=0 \
+start() {  # NODE [OPTION…]
+    tanjid start -c "$work/three/$1/node.toml" --set storage.flush_s=1 --set drain.delay_s=0 "${@:2}" \
         >>"$work/$1.log" 2>&1 &
     pid_of[$1]=$!
 }
@@ -52,18 +53,22 @@ await hand_over
 writes wallet-4 >/dev/null
 echo "one node is away, and another one was replaced"
 
+await jq -e '.membership == 5 and .checkpoint != ""' wallet-4/data/alliance.json
+digest=$(curl -sf "$(api wallet-4)/log/policy" | sha256sum | cut -d' ' -f1)
 stop ev KILL
-await test -s wallet-4/data/alliance.json
 start metro
 sleep 5
 if leads wallet-4 || leads metro; then fail "there is a leader without the copy"; fi
 stop metro
 cp wallet-4/data/alliance.json metro/data/
 start metro
+await grep -a '"alliance.refused".*node.confirmed_policy' "$work/metro.log"
+stop metro KILL  # it may still be starting, and have no signal handlers yet
+start metro --set "node.confirmed_policy=$digest"
 await leads wallet-4
 await writes metro
 await is_ready metro
-echo "with the copy, the two that are left go on"
+echo "with the confirmed copy, the two that are left go on"
 
 stop metro
 stop wallet-4
