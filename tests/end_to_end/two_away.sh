@@ -3,6 +3,7 @@
 # so the three that are left write on, but without certificates: those take four. When both come back, they need a
 # snapshot that has a certificate, and the three still have one, also after a restart.
 # If one of the three has lost its snapshots, too few vouch. Then the governors remove one of the two.
+# Three of five cannot sign a hand-over certificate, so the operator of the other one confirms the policy.
 # The same with four nodes: the two that are left cannot even write, and vouch for their snapshot all the same.
 #
 #     tests/end_to_end/two_away.sh FOLDER_OF_THE_PROGRAMS
@@ -14,9 +15,9 @@ port=$(free_ports 50)
 port_of() { for i in "${!members[@]}"; do [ "${members[i]}" != "$1" ] || echo $((port + 10 * i)); done; }
 admin() { echo "http://127.0.0.1:$(($(port_of "$1") + 2))"; }
 metric() { curl -sf "$(admin "$1")/metrics" | sed -n "s/^tanji_$2 //p"; }
-start() {
+start() {  # MEMBER [OPTION…]
     tanjid start -c "city/$1/node.toml" --set storage.log_keep_blocks=1 --set storage.flush_s=1 \
-        --set drain.delay_s=0 >>"$work/$1.log" 2>&1 &
+        --set drain.delay_s=0 "${@:2}" >>"$work/$1.log" 2>&1 &
     pid_of[$1]=$!
 }
 is_ready() { tanjid status --ready --admin "$(admin "$1")"; }
@@ -68,6 +69,12 @@ lose_two ev certco
 stop registry
 rm -r city/registry/data/snapshots
 for member in registry certco ev; do start "$member"; done
+# Only the leader offers snapshots, and registry has none.
+metro_leads() {
+    for member in wallet registry; do tanjid transfer metro --admin "$(admin "$member")" || true; done
+    [ "$(metric metro raft_is_leader)" = 1 ]
+}
+await metro_leads
 is_waiting() { grep -q "enough voters that name the same snapshot" <<<"$(tanjid status --admin "$(admin "$1")")"; }
 await is_waiting certco
 await is_waiting ev
@@ -76,6 +83,11 @@ tanji membership decide --remove 5 --key city/metro/metro.key \
     --also-key city/wallet/wallet.key --also-key city/registry/registry.key --also-key city/certco/certco.key
 stop ev
 members=(metro wallet registry certco)
+is_removed() { tanji membership list --json | tail -n 1 | jq -e '.phase == "final" and (.voters | length) == 4'; }
+await is_removed
+digest=$(curl -sf "$TANJI_NODE/log/policy" | sha256sum | cut -d' ' -f1)
+stop certco
+start certco --set "node.confirmed_policy=$digest"
 # fsck needs a snapshot, and registry writes its next one in the background.
 has_new_snapshot() { open && [ "$(metric registry snapshot_block)" -gt "$last" ]; }
 await has_new_snapshot
