@@ -319,6 +319,12 @@ describe('three apps equal independent books', () => {
     await home.gateway.addLogin(byWeChat());
     assert.deepEqual((await guest.app.overview()).loginsWanted, []);
     for (const card of history.cards) await guest.link(card);
-    for (const name of ['ride', 'correct', 'buyInAllApps']) await history.act(name);
+    await history.act('ride');
+    // For a week after a card is linked again, a correction could be a repeat of older values.
+    await history.actions.correct();
+    await nights();
+    assert.equal(await metro.releaseHeldRides(), 1);
+    await history.check('the release');
+    await history.act('buyInAllApps');
   });
 });
