@@ -145,15 +145,12 @@ struct Machine {
                                     : key.public_key();
     }
 
-    // The genesis file lacks this key, so that all releases derive the same ledger. The request is
-    // also saved, because an initiator with release 0.4.0 does not submit it.
+    // The genesis file lacks this key, so that all releases derive the same ledger.
     Json request_command_key(const std::string& slug, const Hash& ledger) const {
         ledger::KeyRow terms;
         terms.command = true;
         const Json key = new_key_json(load_key(own / command_key_file(slug)), ledger, slug, terms);
-        Json request = json_object({{"member", slug}, {"key", key}});
-        write_file(own / "command.request.json", request.text() + "\n");
-        return request;
+        return json_object({{"member", slug}, {"key", key}});
     }
 
     // Makes the key once.
