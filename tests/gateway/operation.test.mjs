@@ -104,7 +104,7 @@ describe('operation', () => {
     assert.match(await gateway('check', { cwd }), /cannot open the accounts of wallet/);
     edit(/^# others .*/m, `others = { wallet = "${wallet.url}" }`);
     assert.match(await gateway('check', { cwd }), /ready to run/);
-    edit('# points_a_day = 100000', 'points_a_day = 9999');
+    edit('# points_a_day = …', 'points_a_day = 9999');
     assert.match(await gateway('check', { cwd }), /stop at 9999 points a day.* points_a_day = 100000 /);
 
     await typesOf('third', '--part rides');

@@ -38,7 +38,7 @@ secret       = "gateway.secret"  # back it up, and never change it
 token_secret = "token.secret"    # replacing it ends all logins
 database     = "gateway.sqlite"  # or "postgresql://USER@HOST/DATABASE"
 daily_at     = "{daily_at}"
-# points_a_day = 100000  # that one API key or clerk may refund or reserve; default: worth ¥1,000
+# points_a_day = …  # that one API key or clerk may refund or reserve; default: worth ¥1,000
 trusted_proxies = ["127.0.0.1", "::1"]  # your TLS proxy, which must set X-Forwarded-For
 # chat    = "https://robot.example/send?key=…"
 # peers   = {{ wallet = "https://gateway.wallet.example" }}

@@ -45,7 +45,7 @@ void load_ride_map(
         ref = about.methodology.starts_with(ref + '@') ? about.methodology : ref + "@1";
     }
     if (!is_ref(ref)) {
-        tools::fail("rides.methodology or the map must name a methodology of the ledger");
+        tools::fail("rides.methodology or {} must name a methodology of the ledger", name);
     }
     const ledger::Methodology& methodology = rules.methodology = load_methodology(&remote, ref);
     if (settings.operator_name.empty() && about.operator_name == "?") {
