@@ -59,6 +59,11 @@ const reasons: [RegExp, string][] = [
     /^the node shows other records than the provider has signed$/,
     '节点返回的记录与报送方的签名不一致',
   ],
+  [/^an erased record has no hash$/, '已清除的记录缺少哈希'],
+  [
+    /^the node hides records of a batch that waits for its verdict$/,
+    '节点隐瞒了待核查批次中的记录',
+  ],
   [/^the node shows other results than the log has$/, '节点返回的结果与日志不一致'],
   [/^the parts of the month are not those that the members signed$/, '月度明细与成员的签名不一致'],
   [/^the policy is not the one that the ledger states$/, '签名规则与账本记载的不一致'],
