@@ -190,7 +190,8 @@ describe('deliveries in the office', () => {
     const { ticket } = await manager.approve(await clerk.ok('/v1/link-tickets', { card }));
     assert.equal((await bo.ask('/links', await bo.consent(ticket))).body.hint, card.slice(-4));
     assert.ok(!JSON.stringify(await metro.sql('SELECT request FROM cases')).includes(card));
-    await ann.ask('/links', await ann.consent((await metro.ok('/v1/link-tickets', { card })).ticket));
+    assert.equal(refusal(await ann.link('metro', card)), '409 too_many_moves');
+    assert.equal((await ann.link('metro', bo.cards.metro)).status, 200);
     await until(async () => (await bo.ask('/messages')).body.data.some(({ text }) => text.includes('linked to another account')));
   });
 
