@@ -106,5 +106,5 @@ assert.ok((await columnIn('88001,4001\n88002,4002')).partner.isGuess);
 
 const list = join(process.argv[2], 'list.xlsx');
 writeWorkbook(list, [['batch', 'record'], hiddenRow(['b', '0']), ['b', '1']]);
-const found = await findRides(new Blob([readFileSync(list)]), { batch: { id: 'b' }, records: [{}, {}] });
+const found = await findRides(new Blob([readFileSync(list)]), { batch: { id: 'b', count: 2 } });
 assert.deepEqual([found.records, found.hiddenRows], [[1], 1]);
