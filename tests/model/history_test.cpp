@@ -6,7 +6,6 @@
 #include "tests/model/orders.h"
 #include "tests/model/target.h"
 
-#include <algorithm>
 #include <set>
 
 #include <gtest/gtest.h>
@@ -26,7 +25,7 @@ Balances balances_of(const ledger::View& view, const std::string& account) {
         balances[unit] = holding.held;
     }
     for (const auto& [unit, purse] : find_purses(view, account)) {
-        balances[unit] = purse.available - purse.shortfall;
+        balances[unit] = purse.available;
     }
     std::erase_if(balances, [](const auto& each) { return each.second == 0; });
     return balances;
@@ -52,13 +51,10 @@ public:
             const auto line = ledger::read_line(each->text);
             ASSERT_TRUE(line) << each->text;
             Amount& sum = sums[line->unit];
-            const Amount before_line = sum;
             sum += ledger::change_of_balance(*line, account);
             ASSERT_EQ(each->balance, sum)
                 << account << " leaf " << each->leaf << ": " << each->text;
-            // Only a revocation of points takes more than there is.
-            ASSERT_TRUE(sum >= std::min<Amount>(before_line, 0) || line->to == "revoked")
-                << account << " leaf " << each->leaf << ": " << each->text;
+            ASSERT_GE(sum, 0) << account << " leaf " << each->leaf << ": " << each->text;
             moves_.insert(line->from + ">" + line->to);
         }
         std::erase_if(sums, [](const auto& each) { return each.second == 0; });
@@ -102,6 +98,7 @@ TEST(History, AmountsSumToTheBalanceOfEveryAccountAndUnit) {
         "held>redeemed",
         "redeemed>available",
     };
+    const Under rules(2);  // the sums above know no shortfalls
     Walk walk;
     for (std::uint64_t seed = 1; seed <= 30 && !::testing::Test::HasFailure(); ++seed) {
         if (seed > 4 && walk.moves() == expected) {

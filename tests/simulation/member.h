@@ -2,6 +2,7 @@
 
 #include "ledger/ledger.h"
 #include "ledger/snapshot/snapshot.h"
+#include "ledger/verify/audit/signers.h"
 #include "node/peers/accepted_peers.h"
 #include "node/replica/clock_skew.h"
 #include "node/replica/replica.h"
@@ -197,6 +198,7 @@ private:
     void prune();
     bool checks(const SnapshotPtr& offered);
     Status check(const SimSnapshot& offered);
+    Status follow_voters(const SimSnapshot& offered, const ledger::Confirmation& confirmation);
     void load(const SimSnapshot& snapshot);
     void install(const SnapshotPtr& snapshot);
     void follow(const std::shared_ptr<const ledger::MembershipHistory>& membership_history);

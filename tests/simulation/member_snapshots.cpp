@@ -266,6 +266,16 @@ Status Member::check(const SimSnapshot& offered) {
         auto manifest = node::check_offer(offered.reply, *cosigner_set_);
         return manifest ? Status() : tanji::refusal(manifest);
     }
+    Status proven = follow_voters(offered, {});
+    if (!proven && proven.error().detail.contains("node.confirmed_policy")) {
+        // A hand-over certificate is missing, so the operator asks other members for their policy.
+        const ledger::MembershipHistory history = offered.view->membership_history();
+        proven = follow_voters(offered, {.policy = sha256(history.policy(history.newest()))});
+    }
+    return proven;
+}
+
+Status Member::follow_voters(const SimSnapshot& offered, const ledger::Confirmation& confirmation) {
     std::deque<node::AllianceQuery> asked;
     std::string refusal = "it does not answer";
     bool is_proven = false;
@@ -283,6 +293,7 @@ Status Member::check(const SimSnapshot& offered) {
                 );
                 older_offers_ += chain.membership() > offered.manifest.membership ? 1U : 0U;
             },
+        .confirmation = confirmation,
     });
     follow.offered(node_, offered.reply, now_ms());
     for (; !asked.empty(); asked.pop_front()) {
