@@ -13,7 +13,7 @@ constexpr Micros joins_within = 60 * second;
 constexpr int blocks_until_pruned = 20;
 
 Story story_of(std::uint64_t voters) {
-    model::city_rules = newest_rules;
+    model::city_rules = 2;  // the scenarios count on the blocks at which snapshots fall
     model::city_upgrades = false;
     model::city_crowd = 1;
     Story story;
