@@ -7,8 +7,10 @@ at the old address leaves out the certificates. Today's gateways must go on with
 a till without a pin. A till with a stored pin must wait for that confirmation.
 """
 
+import contextlib
 import json
 import pathlib
+import sqlite3
 import sys
 
 from apps import GOVERNORS, SHOP
@@ -51,7 +53,14 @@ def replace_the_node(consortium):
     return port
 
 
+def has_pin(consortium, member):
+    with contextlib.closing(sqlite3.connect(consortium.folder / member / "gateway/gateway.sqlite", timeout=60)) as db:
+        return db.execute("SELECT 1 FROM marks WHERE name LIKE 'ledger.pin %'").fetchone()
+
+
 def sell_at_gateway(consortium):
+    # A gateway whose node answers slowly at the start pins at its next check.
+    until(lambda: all(has_pin(consortium, member) for member in consortium.ports), "the gateways have pinned")
     day = json.loads((consortium.folder / "day.json").read_text())
     assert consortium.sell("order-1", day["code"]) == day["sale"], "the stored response is lost"
     consortium.expect_grams("li", GRAMS_OF_A_RIDE)
