@@ -109,8 +109,8 @@ class Release:
     def stop(self) -> None:
         assert self.node
         self.node.send_signal(signal.SIGTERM)
-        if self.node.wait(PATIENCE_S) != 0:
-            sys.exit("the node did not end well")
+        if status := self.node.wait(PATIENCE_S):
+            sys.exit(f"the node ended with {status}:\n{(self.folder / 'node.log').read_text()[-3000:]}")
 
     def rules(self) -> int:
         return int(json.loads(ask_with_retries(self.url + "/v1/ledger")[1])["rules"])
