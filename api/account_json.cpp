@@ -63,7 +63,7 @@ void write_key_ids(JsonWriter& out, std::string_view name, const std::vector<Key
 void write_change(JsonWriter& out, const AccountGuard& guard, TimeMs now) {
     write_object_or_null(out, "change", guard.has_change(now), [&] {
         out.member("kind", name_of_change(guard.change));
-        write_time(out, "at", guard.change_at);
+        write_time_or_null(out, "at", guard.change_at);
         write_key_ids(out, "adds", guard.coming);
         write_key_ids(out, "removes", guard.leaving);
     });

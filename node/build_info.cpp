@@ -22,7 +22,7 @@ constexpr rlim_t kept_beside_state = 512;
 std::vector<std::pair<std::string_view, std::uint64_t>> known_formats() {
     return {
         {"storage", storage_format},
-        {"rules", closed_rules},
+        {"rules", newest_rules},
         {"protocol", protocol_newest},
     };
 }

@@ -495,7 +495,7 @@ void Node::Parts::make_members(
     wanted.self = identity.node;
     wanted.ledger = identity.genesis.ledger;
     wanted.incarnation = superblock.incarnation;
-    wanted.rules = static_cast<std::uint16_t>(announced_rules(identity.genesis.rules));
+    wanted.rules = newest_rules;
     wanted.program = program_version();
     if (identity.genesis.succession != nullptr) {
         wanted.successor_file = std::make_shared<const Bytes>(identity.genesis.file);

@@ -36,7 +36,7 @@ ReplicaSettings replica_settings(
     settings.last_header = found.last_header;
     settings.times = found.times;
     settings.membership_history = membership_history;
-    settings.rules = static_cast<std::uint16_t>(announced_rules(identity.genesis.rules));
+    settings.rules = newest_rules;
     settings.tick_ms = config.consensus.tick_ms;
     settings.forward_ms = std::min(config.api.submit_timeout_ms, timeout_max_ms);
     settings.backlog_commands = static_cast<std::size_t>(config.limits.backlog_commands);

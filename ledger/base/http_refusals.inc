@@ -64,8 +64,7 @@ TANJI_CODE(quarantined, 503, again, "节点已隔离", "This node is quarantined
            "This node no longer takes part. Use another one.")
 TANJI_CODE(rules_not_known, 409, again, "部分节点尚不支持该规则",
            "Some nodes do not know these rules",
-           "The detail names the nodes that have to be upgraded; then send the same bytes. Or it "
-           "says that these rules are still open; then wait for a release that closes them.")
+           "The detail names the nodes that have to be upgraded; then send the same bytes.")
 TANJI_CODE(records_missing, 503, again, "本节点缺少旧批次的记录",
            "This node lacks the records of an old batch",
            "The node asks the others for them: send the same bytes again in a minute. If nobody "

@@ -15,18 +15,13 @@
 namespace tanji {
 
 // The newest version that this program knows. New ledgers begin with it.
-inline constexpr std::uint64_t newest_rules = 6;
-// The newest version whose results never change any more. A later one is open: only ledgers for
-// trials begin with it, and governors cannot activate it.
+inline constexpr std::uint64_t newest_rules = 7;
+// The newest version whose results never change any more. A later one is open, and only builds
+// between releases know it.
 inline constexpr std::uint64_t closed_rules = 6;
 
 constexpr bool are_open(std::uint64_t rules) {
     return rules > closed_rules;
-}
-// The version that a node tells the others: the newest one that governors may activate, or in a
-// trial that of its ledger.
-constexpr std::uint64_t announced_rules(std::uint64_t genesis_rules) {
-    return are_open(genesis_rules) ? genesis_rules : closed_rules;
 }
 
 // The newest version of a command's body (its member "v") that is accepted.
@@ -192,6 +187,36 @@ constexpr bool takes_any_points_first(std::uint64_t rules) {
 constexpr bool lacks_suspensions(std::uint64_t rules) {
     return rules < 6;
 }
+
+// --- Rules 1 to 6 ---
+
+// A freeze ends after 30 days. So does a dispute about new keys, which does not freeze the account.
+constexpr bool lets_freezes_expire(std::uint64_t rules) {
+    return rules < 7;
+}
+// A ruling for the old keys keeps all of them, also that of a stolen phone.
+constexpr bool keeps_all_old_keys(std::uint64_t rules) {
+    return rules < 7;
+}
+// A hold can be confirmed after the key that reserved it was removed.
+constexpr bool lets_holds_outlive_keys(std::uint64_t rules) {
+    return rules < 7;
+}
+// A verifier can accept a batch despite an open objection.
+constexpr bool ignores_objections(std::uint64_t rules) {
+    return rules < 7;
+}
+// An attestation by a program can claim reasonable assurance.
+constexpr bool lets_programs_claim_any_level(std::uint64_t rules) {
+    return rules < 7;
+}
+// An acquirer signs every command of a removed shop, and not only refunds and clearing.
+constexpr bool lets_removed_shops_trade(std::uint64_t rules) {
+    return rules < 7;
+}
+
+// How long a freeze or a dispute lasts while lets_freezes_expire().
+inline constexpr std::int64_t freeze_days = 30;
 
 }  // namespace ledger::older_rules
 

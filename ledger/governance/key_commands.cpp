@@ -30,6 +30,9 @@ Status require_open(const AccountGuard& guard, TimeMs now) {
 }
 
 std::unexpected<Error> change_is_open(const AccountGuard& guard) {
+    if (guard.change_at == time_never) {
+        return refuse(ErrorCode::change_open, "the account's keys are disputed until a ruling");
+    }
     return refuse(
         ErrorCode::change_open, "a change of the account's keys ends at {}", guard.change_at
     );
@@ -71,18 +74,48 @@ Status require_independent_registrar(const Execution& execution, const AccountRo
     return {};
 }
 
-std::vector<KeyId> read_removed(JsonReader& body) {
-    std::vector<KeyId> removed;
-    body.describe("remove/0", FieldKind::id);
-    for (const JsonValue& each : body.elements("remove", 0, account_keys_max)) {
+std::vector<KeyId> read_key_ids(JsonReader& body, std::string_view name, std::size_t min) {
+    std::vector<KeyId> keys;
+    body.describe(fmt::format("{}/0", name), FieldKind::id);
+    for (const JsonValue& each : body.elements(name, min, account_keys_max)) {
         const auto key = each.string() != nullptr ? KeyId::from_hex(*each.string()) : std::nullopt;
-        if (!key || std::ranges::find(removed, *key) != removed.end()) {
-            body.error("remove", "is not a list of different key ids");
+        if (!key || contains(keys, *key)) {
+            body.error(name, "is not a list of different key ids");
             return {};
         }
-        removed.push_back(*key);
+        keys.push_back(*key);
     }
-    return removed;
+    return keys;
+}
+
+Status require_own_keys(const AccountRow& row, const std::vector<KeyId>& keys) {
+    for (const KeyId& key : keys) {
+        if (!contains(row.keys, key)) {
+            return refuse(ErrorCode::key_not_found, "key {} is not known", key.hex());
+        }
+    }
+    return {};
+}
+
+Result<std::vector<KeyId>> staying_keys(
+    const Execution& execution, const AccountSettle& ruling, const KeyEditor& editor
+) {
+    if (!ruling.staying.empty()) {
+        TRY(require_own_keys(editor.row(), ruling.staying));
+        return ruling.staying;
+    }
+    const AccountGuard& guard = editor.guard();
+    if (ruling.recovers) {
+        return guard.coming;
+    }
+    if (guard.leaving.size() > 1 && !older_rules::keeps_all_old_keys(execution.rules)) {
+        return refuse(
+            ErrorCode::key_not_found,
+            "one of the {} old keys may be stolen: name the keys that stay",
+            guard.leaving.size()
+        );
+    }
+    return guard.leaving;
 }
 
 constexpr std::size_t member_keys_max = 16;
@@ -146,7 +179,7 @@ AccountRekey AccountRekey::read(JsonReader& body) {
     AccountRekey rekey;
     rekey.account = read_personal_account(body);
     rekey.added = read_public_keys(body, "add", 0, account_keys_max);
-    rekey.removed = read_removed(body);
+    rekey.removed = read_key_ids(body, "remove", 0);
     rekey.instructed = read_instructed(body);
     if (rekey.added.empty() && rekey.removed.empty()) {
         body.error("add", "and remove are both empty");
@@ -160,16 +193,9 @@ Status AccountRekey::apply(Execution& execution) const {
     if (editor.has_change()) {
         return change_is_open(editor.guard());
     }
-    const auto& keys = editor.row().keys;
-    const auto is_theirs = [&](const KeyId& key) {
-        return std::ranges::find(keys, key) != keys.end();
-    };
-    const auto unknown = std::ranges::find_if_not(removed, is_theirs);
-    if (unknown != removed.end()) {
-        return refuse(ErrorCode::key_not_found, "key {} is not known", unknown->hex());
-    }
+    TRY(require_own_keys(editor.row(), removed));
     // Removed keys count until they end, because an objection keeps them.
-    const std::size_t all = keys.size() + added.size();
+    const std::size_t all = editor.row().keys.size() + added.size();
     TRY(check_account_keys(execution, added, all));
     if (all == removed.size()) {
         return refuse(ErrorCode::last_key, "no key would be left");
@@ -242,7 +268,7 @@ Status AccountObject::apply(Execution& execution) const {
         return refuse(ErrorCode::change_unknown, "no change of the account's keys can be stopped");
     }
     if (change == Change::recovery && !by_custodian) {
-        editor.dispute(execution.now + freeze_ms);
+        editor.dispute();
     } else {
         editor.stop();
     }
@@ -258,6 +284,14 @@ AccountSettle AccountSettle::read(JsonReader& body) {
     return settle;
 }
 
+AccountSettle AccountSettle::read_2(JsonReader& body) {
+    AccountSettle settle;
+    settle.account = read_personal_account(body);
+    settle.staying = read_key_ids(body, "keys", 1);
+    body.digest("evidence");
+    return settle;
+}
+
 Status AccountSettle::apply(Execution& execution) const {
     TRY(require_account(execution, account));
     KeyEditor editor(execution, account);
@@ -265,12 +299,9 @@ Status AccountSettle::apply(Execution& execution) const {
     if (editor.guard().change != Change::disputed) {
         return refuse(ErrorCode::change_unknown, "the account's keys are not disputed");
     }
-    if (recovers) {
-        editor.complete();
-    } else {
-        editor.stop();
-    }
-    editor.freeze(0);
+    TRY_ASSIGN(const auto keys, staying_keys(execution, *this, editor));
+    editor.settle(keys);
+    end_holds_by(execution, account, execution.now);
     editor.save();
     return {};
 }
@@ -321,9 +352,12 @@ Status AccountFreeze::apply(Execution& execution) const {
     if (editor.guard().is_frozen(execution.now)) {
         return require_usable(execution, account);
     }
-    const bool is_recovered =
-        editor.guard().change == Change::recovery || editor.guard().change == Change::disputed;
-    editor.freeze(is_recovered ? editor.guard().change_at : execution.now + freeze_ms);
+    // A closure that a thief has begun would end the account, and with it the freeze.
+    if (editor.guard().change == Change::closing &&
+        !older_rules::lets_freezes_expire(execution.rules)) {
+        editor.stop();
+    }
+    editor.freeze();
     editor.save();
     return {};
 }
@@ -384,7 +418,11 @@ Status AccountThaw::apply(Execution& execution) const {
         );
     }
     TRY(require_open(editor.guard(), execution.now));
-    editor.freeze(0);
+    if (editor.guard().change == Change::disputed &&
+        !older_rules::lets_freezes_expire(execution.rules)) {
+        return change_is_open(editor.guard());
+    }
+    editor.thaw();
     editor.save();
     return {};
 }

@@ -71,9 +71,11 @@ struct AccountObject : PersonalCommand {
 
 // A registrar decides a recovery to which a key has objected.
 struct AccountSettle : PersonalCommand {
-    bool recovers = false;  // the new keys hold, otherwise the old ones
+    bool recovers = false;       // version 1: the new keys hold, otherwise the old ones
+    std::vector<KeyId> staying;  // version 2 names them
 
     static AccountSettle read(JsonReader& body);
+    static AccountSettle read_2(JsonReader& body);
     Status apply(Execution& execution) const;
 };
 

@@ -131,7 +131,9 @@ Result<bool> check_harm_at(
     if (!allowed || !allowed->applied() || allowed->replayed) {
         return allowed && allowed->replayed;  // gets its outcome from the ledger
     }
-    TRY_ASSIGN(const auto safe, foresee(reader, head, command, time, newest_rules));
+    // Later rules also refuse signatures that count under the rules in force.
+    constexpr std::uint64_t safe_rules = 6;
+    TRY_ASSIGN(const auto safe, foresee(reader, head, command, time, safe_rules));
     const auto harm = harm_of(*allowed, safe);
     // Where all governor keys end anyway, the governors go on deciding until they have new ones.
     const bool is_new = !harm || harm->code != ErrorCode::last_governor ||

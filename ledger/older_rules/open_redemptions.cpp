@@ -70,7 +70,9 @@ Status OpenRedemptions::feed_step(
 ) {
     const std::string merchant = merchant_of(points_.scratch_.name(tracked.offer));
     const bool release = leaf.type == "redemption.release";
-    if (!release && !signed_by_merchant(Signed(points_.alliance_, leaf).execution, merchant)) {
+    Signed signing(points_.alliance_, leaf);
+    signing.execution.rules = 1;  // the only rules with such leaves
+    if (!release && !signed_by_merchant(signing.execution, merchant)) {
         return inconsistent("its merchant {} did not sign it", merchant);
     }
     if (leaf.type == "redemption.refund") {

@@ -3,6 +3,7 @@
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
+#include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/state/store/rows.h"
@@ -27,9 +28,24 @@ void begin_figures(State& state) {
     }
 }
 
+// Freezes and disputes that are in force at the upgrade to rules 7 lose their end.
+void prolong_freezes(State& state, TimeMs now) {
+    for (auto& [account, guard] : named_rows<AccountGuard>(state, schema::all_account_guards())) {
+        const auto change = guard.has_change(now) ? guard.change : AccountGuard::Change::none;
+        if (change == AccountGuard::Change::disputed) {
+            guard.change_at = time_never;
+        } else if (!guard.is_frozen(now) || change == AccountGuard::Change::recovery) {
+            continue;
+        }
+        guard.frozen_until = time_never;
+        save(state, schema::account_guard(account), guard);
+    }
+}
+
 }  // namespace
 
 void upgrade_state(State& state, std::uint64_t rules, std::uint64_t next, BlockIndex block) {
+    const TimeMs now = load<BlockRow>(state, schema::block(block)).value_or(BlockRow{}).time;
     if (has_fixed_members(rules)) {
         list_member_keys(state);
     }
@@ -39,8 +55,10 @@ void upgrade_state(State& state, std::uint64_t rules, std::uint64_t next, BlockI
     }
     if (has_exact_sums(rules) && !has_exact_sums(next)) {
         begin_figures(state);
-        const TimeMs now = load<BlockRow>(state, schema::block(block)).value_or(BlockRow{}).time;
         state.put(schema::due(schema::Due::backlog, now, {}), {});
+    }
+    if (lets_freezes_expire(rules) && !lets_freezes_expire(next)) {
+        prolong_freezes(state, now);
     }
 }
 

@@ -504,14 +504,6 @@ Result<void> Replica::has_room() const {
 // A node that does not know the new rules would take the command for a fault of the leader.
 Result<void> Replica::may_activate(const ledger::ParsedCommand& command) const {
     const std::uint64_t rules = ledger::rules_activated_by(command);
-    if (are_open(rules) && rules > settings_.rules) {
-        return tanji::refuse(
-            ErrorCode::rules_not_known,
-            "the results of rules {} may still change, so no ledger goes on under them before a "
-            "release closes them",
-            rules
-        );
-    }
     const auto lacking = known_rules_.lacking(rules, raft_.status().membership);
     if (rules == 0 || lacking.empty()) {
         return {};

@@ -50,10 +50,10 @@ TEST_F(AccountKeys, ARemovalIsUnderWayUntilItsTime) {
     EXPECT_EQ(at(account(), "keys/1"), "");
 }
 
-TEST_F(AccountKeys, ADisputeAndAFreezeAreShownWithTheirEnds) {
+TEST_F(AccountKeys, ADisputeAndAFreezeAreShownWithoutAnEnd) {
     apply("account.freeze", named_ + R"("instruction":null})", {&alice_key_});
     EXPECT_EQ(at(account(), "state"), R"("frozen")");
-    EXPECT_EQ(at(account(), "frozen_until"), std::to_string(node_.now + 30 * ms_per_day));
+    EXPECT_EQ(at(account(), "frozen_until"), "null");
     apply(
         "account.recover",
         named_ + R"("keys":[)" + public_text(phone_) + R"(],"evidence":")" + std::string(64, 'e') +
@@ -61,9 +61,12 @@ TEST_F(AccountKeys, ADisputeAndAFreezeAreShownWithTheirEnds) {
         {&node_.metro(), &phone_}
     );
     EXPECT_EQ(at(account(), "change/kind"), R"("recovery")");
+    EXPECT_EQ(at(account(), "frozen_until"), at(account(), "change/at"));
     EXPECT_EQ(at(account(), "change/adds/0"), keyid(phone_));
     apply("account.object", R"({"account":")" + alice + "\"}", {&alice_key_});
     EXPECT_EQ(at(account(), "change/kind"), R"("disputed")");
+    EXPECT_EQ(at(account(), "change/at"), "null");
+    EXPECT_EQ(at(account(), "state"), R"("frozen")");
     EXPECT_EQ(at(account(), "keys/1/from"), "null");
     EXPECT_EQ(at(account(), "keys/0/until"), "null");
 }

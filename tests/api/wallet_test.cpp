@@ -80,7 +80,7 @@ TEST_F(Wallet, HomeWarnsOfAFreezeAndOfAChangeOfKeys) {
     apply("account.freeze", R"({"account":")" + alice + R"(","instruction":null})", {&alice_key_});
     const Response shown = home(token_);
     EXPECT_EQ(at(shown, "warnings/0/kind"), R"("frozen")");
-    EXPECT_EQ(at(shown, "warnings/0/until"), std::to_string(node_.now + 30 * ms_per_day));
+    EXPECT_EQ(at(shown, "warnings/0/until"), "null");
     EXPECT_EQ(at(shown, "warnings/1/kind"), R"("removal")");
     EXPECT_NE(at(shown, "warnings/1/text/zh"), "");
     apply("account.object", R"({"account":")" + alice + R"("})", {&alice_key_});

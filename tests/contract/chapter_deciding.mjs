@@ -126,6 +126,8 @@ async function changePersonalKeys({ stage, apply, refuse }) {
   await apply('account.object', { account }, [stolen]);
   const bearer = stage.alliance.grant(account, tablet);
   await stage.get(`/v1/accounts/${account}`, { bearer });
+  await stage.get(`/v1/accounts/${account}/home`, { bearer });
+  await refuse('account.thaw', { account, evidence }, 409, 'change_open', [wallet]);
   const settlement = { account, recover: true, evidence };
   await refuse('account.settle', settlement, 403, 'signatures_insufficient', [wallet]);
   await apply('account.settle', settlement, [stage.alliance.key('registry')]);

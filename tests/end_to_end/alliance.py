@@ -14,7 +14,7 @@ from story import TESTS, check, command_envelope, start, until
 
 READY_WAIT_S = 600  # ends a test that hangs
 FORMS = json.loads((TESTS / "ledger/command_fields.json").read_text())
-NEWEST_RULES = int(re.search(r"closed_rules = (\d+)", (TESTS / "../ledger/base/rules.h").read_text())[1])
+NEWEST_RULES = int(re.search(r"newest_rules = (\d+)", (TESTS / "../ledger/base/rules.h").read_text())[1])
 
 
 def version_of(kind, body):

@@ -99,6 +99,10 @@ run tanji rules activate latest "${governors[@]}"
 has 'operators can suspend accounts'
 has 'rules 6 are in force'
 unchanged_by "the step to rules 6"
+run tanji rules activate latest "${governors[@]}"
+has 'a freeze lasts until'
+has 'rules 7 are in force'
+unchanged_by "the step to rules 7"
 run tanji audit "$TANJI_NODE" --policy city/genesis.json --token-file token
 stop
 run tanjid fsck --data-dir city/metro/data

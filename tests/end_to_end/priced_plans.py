@@ -18,6 +18,7 @@ import tomllib
 import urllib.request
 from pathlib import Path
 
+from alliance import NEWEST_RULES
 from ports import free_ports
 from story import set_clock
 
@@ -211,7 +212,7 @@ def a_plan_without_a_price():
     invite("high-price: points cost 10000.00 yuan", status=2, terms=UNPRICED)
     says = ("costs 10000.00.", "costs 5.60.", "240,000,000 to 320,000,000", "12,000,000,000 at most")
     with launched("unpriced", *says, terms=UNPRICED, risks=["high-price"]):
-        assert get("ledger")["rules"] == 6
+        assert get("ledger")["rules"] == NEWEST_RULES
         assert "office" in tomllib.loads(Path("city/gateway/gateway.toml").read_text())
         assert [each["scheme"] for each in get("schemes")["data"]] == ["sz-ph"]
         assert [each["ref"] for each in get("methodologies")["data"]] == ["metro-shenzhen@1"]
@@ -222,10 +223,9 @@ def a_plan_without_a_price():
 
 
 def a_priced_plan():
-    says = ("rules version 6", "costs 0.056.", "500.00 a day", "is withdrawn within a week")
-    assert "still open" not in invite(terms=PRICED)
+    says = (f"rules version {NEWEST_RULES}", "costs 0.056.", "500.00 a day", "is withdrawn within a week")
     with launched("priced", *says, terms=PRICED, city=BUDGET):
-        assert get("ledger")["rules"] == 6
+        assert get("ledger")["rules"] == NEWEST_RULES
         programme = get("programmes/city-points")
         assert programme.items() >= {
             "schemes": ["sz-ph", "sz-ph-grants"], "cap_day": None, "cap_month": None,

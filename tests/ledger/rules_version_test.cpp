@@ -39,11 +39,6 @@ TEST(RulesVersion, ANewLedgerBeginsWithTheNewestRules) {
     EXPECT_EQ(Genesis().rules, newest_rules);
 }
 
-TEST(RulesVersion, ANodeAnnouncesOpenRulesOnlyInATrial) {
-    EXPECT_EQ(announced_rules(1), closed_rules);
-    EXPECT_EQ(announced_rules(closed_rules + 1), closed_rules + 1);
-}
-
 TEST(RulesVersion, EachBlockUsesTheVersionInForceBeforeIt) {
     Script script(1);
     script.line("use city.world");

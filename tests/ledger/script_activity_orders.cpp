@@ -214,7 +214,11 @@ Order Script::order_attest(const std::string& actor, const Words& words, const O
                                                        : "none";
         out.name("draw");
         drawer == "none" ? out.null() : out.string(proven_draw(drawer, batch));
-        out.member("level", "reasonable").member("statement", "for tests");
+        const bool is_limited =
+            method == "program" && !older_rules::lets_programs_claim_any_level(genesis_.rules);
+        const std::string level = is_limited ? "limited" : "reasonable";
+        out.member("level", options.has("level") ? options.but.at("level") : level);
+        out.member("statement", "for tests");
     }
     out.member("report", hash_named("report").hex());
     if (order.version == 1) {

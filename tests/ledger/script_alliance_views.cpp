@@ -18,6 +18,9 @@ std::string joined_or_none(const std::vector<std::string>& words) {
 }
 
 std::string time_or_none(TimeMs time) {
+    if (time == time_never) {
+        return "endless";
+    }
     return time == 0 ? "none" : local_text(time);
 }
 
@@ -95,7 +98,7 @@ Script::Facts Script::view_of_keys(const std::string& holder) const {
          std::to_string(std::ranges::count_if(
              row->keys, [&](const KeyId& key) { return find_key(store, key)->valid_at(world_.now); }
          ))},
-        {"frozen", guard.is_frozen(world_.now) ? local_text(guard.frozen_until) : "no"},
+        {"frozen", guard.is_frozen(world_.now) ? time_or_none(guard.frozen_until) : "no"},
         {"suspended", guard.is_suspended(world_.now) ? local_text(guard.suspended_until) : "no"},
         {"closed", guard.is_closed(world_.now) ? "yes" : "no"},
         {"change", std::string(changes.at(has_change ? static_cast<std::size_t>(guard.change) : 0))

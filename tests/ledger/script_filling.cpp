@@ -1,4 +1,5 @@
 // Fills in the bodies of raw commands: `$account(u1)`, `$id(B1)` and so on.
+#include "ledger/carbon/activities/batch_row.h"
 #include "ledger/governance/membership_decide.h"
 #include "ledger/governance/new_key.h"
 #include "tests/ledger/script.h"
@@ -40,6 +41,9 @@ std::string Script::filling(const std::string& what, const std::string& name) co
     }
     if (what == "digest") {  // of the command that was sent under this name
         return digest(sent_.at(name).envelope).hex();
+    }
+    if (what == "leaf") {  // of the batch's submission
+        return std::to_string(find_batch(world_.ledger_store(), id_named(name))->leaves.front());
     }
     if (what == "public") {
         return to_base64(key_named(name).public_key().view());

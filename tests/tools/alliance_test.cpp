@@ -322,6 +322,12 @@ TEST_F(AllianceTest, PeopleKeepTheirAccounts) {
         saved({"account", "settle", account, "--new-keys", "--evidence", digest}),
         "account.settle " + head + ",\"recover\":true,\"evidence\":\"" + digest + "\"}"
     );
+    const std::string staying = key_id(key.public_key()).hex();
+    EXPECT_EQ(
+        saved({"account", "settle", "--keep", staying, "--evidence", digest, account}),
+        "account.settle " + head + ",\"keys\":[\"" + staying + "\"],\"evidence\":\"" + digest +
+            "\"}"
+    );
     EXPECT_EQ(
         saved({"account", "close", account, "--forfeit"}),
         "account.close " + head + ",\"forfeit\":true,\"instruction\":null}"
@@ -348,6 +354,18 @@ TEST_F(AllianceTest, AccountShowsPendingChanges) {
             HasSubstr("new keys replace all others at 2026-12-"),
             HasSubstr("0f4c")
         )
+    );
+}
+
+TEST_F(AllianceTest, AccountShowsAFreezeAndADisputeWithoutAnEnd) {
+    objects.push_back(
+        {"/v1/accounts/" + std::string(account),
+         R"({"account":"a","kind":"user","custodian":"metro","state":"frozen","frozen_until":null,)"
+         R"("closed_at":null,"change":{"kind":"disputed","at":null},"keys":[]})"}
+    );
+    EXPECT_EQ(run({"show", "account", account}), 0) << err.str();
+    EXPECT_THAT(
+        out.str(), AllOf(HasSubstr("a recovery, a ruling or a thaw"), HasSubstr("must rule"))
     );
 }
 

@@ -44,7 +44,7 @@ export interface AccountClose {
 
 /**
  * Signed by the holder, or by the custodian with an instruction. Nothing leaves the account
- * for 30 days
+ * until a recovery, a ruling or a thaw
  */
 export interface AccountFreeze {
   account: Id;
@@ -54,7 +54,7 @@ export interface AccountFreeze {
 
 /**
  * Signed by a key that the account had before, or by the custodian. Stops a change of keys,
- * or disputes a recovery
+ * or disputes a recovery, which freezes the account
  */
 export interface AccountObject { account: Id }
 
@@ -109,13 +109,13 @@ export interface AccountRekey {
 /** Signed by a registrar that is not the custodian */
 export interface AccountSettle {
   account: Id;
-  /** true: the new keys hold now. false: the old ones stay */
+  /** true: the new keys hold now. false: the old key stays; with several old keys, use version 2 */
   recover: boolean;
   /** Digest of what was shown. Its signer keeps the papers */
   evidence: Digest;
 }
 
-/** Signed by the custodian or a registrar. Ends a freeze */
+/** Signed by the custodian or a registrar. Ends a freeze, except during a dispute */
 export interface AccountThaw {
   account: Id;
   /** Digest of what was shown. Its signer keeps the papers */
@@ -145,7 +145,10 @@ export interface AccountView {
      */
     vouched?: boolean;
   }[];
-  /** The end of the freeze or of the suspension, whichever is later */
+  /**
+   * The end of the freeze or of the suspension, whichever is later. Also null for a freeze
+   * without an end, so read `state`
+   */
   frozen_until: Time | null;
   /**
    * From rules 6 on, and only while the custodian has suspended the account. No recovery ends a
@@ -156,11 +159,11 @@ export interface AccountView {
   closed_at: Time | null;
   /**
    * The change of keys under way. It happens `at` that time unless somebody objects; a disputed
-   * one only if a registrar decides for it by then
+   * one waits for a registrar, and `at` is null
    */
   change: {
     kind: 'removal' | 'closing' | 'recovery' | 'disputed';
-    at: Time;
+    at: Time | null;
     adds: Id[];
     removes: Id[];
   } | null;
@@ -3039,12 +3042,12 @@ export interface AccountRekeyCommand {
 
 export interface AccountSettleCommand {
   type: 'account.settle';
-  v: 1;
+  v: 1 | 2;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: AccountSettle;
+  body: AccountSettle | AccountSettle2;
 }
 
 export interface AccountThawCommand {
@@ -4111,7 +4114,7 @@ export type Action =
 /** Something that threatens or limits an account, in words for its holder */
 export interface Warning {
   kind: 'closed' | 'closing' | 'disputed' | 'frozen' | 'recovery' | 'removal';
-  /** When it ends, or takes effect unless somebody objects */
+  /** When it ends, or takes effect unless somebody objects. null if no time is set */
   until: Time | null;
   text: Bilingual;
 }
@@ -4790,6 +4793,15 @@ export interface AccountFreeze2 {
   until: Time | null;
 }
 
+/** From rules 7 on. Signed by a registrar that is not the custodian */
+export interface AccountSettle2 {
+  account: Id;
+  /** The old or new keys that stay. All others end */
+  keys: Id[];
+  /** Digest of what was shown. Its signer keeps the papers */
+  evidence: Digest;
+}
+
 /** Each command with its body and with the `result` of the answer to it. */
 export interface Commands {
   'account.close': { body: AccountClose; result: AccountResult };
@@ -4799,7 +4811,7 @@ export interface Commands {
   'account.open': { body: AccountOpen; result: AccountResult };
   'account.recover': { body: AccountRecover; result: AccountResult };
   'account.rekey': { body: AccountRekey; result: AccountResult };
-  'account.settle': { body: AccountSettle; result: AccountResult };
+  'account.settle': { body: AccountSettle | AccountSettle2; result: AccountResult };
   'account.thaw': { body: AccountThaw; result: AccountResult };
   'account.vouch': { body: AccountVouch; result: AccountResult };
   'activity.attest': { body: ActivityAttest | ActivityAttest2 | ActivityAttest3; result: AttestationResult };

@@ -135,8 +135,8 @@ export interface Me {
   rebinds_at?: number | null;
   /** The operator has recovered the account, so `replaceLogin` works. */
   may_replace_login?: boolean;
-  /** This or another new phone can use the account from `at` on, unless that is disputed. */
-  recovery: { at: number; disputed: boolean } | null;
+  /** This or another new phone can use the account from `at` on. A dispute waits for a ruling, and has no `at`. */
+  recovery: { at: number | null; disputed: boolean } | null;
   closes_at: number | null;
   /** Show `suspensionText`, and offer neither recovery nor linking. */
   suspension?: Suspension | null;

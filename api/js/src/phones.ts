@@ -134,7 +134,7 @@ export function phoneCalls(inside: Inside) {
       if (!isLeaving) await calls.removePhone(key.id);
     },
 
-    /** Nothing can be spent for 30 days, or until the operator ends it. Points still arrive. */
+    /** Nothing can be spent until a recovery, a ruling or a thaw. Points still arrive. */
     freeze: (): Promise<Outcome> =>
       send('/v1/commands', 'account.freeze', () => ({ account: state.account, instruction: null })),
 

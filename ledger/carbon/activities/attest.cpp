@@ -102,6 +102,10 @@ Status check_people(
 ) {
     const std::uint64_t people = reviewers_of(execution.state, scheme);
     if (attest.is_by_program()) {
+        if (attest.level == "reasonable" &&
+            !older_rules::lets_programs_claim_any_level(execution.rules)) {
+            return refuse(ErrorCode::review_required, "reasonable assurance needs people");
+        }
         if (people == 0) {
             return {};
         }

@@ -52,9 +52,6 @@ std::string custodian_of(const Reader& reader, const AccountRow& row);
 // Whether the account can hold credits and points: an opened account, or a member.
 bool account_exists(const Reader& reader, const Account& account);
 
-// A freeze, and a dispute about new keys, end after this time.
-inline constexpr TimeMs freeze_ms = 30 * ms_per_day;
-
 // What protects an account now: a freeze, a change of its keys that is under way, or its end. Most
 // accounts have no such row.
 struct AccountGuard {
@@ -63,11 +60,11 @@ struct AccountGuard {
         removal,   // keys leave at `change_at`, barring an objection
         closing,   // all keys leave at `change_at`, barring an objection
         recovery,  // the custodian replaces all keys at `change_at`, barring an objection
-        disputed,  // a key objected: a registrar decides before `change_at`, or all stays as it is
+        disputed,  // a key objected, and the account is frozen until a registrar rules
     };
 
-    TimeMs closed_at = 0;  // may be in the future; 0 if the account stays open
-    TimeMs frozen_until = 0;
+    TimeMs closed_at = 0;     // may be in the future; 0 if the account stays open
+    TimeMs frozen_until = 0;  // the end of a recovery, or `time_never`
     Change change = Change::none;
     TimeMs change_at = 0;
     std::vector<KeyId> coming;  // keys that the change brings

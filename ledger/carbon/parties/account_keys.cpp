@@ -2,6 +2,7 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/rules.h"
+#include "ledger/base/text.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/state/store/schema.h"
 
@@ -150,6 +151,19 @@ void KeyEditor::schedule_replacement(const std::vector<PublicKey>& keys, TimeMs 
     }
 }
 
+TimeMs KeyEditor::end_of_freeze() const {
+    if (older_rules::lets_freezes_expire(execution_.rules)) {
+        return execution_.now + older_rules::freeze_days * ms_per_day;
+    }
+    return time_never;
+}
+
+void KeyEditor::freeze() {
+    const bool is_recovered = guard_.change == AccountGuard::Change::recovery ||
+                              guard_.change == AccountGuard::Change::disputed;
+    guard_.frozen_until = is_recovered ? guard_.change_at : end_of_freeze();
+}
+
 void KeyEditor::stop() {
     for (const KeyId& key : guard_.leaving) {
         end(key, time_never);
@@ -158,9 +172,13 @@ void KeyEditor::stop() {
     guard_.change = AccountGuard::Change::none;
     guard_.closed_at = 0;
     guard_.leaving.clear();
+    // A freeze that was to end with the recovery must not hand the account back to the old keys.
+    if (guard_.is_frozen(execution_.now) && !older_rules::lets_freezes_expire(execution_.rules)) {
+        freeze();
+    }
 }
 
-void KeyEditor::dispute(TimeMs until) {
+void KeyEditor::dispute() {
     for (const KeyId& key : guard_.leaving) {
         end(key, time_never);
     }
@@ -170,25 +188,30 @@ void KeyEditor::dispute(TimeMs until) {
         ledger::save(execution_.state, schema::key(key), *found);
     }
     guard_.change = AccountGuard::Change::disputed;
-    guard_.change_at = until;
-    if (guard_.is_frozen(execution_.now)) {
-        guard_.frozen_until = until;
+    guard_.change_at = end_of_freeze();
+    if (guard_.is_frozen(execution_.now) || !older_rules::lets_freezes_expire(execution_.rules)) {
+        freeze();
     }
 }
 
-void KeyEditor::complete() {
+void KeyEditor::settle(const std::vector<KeyId>& staying) {
+    const auto stays = [&](const KeyId& key) { return contains(staying, key); };
+    std::erase_if(guard_.leaving, stays);
     for (const KeyId& key : guard_.leaving) {
         end(key, execution_.now);
     }
-    for (const KeyId& key : guard_.coming) {
-        auto found = find_key(execution_.state, key);
-        found->from = execution_.now;
-        ledger::save(execution_.state, schema::key(key), *found);
-    }
     forget(guard_.leaving);
-    guard_.change = AccountGuard::Change::none;
-    guard_.coming.clear();
     guard_.leaving.clear();
+    for (const KeyId& key : staying) {
+        if (std::erase(guard_.coming, key) > 0) {
+            auto found = find_key(execution_.state, key);
+            found->from = execution_.now;
+            ledger::save(execution_.state, schema::key(key), *found);
+        }
+    }
+    cancel_pending_change();
+    guard_.change = AccountGuard::Change::none;
+    thaw();
 }
 
 void KeyEditor::schedule_closure(TimeMs at) {
@@ -228,7 +251,7 @@ void dispute_recoveries(Execution& execution) {
     });
     for (const Account& account : orphaned) {
         KeyEditor editor(execution, account);
-        editor.dispute(execution.now + freeze_ms);
+        editor.dispute();
         editor.save();
     }
 }

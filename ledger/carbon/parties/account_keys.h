@@ -47,11 +47,13 @@ public:
     void schedule_replacement(const std::vector<PublicKey>& keys, TimeMs at);
     // Stops the change. All keys stay.
     void stop();
-    // Stops a recovery until a registrar decides, at the latest at this time.
-    void dispute(TimeMs until);
-    // Completes a disputed recovery now.
-    void complete();
-    void freeze(TimeMs until) { guard_.frozen_until = until; }
+    // Stops a recovery, and freezes the account, until a registrar rules.
+    void dispute();
+    // Ends a dispute and its freeze. Of the old and the new keys, only these stay.
+    void settle(const std::vector<KeyId>& staying);
+    // Until a recovery, a ruling or a thaw.
+    void freeze();
+    void thaw() { guard_.frozen_until = 0; }
     void suspend(TimeMs until) { guard_.suspended_until = until; }
     // The account closes at this time, barring an objection.
     void schedule_closure(TimeMs at);
@@ -61,6 +63,7 @@ private:
     void end(const KeyId& key, TimeMs until);
     void put(const PublicKey& key, TimeMs from);
     void cancel_pending_change();
+    TimeMs end_of_freeze() const;
     void forget(const std::vector<KeyId>& keys);
 
     Execution& execution_;

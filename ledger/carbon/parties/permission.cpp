@@ -1,5 +1,6 @@
 #include "ledger/carbon/parties/permission.h"
 
+#include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/state/store/schema.h"
@@ -14,6 +15,12 @@ bool command_key_signed(const Execution& execution, std::string_view member) {
     return std::ranges::any_of(execution.signers, [&](const Signer& signer) {
         return signer.row.command && signer.row.owner == member;
     });
+}
+
+bool acquirer_signed(const Execution& execution, std::string_view shop) {
+    const std::string acquirer = responsible_member(execution.state, shop);
+    return acquirer != shop && command_key_signed(execution, acquirer) &&
+           may_sign_for(execution.state, shop);
 }
 
 std::optional<std::string> any_with_role(
@@ -62,9 +69,13 @@ bool signed_by_member(const Execution& execution, std::string_view member) {
         contains(execution.approved_by, member)) {
         return true;
     }
-    const std::string answering = responsible_member(execution.state, member);
-    return answering != member && command_key_signed(execution, answering) &&
-           may_sign_for(execution.state, member);
+    return acquirer_signed(execution, member) &&
+           (older_rules::lets_removed_shops_trade(execution.rules) ||
+            !find_former_member(execution.state, member));
+}
+
+bool signed_for_settlement(const Execution& execution, std::string_view member) {
+    return signed_by_member(execution, member) || acquirer_signed(execution, member);
 }
 
 const Signer* signing_till(const Execution& execution, std::string_view merchant) {
@@ -206,6 +217,9 @@ Status require_usable(const Execution& execution, const Account& account) {
     const auto guard = find_guard(execution.state, account.text());
     if (guard && guard->is_closed(execution.now)) {
         return refuse(ErrorCode::account_closed, "the account is closed");
+    }
+    if (guard && guard->usable_from() == time_never) {
+        return refuse(ErrorCode::account_frozen, "the account is frozen");
     }
     if (guard && execution.now < guard->usable_from()) {
         return refuse(

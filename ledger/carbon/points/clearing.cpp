@@ -133,7 +133,7 @@ Status check_sums(const ClearingClose& close, const ClearingMonth& month) {
 
 // Whether the member signed, or after its removal the one that took over from it.
 bool signed_by_side(const Execution& execution, const std::string& member) {
-    return signed_by_member(execution, present_member(execution.state, member));
+    return signed_for_settlement(execution, present_member(execution.state, member));
 }
 
 // Whether enough members signed: both, or one of them long after the month.

@@ -170,6 +170,10 @@ struct RedemptionRefund {
     Status apply(Execution& execution) const;
 };
 
+// Shortens the account's holds that would last beyond this time, at which keys leave. A hold does
+// not record its key, and a thief's pickup code must end with the stolen key.
+void end_holds_by(Execution& execution, const Account& account, TimeMs time);
+
 // Ends a reservation whose hold has expired, like a release. REQUIRES: its state is `reserved`.
 void expire_hold(Execution& execution, const CommandId& id);
 

@@ -139,6 +139,26 @@ Status check_points(const RedemptionReserve& reserve, const Offer& offer, Amount
     return {};
 }
 
+// No hold lasts beyond a change of the account's keys. One that is older than the change ends in
+// time by itself: a hold lasts at most a day, and a change waits at least a day.
+TimeMs end_of_hold(const Execution& execution, const RedemptionReserve& reserve) {
+    const TimeMs asked = execution.now + static_cast<TimeMs>(reserve.hold_s) * ms_per_s;
+    if (older_rules::lets_holds_outlive_keys(execution.rules)) {
+        return asked;
+    }
+    const auto guard = find_guard(execution.state, reserve.account.text());
+    return guard && guard->has_change(execution.now) ? std::min(asked, guard->change_at) : asked;
+}
+
+// Unlike a sale, a refund is still possible after the shop's removal.
+Result<Redemption> redemption_to_refund(const Execution& execution, const CommandId& id) {
+    auto found = find_redemption(execution.state, id);
+    if (found && signed_for_settlement(execution, merchant_of(*found))) {
+        return std::move(*found);
+    }
+    return redemption_for_merchant(execution, id);
+}
+
 }  // namespace
 
 Programme programme_of(const Reader& reader, std::string_view slug) {
@@ -358,7 +378,7 @@ void RedemptionRefund::write_public(JsonWriter& out, const Reader&, const Salt&)
 }
 
 Status RedemptionRefund::apply(Execution& execution) const {
-    TRY_ASSIGN(auto found, redemption_for_merchant(execution, redemption));
+    TRY_ASSIGN(auto found, redemption_to_refund(execution, redemption));
     if (!found.is_redeemed()) {
         return refuse(ErrorCode::redemption_state, "the redemption is {}", name_of(found.state));
     }
@@ -434,6 +454,24 @@ Status RedemptionRelease::apply(Execution& execution) const {
     found->parts.clear();
     save_step(execution, redemption, *found, "redemption.release");
     return {};
+}
+
+void end_holds_by(Execution& execution, const Account& account, TimeMs time) {
+    if (older_rules::lets_holds_outlive_keys(execution.rules)) {
+        return;
+    }
+    State& state = execution.state;
+    for (auto& [id, held] : find_holds(state, account.text(), SIZE_MAX)) {
+        if (held.hold_until <= time) {
+            continue;
+        }
+        Bytes custodian = *state.get(schema::hold(account.text(), held.hold_until, id));
+        forget_hold(state, id, held);
+        held.hold_until = time;
+        state.put(schema::due(schema::Due::hold, time, id.view()), {});
+        state.put(schema::hold(account.text(), time, id), std::move(custodian));
+        save(state, schema::redemption(id), held);
+    }
 }
 
 void expire_hold(Execution& execution, const CommandId& id) {
@@ -512,7 +550,7 @@ Status RedemptionReserve::apply(Execution& execution) const {
     made.reserved_at = execution.now;
     made.day = day_of(programme, execution.now);
     made.month = month_of(programme, execution.now);
-    made.hold_until = execution.now + static_cast<TimeMs>(hold_s) * ms_per_s;
+    made.hold_until = end_of_hold(execution, *this);
     made.refund_days = found->terms.refund_days;
     const CommandId& id = execution.id;
     State& state = execution.state;

@@ -11,6 +11,7 @@
 #include "ledger/carbon/points/offer.h"
 #include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/programme.h"
+#include "ledger/declarations/objection.h"
 #include "ledger/erasure/erased_history.h"
 #include "ledger/governance/genesis.h"
 #include "ledger/governance/membership_decide.h"
@@ -478,8 +479,11 @@ void BlockRun::record_refused(const ParsedCommand& command, const Error& refused
 Status BlockRun::run(Execution& execution, const ParsedCommand& command) const {
     TRY(check_not_after(command, execution.now));
     TRY(check_signers(execution));
-    if (simulates_attestations_ && std::holds_alternative<ActivityAttest>(command.body)) {
-        return simulate_attestation(std::get<ActivityAttest>(command.body), execution, tools_);
+    if (const auto* attest = std::get_if<ActivityAttest>(&command.body)) {
+        TRY(check_objections(execution, *attest));
+        if (simulates_attestations_) {
+            return simulate_attestation(*attest, execution, tools_);
+        }
     }
     return std::visit(
         [&](const auto& body) {

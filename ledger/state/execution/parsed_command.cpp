@@ -116,6 +116,7 @@ constexpr std::array types = {
     since_rules_2<AccountRecover>("account.recover"),
     since_rules_2<AccountRekey>("account.rekey"),
     since_rules_2<AccountSettle>("account.settle"),
+    CommandType{"account.settle", read_body_2<AccountSettle>, 2, 7},
     since_rules_2<AccountThaw>("account.thaw"),
     CommandType{"account.vouch", read_body<AccountVouch>, 1, 4},
     CommandType{"activity.attest", read_body<ActivityAttest>},

@@ -111,6 +111,7 @@ inline constexpr RowKey<Text> factors{'F'};                          // ref: pub
 inline constexpr RowKey<Text, Text> newest_version{'v'};  // documents, slug
 inline constexpr RowKey<Text> account{'a'};
 inline constexpr RowKey<Text> account_guard{'6'};  // account: frozen, closed, or changing its keys
+inline constexpr RowKey<> all_account_guards{'6'};
 // Member: what it may do alone for accounts without keys, from rules 3 on.
 inline constexpr RowKey<Text> custody_limits{'7', "custody"};
 inline constexpr RowKey<Text> custody_day{'@'};  // account or custodian: what left it that day

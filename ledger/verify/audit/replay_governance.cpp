@@ -127,6 +127,7 @@ Status GovernanceReplay::feed_declaration(const Leaf& leaf, LeafIndex index) {
     TRY_ASSIGN(const auto body, declaration_in(leaf));
     Signed signing(*state_, leaf);
     signing.execution.leaf = index;
+    signing.execution.rules = rules_;
     if (auto done = body.apply_public(signing.execution); !done) {
         return inconsistent("its declaration is invalid: {}", done.error().detail);
     }

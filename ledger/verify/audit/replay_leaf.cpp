@@ -65,7 +65,7 @@ Signed::Signed(const Reader& state, const Leaf& leaf)
 }
 
 bool signed_by(const Reader& state, const Leaf& leaf, std::string_view member) {
-    return signed_by_member(Signed(state, leaf).execution, member);
+    return signed_for_settlement(Signed(state, leaf).execution, member);
 }
 
 Amount points_from(const Leaf& leaf, PointsBucket bucket) {

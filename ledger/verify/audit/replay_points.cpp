@@ -101,6 +101,15 @@ Status PointsReplay::feed(const Leaf& leaf, std::uint64_t rules) {
         return feed_offer(leaf);
     }
     if (leaf.type == "redemption.expire") {
+        const auto is_early = [&](const CommandId& id) {
+            const auto found = redemptions_.find(id);
+            return found && leaf.time < found->until;
+        };
+        // A ruling ends the holds of an account at once, and the log does not show whose they are.
+        if (older_rules::lets_holds_outlive_keys(rules) &&
+            std::ranges::any_of(objects_of(leaf), is_early)) {
+            return inconsistent("a hold ends before its time");
+        }
         return feed_expire(leaf);
     }
     if (!leaf.type.starts_with("redemption.")) {
@@ -249,8 +258,8 @@ Status PointsReplay::feed_expire(const Leaf& leaf) {
     Amount points = 0;
     for (const CommandId& id : ids) {
         auto found = redemptions_.find(id);
-        if (!found || found->state != RedemptionState::reserved || leaf.time < found->until) {
-            return inconsistent("a hold ends before its time");
+        if (!found || found->state != RedemptionState::reserved) {
+            return inconsistent("redemption {} expires, but was not held", id.hex());
         }
         found->state = RedemptionState::expired;
         points += found->points;

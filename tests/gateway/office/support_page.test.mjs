@@ -62,7 +62,7 @@ describe('customer service in the browser', { skip }, () => {
     await press(clerk, 'Freeze the account');
     await look(clerk, 'support-freeze');
     await press(clerk, 'Freeze');
-    assert.match(await textIn(clerk, '[role=status]'), /^Frozen until .* logs in on a new phone/s);
+    assert.match(await textIn(clerk, '[role=status]'), /^Frozen\. The person logs in on a new phone/);
     await page.reload();
     assert.match(await textIn(clerk, '.days'), /provider does not answer just now/);
     await look(clerk, 'support-frozen');

@@ -252,7 +252,7 @@ async function upgradeAll() {
 /** Each governor votes by itself, until the ledger has the newest rules. */
 async function voteForNewestRules() {
   const rules = async () => ok(await request(`${node}/v1/ledger`)).rules;
-  const newest = Number(/closed_rules = (\d+)/.exec(fs.readFileSync(`${root}/ledger/base/rules.h`, 'utf8'))[1]);
+  const newest = Number(/newest_rules = (\d+)/.exec(fs.readFileSync(`${root}/ledger/base/rules.h`, 'utf8'))[1]);
   for (let before; (before = await rules()) < newest; ) {
     for (const member of members) await tanji(`rules activate latest ${keyOf(member)} --until certified`);
     await until(async () => (await rules()) > before);

@@ -168,14 +168,6 @@ protected:
         return *ledger::parse_command(std::move(stored), alliance_.genesis.ledger);
     }
 
-    std::shared_ptr<const ledger::ParsedCommand> activate(std::uint64_t rules) const {
-        auto command = std::make_shared<ledger::ParsedCommand>();
-        ledger::RulesActivate body;
-        body.rules = rules;
-        command->body = body;
-        return command;
-    }
-
     // Submits a command and stores its answer under `name`.
     void submit(
         std::string name,
@@ -296,17 +288,6 @@ TEST_F(ReplicaTest, CommandsBeyondTheBacklogAreRefusedAndDropped) {
     disk_finishes();
     ledger_finishes();
     EXPECT_EQ(ledger_.head().size, 5U);
-}
-
-TEST_F(ReplicaTest, NobodyMovesALedgerToRulesThatAreOpen) {
-    lead();
-    submit("activate", activate(closed_rules + 1));
-    ASSERT_EQ(replies_.count("activate"), 1U);
-    const auto& answer = replies_.find("activate")->second;
-    ASSERT_FALSE(answer.has_value());
-    EXPECT_EQ(answer.error().code, ErrorCode::rules_not_known);
-    EXPECT_NE(answer.error().detail.find("may still change"), std::string::npos);
-    EXPECT_FALSE(unwritten_);
 }
 
 TEST_F(ReplicaTest, AFullDiskStopsSealingUntilThereIsSpace) {

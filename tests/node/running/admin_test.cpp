@@ -57,7 +57,7 @@ TEST(ClusterStatus, TellsWhichRulesTheProgramOfEachNodeKnows) {
     EXPECT_TRUE(tests::holds_soon([&] {
         return std::ranges::all_of(
             cluster.node(0).service().cluster().nodes,
-            [](const api::NodeState& node) { return node.rules_known == closed_rules; }
+            [](const api::NodeState& node) { return node.rules_known == newest_rules; }
         );
     }));
 }

@@ -202,14 +202,6 @@ std::string check_identifier(const std::string& value) {
     return identifier_fault(value).english;
 }
 
-void warn_of_inactive_rules(std::uint64_t rules) {
-    if (are_open(rules)) {
-        std::cerr << "tanjid: warning: rules " << rules
-                  << " are still open. Their results may change, and then later releases cannot go "
-                     "on with this ledger. Use it for trials only\n";
-    }
-}
-
 void add_config_options(CLI::App& command, ConfigSelection& choice) {
     command.add_option("-c,--config", choice.file, "node.toml")->capture_default_str();
     command.add_option("--set", choice.sets, "section.key=value; overrides the file");

@@ -42,8 +42,6 @@ std::expected<LoadedConfig, int> configured(const ConfigSelection& choice);
 CLI::Option* add_rules_option(CLI::App& command, std::uint64_t& rules);
 // For CLI::Option::check(): why a value cannot become a permanent identifier, or empty.
 std::string check_identifier(const std::string& value);
-// Says that a ledger with these rules is only for trials, if they are still open.
-void warn_of_inactive_rules(std::uint64_t rules);
 
 // Prints a line from time to time: the block that is being worked on, and the last one.
 std::function<void(BlockIndex block, BlockIndex last)> print_progress(std::string name);

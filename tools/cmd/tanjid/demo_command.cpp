@@ -90,10 +90,7 @@ void add_demo(CLI::App& app, int& status, char** arguments) {
     const auto options = std::make_shared<DemoOptions>();
     add_demo_options(*sub, *options);
     // The program reads the same words again.
-    sub->callback([&status, options, arguments] {
-        warn_of_inactive_rules(options->rules);
-        status = run_demo_program(arguments);
-    });
+    sub->callback([&status, options, arguments] { status = run_demo_program(arguments); });
 }
 
 }  // namespace tanji::node

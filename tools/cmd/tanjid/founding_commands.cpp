@@ -236,12 +236,6 @@ int run_found_from_member_files(ClusterRequest request, const std::vector<std::s
     return 0;
 }
 
-void add_founding_rules(CLI::App* sub, std::uint64_t& rules) {
-    add_rules_option(*sub, rules)->each([](const std::string& chosen) {
-        warn_of_inactive_rules(std::stoull(chosen));
-    });
-}
-
 // With CLI::Option::excludes(), the help of these options would refer to the hidden one.
 void refuse_unused_rules(const CLI::App& init) {
     for (const char* option : {"--genesis", "--join", "--from", "--keys-only"}) {
@@ -271,7 +265,7 @@ void add_founding_options(CLI::App* sub, ClusterRequest& cluster) {
     )
         ->check(CLI::Range(1, 1'000'000'000))
         ->capture_default_str();
-    add_founding_rules(sub, cluster.rules);
+    add_rules_option(*sub, cluster.rules);
     refuse_invisible(sub, {"--origin", "--role", "--scheme"});
 }
 
@@ -346,7 +340,7 @@ void add_init(CLI::App& app, int& status) {
     sub->add_option("--name-zh", init.request.name_zh, "its name in Chinese");
     sub->add_option("--region", init.request.region, "region of the member, GB/T 2260 or ISO 3166")
         ->capture_default_str();
-    add_founding_rules(sub, init.request.rules);
+    add_rules_option(*sub, init.request.rules);
     refuse_invisible(sub, {"--member", "--origin", "--address"});
     sub->callback([&status, shared_options, sub] {
         refuse_unused_rules(*sub);

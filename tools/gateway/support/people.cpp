@@ -227,8 +227,8 @@ void end_staff_freeze(Gateway& gateway, const Answer& answer, const JsonValue& n
              .author = static_cast<std::int64_t>(number_of(note, "staff")),
              .text = tr(
                  "Customer service has frozen your account. Points still arrive, but nobody can "
-                 "spend them. The freeze ends when you have recovered the account on a new phone, "
-                 "or after 30 days. If you did not ask for this, contact customer service."
+                 "spend them. The freeze ends when you have recovered the account on a new phone. "
+                 "If you did not ask for this, contact customer service."
              )}
         );
     }

@@ -248,9 +248,12 @@ void note_recovery_key(
 }
 
 void note_recovered_keys(Gateway& gateway, const client::AccountView& view) {
+    // A ruling can come at any time, so a disputed account is reviewed daily.
+    const auto& change = view.change.value();
+    const TimeS recovers = change.kind == "disputed" ? now() : change.at / ms_per_s;
     for (const auto& key : view.keys.value()) {
         if (!view.has_valid_key(key.public_key) && !key.until) {
-            const TimeS until = view.change.value().at / ms_per_s + recovered_key_seconds;
+            const TimeS until = recovers + recovered_key_seconds;
             note_recovery_key(gateway, view.account, key.public_key, until);
         }
     }

@@ -6,6 +6,7 @@
 
 #include "ledger/base/amount.h"
 #include "ledger/base/text.h"
+#include "ledger/carbon/parties/member.h"
 #include "tools/gateway/campaigns/campaigns.h"
 #include "tools/gateway/core/ledger_reads.h"
 #include "tools/gateway/core/recovery.h"
@@ -453,8 +454,9 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
     const Recount recount = recounts && view ? read_recount(gateway, *view) : Recount{};
     const auto change = view ? view->change : std::nullopt;
     const bool is_disputed = change && change->kind == "disputed";
+    const bool is_recovered = is_disputed || (change && change->kind == "recovery");
     const TimeS recovers =
-        is_disputed || (change && change->kind == "recovery") ? change->at / ms_per_s : 0;
+        is_recovered && change->at != ledger::time_never ? change->at / ms_per_s : 0;
     const TimeS closes = view ? view->closed_at.value_or(0) / ms_per_s : 0;
     const TimeS due = std::max(closes, recovers);
     TimeS next_review = due == 0 ? 0 : std::max(due + 1, now() + review_pause_seconds);
@@ -477,7 +479,7 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
              .next_review_at = next_review}
         );
         drop_logins_of_ended_keys(gateway, user, view);
-        if (recovers != 0) {
+        if (is_recovered) {
             note_recovered_keys(gateway, *view);
         }
         if (closes != 0) {

@@ -235,9 +235,11 @@ Json profile_of(Gateway& gateway, const User& user) {
              make_credential(gateway, "invitation", id, credential_time() + invitation_seconds)},
         }));
     }
-    const Json recovery = json_object(
-        {{"at", own.integer("recovers_at")}, {"disputed", own.integer("is_disputed") != 0}}
-    );
+    const bool is_disputed = own.integer("is_disputed") != 0;
+    const Json recovery = json_object({
+        {"at", is_disputed ? Json(nullptr) : Json(own.integer("recovers_at"))},
+        {"disputed", is_disputed},
+    });
     const std::string& current = gateway.state<WalletPolicy>().digest;
     const auto rebinding = find_rebinding(gateway, user.account);
     const bool is_rebinding = rebinding && rebinding->state == "waiting";
@@ -253,7 +255,7 @@ Json profile_of(Gateway& gateway, const User& user) {
         {"may_replace_login", may_replace_login(gateway, user.account)},
         {"policy", json_object({{"accepted", or_null(own.text("policy"))}, {"current", current}})},
         {"closes_at", own.is_null("closes_at") ? Json(nullptr) : Json(own.integer("closes_at"))},
-        {"recovery", own.is_null("recovers_at") ? Json(nullptr) : recovery},
+        {"recovery", is_disputed || !own.is_null("recovers_at") ? recovery : Json(nullptr)},
         {"counting", own.is_null("counted_to")},
         {"lifetime_grams", total + undated},
         {"undated_grams", undated},

@@ -1,6 +1,7 @@
 #include "tools/lib/client/replies.h"
 
 #include "ledger/base/rules.h"
+#include "ledger/carbon/parties/member.h"
 #include "tools/lib/base/failure.h"
 
 #include <algorithm>
@@ -214,7 +215,10 @@ AccountView read_account(const JsonValue& reply, std::uint64_t rules) {
             });
         }
         if (auto change = in.nullable("change", &ReplyReader::inner)) {
-            view.change = AccountView::Change{change->any_text("kind"), change->time("at")};
+            view.change = AccountView::Change{
+                .kind = change->any_text("kind"),
+                .at = change->nullable("at", &ReplyReader::time).value_or(ledger::time_never),
+            };
         }
         view.closed_at = in.nullable("closed_at", &ReplyReader::time);
     }

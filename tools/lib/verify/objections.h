@@ -1,5 +1,5 @@
-// Objections to a batch during public notice. They are declarations, which the ledger's rules do
-// not interpret, so every program that attests automatically has to ask for them.
+// Objections to a batch during public notice. A program that attests automatically asks for them
+// first, because the ledger publishes a refused verdict, and older rules do not refuse it.
 
 #pragma once
 

@@ -27,8 +27,8 @@ export const appTexts = {
     'It stops working after the waiting period. Your account and points stay. Until then you can change your mind, but not add or remove other apps, delete data or close the account.',
   ),
   stopping: both(
-    '账户会马上冻结，那部手机随后停用（持有者可以阻止）。冻结期间您也不能使用积分和减排量，新的积分仍会到账。30 天后、找回账户后或经钱包运营方核实后解冻。',
-    'Your account is frozen at once, and that phone is removed later, unless the person who has it objects. New points still arrive, but nobody can spend them. The freeze ends after 30 days, after a recovery, or when the operator of the wallet lifts it.',
+    '账户会马上冻结，那部手机随后停用（持有者可以阻止）。冻结期间您也不能使用积分和减排量，新的积分仍会到账。找回账户或经钱包运营方核实后，才会解冻。',
+    'Your account is frozen at once, and that phone is removed later, unless the person who has it objects. New points still arrive, but nobody can spend them. The freeze lasts until you recover the account, or the operator of the wallet lifts it.',
   ),
   whileFrozen: both(
     '冻结或封禁期间不能增减设备。如手机被盗，窃贼可能阻止移除，请另用一部未登录的手机或浏览器找回账户。',

@@ -69,8 +69,8 @@ export function Objections({ batch }: { batch: Activity }): View {
     <h2>${say('异议与答复', 'Objections and answers')}</h2>
     ${open > 0 && batch.state === 'submitted' && html`<p class="alarm">
       ${say(
-        '本批次有待处理的异议，自动核查已暂停。核查机构仍可人工出具结论。',
-        'An objection is open, so automatic attestation skips this batch. A verifier can still sign a verdict.',
+        '本批次有待处理的异议。核查机构可以驳回该批次，或等待登记机构答复。',
+        'An objection is open. A verifier can reject this batch, or wait for the registrar’s answer.',
       )}
     </p>`}
     <${Thread} rows=${rows} />

@@ -373,7 +373,8 @@ export function Login(visit: Visit | Shown): View {
     const { recovery } = await gateway.me();
     if (recovery) return awaitRecovery(visit, recovery);
     // Without a date, the gateway may not have heard of this phone's recovery yet.
-    if (recallJson<Me['recovery']>('recovery')?.at) {
+    const last = recallJson<Me['recovery']>('recovery');
+    if (last?.at || last?.disputed) {
       remember('recovery', null);
       setFailed(true);
     }
@@ -404,7 +405,7 @@ function RecoveryWait(visit: Visit & NonNullable<Me['recovery']>): View {
   const { fault, run } = useWork();
   const { at, disputed, wallet } = visit;
   const when =
-    at * 1000 > wallet.now()
+    at && at * 1000 > wallet.now()
       ? say(`如无异议，${time(at * 1000)} 起可用`, `Ready on ${time(at * 1000)}, unless disputed`)
       : say('尚未生效，请查询最新进度', 'Not ready yet: check the status');
   return html`
@@ -414,8 +415,8 @@ function RecoveryWait(visit: Visit & NonNullable<Me['recovery']>): View {
           'stop',
           say('旧手机提出了异议', 'Your old phone has objected'),
           say(
-            `请尽快携带身份证明联系运营方。${time(at * 1000)} 前没有裁定的，账户仍归旧手机`,
-            `Contact the operator with proof of your identity. Without a ruling by ${time(at * 1000)}, the old phone keeps the account`,
+            '登记机构裁定前，账户保持冻结。请携带身份证明联系运营方',
+            'The account is frozen until a registrar rules. Contact the operator with proof of your identity',
           ),
         )
       : point(

@@ -13,16 +13,15 @@ type Warning = Home['warnings'][0];
 
 const canStop = ({ kind }: Warning): boolean => /^(removal|recovery|closing)$/.test(kind);
 
-function untilWhen(warning: Warning): string {
+function howItEnds(warning: Warning): string {
   const { kind, until } = warning;
-  if (!until) return '';
-  if (canStop(warning)) return say(`${time(until)} 生效。`, `It takes effect on ${time(until)}.`);
-  return kind === 'frozen'
-    ? say(
-        `预计 ${day(until)} 自动解冻。如需提前解冻，请联系钱包运营方。`,
-        `It is due to end on ${day(until)}. The operator of the wallet can end it sooner.`,
-      )
-    : say(`最晚 ${day(until)} 有结果。`, `It is decided by ${day(until)}.`);
+  if (until && canStop(warning))
+    return say(`${time(until)} 生效。`, `It takes effect on ${time(until)}.`);
+  if (kind !== 'frozen') return '';
+  return say(
+    '找回账户或经钱包运营方核实后，才会解冻。',
+    'It lasts until the account is recovered, or the operator of the wallet lifts it.',
+  );
 }
 
 export function SuspensionWarning({
@@ -120,7 +119,7 @@ export function Warnings({ wallet, gateway, overview: { home, me }, refresh }: S
     ${warnings.map(
       (warning) => html`<div class="alarm" role="alert" data-warning=${warning.kind}>
         <strong>${titleOf(warning.text)}</strong>
-        <p>${untilWhen(warning)}</p>
+        <p>${howItEnds(warning)}</p>
         ${canStop(warning) && html`<button
           class=${warning.kind === 'removal' ? 'quiet' : ''}
           onClick=${stop}

@@ -8,6 +8,7 @@
 #include "tools/lib/client/key_request.h"
 
 #include <algorithm>
+#include <array>
 #include <sstream>
 #include <string_view>
 
@@ -199,18 +200,34 @@ void register_settle_account(Group& group) {
     );
     const auto& account = command.required("ACCOUNT", "its id, or a member");
     const auto& recover = command.flag("--new-keys", "the new keys hold from now on");
-    const auto& keep = command.flag("--old-keys", "the old keys stay");
+    const auto& keep = command.flag("--old-keys", "the old key stays; with several, use --keep");
+    const auto& named = command.list("--keep", "id of an old or new key that stays; repeatable");
     const auto& evidence = command.text("--evidence", evidence_help);
     const auto& send = command.include(add_send_options);
     command.run([&](CliContext& tool) {
         InputErrors errors;
         const auto digest = errors.collect([&] { return evidence_digest(evidence); });
-        if (recover == keep) {
-            errors.add("say which keys hold from now on: --new-keys or --old-keys");
+        const Json staying = json_array(named, [&](const std::string& key) {
+            return errors.collect([&] { return named_key(key).hex(); });
+        });
+        const bool names_keys = !named.empty();
+        if (std::ranges::count(std::array{recover, keep, names_keys}, true) != 1) {
+            errors.add("say which keys hold from now on: --new-keys, --old-keys or --keep");
         }
         errors.verdict();
-        const Json::Members rest{{"recover", recover}, {"evidence", digest}};
-        send_personal(tool, "account.settle", account, rest, send);
+        const auto draft_for = [&](const std::string& id) {
+            Json body = json_object({{"account", id}});
+            if (names_keys) {
+                body.add("keys", staying);
+            } else {
+                body.add("recover", recover);
+            }
+            body.add("evidence", digest);
+            return Draft{
+                .type = "account.settle", .version = names_keys ? 2U : 1U, .body = body.text()
+            };
+        };
+        send_personal(tool, account, draft_for, send);
     });
 }
 
@@ -236,7 +253,7 @@ void register_vouch_for_key(Group& group) {
 }
 
 void register_freeze_account(Group& group) {
-    Subcommand command = group.add("freeze", "block spending from an account, for at most 30 days");
+    Subcommand command = group.add("freeze", "block spending until a recovery, a ruling or a thaw");
     command.examples(
         "tanji account freeze --key phone.key",
         "tanji account freeze a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1 --instruction call.txt \\\n"

@@ -135,6 +135,11 @@ void print_rules_6_changes(const CliContext& tool) {
     tool.log_info("operators can suspend accounts");
 }
 
+void print_rules_7_changes(const CliContext& tool) {
+    tool.log_info("under rules 7, a freeze lasts until a recovery, a ruling or a thaw");
+    tool.log_info("a registrar must rule on each disputed recovery, and answer each objection");
+}
+
 void register_activate_rules(Group& group) {
     Subcommand command = group.add(
         "activate", "vote for the next rules version; it activates once enough governors have voted"
@@ -143,9 +148,7 @@ void register_activate_rules(Group& group) {
         "tanji rules activate latest --key governor.pem",
         "tanji rules activate 3 --block 90000 --valid 3d --key governor.pem --envelope rules.json"
     );
-    const auto& wanted = command.required(
-        "RULES", "the next version of the rules, or latest for the newest one that is closed"
-    );
+    const auto& wanted = command.required("RULES", "the next version of the rules, or latest");
     const auto& block =
         command.number<std::uint64_t>("--block", "first block under them; default: the next");
     const auto& send = command.include(add_send_options);
@@ -160,11 +163,11 @@ void register_activate_rules(Group& group) {
             is_latest ? remote.get_json("/v1/ledger") : remote.try_json("/v1/ledger");
         const std::uint64_t present = before ? number_of(*before, "rules") : 0;
         const std::uint64_t next = present + 1;
-        if (is_latest && present >= closed_rules) {
+        if (is_latest && present >= newest_rules) {
             return print_vote_status(tool, *before, present);
         }
         const std::uint64_t rules = is_latest ? next : *named;
-        if (is_latest && next < closed_rules) {
+        if (is_latest && next < newest_rules) {
             tool.log_info(
                 fmt::format("rules {} come first: run this again once they are in force", next)
             );
@@ -184,6 +187,8 @@ void register_activate_rules(Group& group) {
             print_rules_5_changes(tool);
         } else if (present != 0 && rules == 6) {
             print_rules_6_changes(tool);
+        } else if (present != 0 && rules == 7) {
+            print_rules_7_changes(tool);
         }
         const Json body =
             json_object({{"rules", rules}, {"block", block == 0 ? nullptr : Json(block)}});

@@ -626,13 +626,6 @@ void check_risks(Plan& plan) {
                operators)
         );
     }
-    if (are_open(plan.rules())) {
-        plan.warnings.push_back(
-            tr("rules {} are still open. Their results may change, and then later releases cannot "
-               "go on with this ledger. Use it for trials only",
-               plan.rules())
-        );
-    }
     if (number_of(plan.json, "k_anonymity") < 20) {
         plan.risks.emplace(
             "small-k", tr("public totals of fewer than 20 accounts can reveal a person's rides")

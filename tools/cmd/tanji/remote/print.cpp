@@ -148,10 +148,10 @@ Rows keys_of_holder(const JsonValue& account) {
 // What is about to happen to the keys, in words.
 std::string change_text(const JsonValue& change) {
     const std::string kind = text_of(change, "kind");
-    const std::string at = time_of(change, "at");
     if (kind == "disputed") {
-        return "disputed new keys: a registrar decides before " + at + ", or the old ones stay";
+        return "disputed new keys: a registrar must rule with tanji account settle";
     }
+    const std::string at = time_of(change, "at");
     const std::string what = kind == "removal"    ? "keys end"
                              : kind == "recovery" ? "new keys replace all others"
                                                   : "the account closes";
@@ -163,6 +163,8 @@ Rows guard_of(const JsonValue& account) {
     Rows rows;
     if (number_of(account, "frozen_until") != 0) {
         rows.push_back({"frozen until", time_of(account, "frozen_until")});
+    } else if (text_of(account, "state") == "frozen") {
+        rows.push_back({"frozen until", "a recovery, a ruling or a thaw"});
     }
     if (number_of(account, "suspended_until") != 0) {
         rows.push_back({"suspended until", time_of(account, "suspended_until")});

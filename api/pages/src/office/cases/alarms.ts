@@ -189,8 +189,8 @@ const gatewayAlarms = (): Record<string, Advice> => {
     recovery_disputed: [
       say('账户找回有争议', 'An account’s recovery is disputed'),
       say(
-        '旧手机阻止了找回，须由登记机构在 30 天内裁定。申请人会凭账户编号联系客服；请核实其身份，再按账户页面的说明转交登记机构。争议结束后，工单自动办结。',
-        'The old phone objected, and the registrar has 30 days to rule. The claimant will call with the account ID: check their identity, and refer the case as the account’s page says. This case closes when the dispute ends.',
+        '旧手机阻止了找回，须由登记机构裁定。申请人会凭账户编号联系客服；请核实其身份，再按账户页面的说明转交登记机构。争议结束后，工单自动办结。',
+        'The old phone objected, so the registrar must rule. The claimant will call with the account ID: check their identity, and refer the case as the account’s page says. This case closes when the dispute ends.',
       ),
     ],
     suspension_refused: [

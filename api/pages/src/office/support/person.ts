@@ -66,7 +66,6 @@ interface Person {
   /** The partner whose app opened the account. */
   partner?: string | null;
   state: 'open' | 'frozen' | 'closed';
-  frozen_until: string | null;
   suspension?: Suspension | null;
   change: 'removal' | 'closing' | 'recovery' | 'disputed' | null;
   has_keys: boolean;
@@ -148,10 +147,10 @@ const partnerNote = (partner: string): View => html`<p class="soft partner">
 </p>`;
 
 function frozenNote(person: Person, { about }: OfficeContext): View {
-  const until = dateName(person.frozen_until ?? '');
+  const advice = html`<b>${say('已冻结。', 'Frozen. ')}</b>${recoveryAdvice(person)}`;
+  if (person.change === 'disputed') return html`<p class="note" role="status">${advice}</p>`;
   return html`<p class="note" role="status">
-    <b>${say(`已冻结至 ${until}。`, `Frozen until ${until}. `)}</b>
-    ${recoveryAdvice(person)}
+    ${advice}
     ${say(
       '如属误冻结，请保管指令密钥的同事',
       ' If it was a mistake, the holder of the command key can ',
@@ -175,8 +174,8 @@ function disputeNote({ account }: Person): View {
     <h2>${say('请登记机构裁定', 'Ask the registrar for a ruling')}</h2>
     <p>
       ${say(
-        '旧手机阻止了找回，等待不会使新手机生效。请核实申请人的身份，把证明材料和下面的命令交给登记机构。30 天内没有裁定的，账户仍归旧手机。',
-        "The old phone objected, so waiting does not activate the new one. Check the claimant's identity, and give the registrar the evidence and these commands. Without a ruling in 30 days, the old phone keeps the account.",
+        '旧手机阻止了找回，等待不会使新手机生效。请核实申请人的身份，把证明材料和下面的命令交给登记机构。',
+        "The old phone objected, so waiting does not activate the new one. Check the claimant's identity, and give the registrar the evidence and these commands.",
       )}
     </p>
     ${facts([
@@ -370,8 +369,8 @@ export function PersonDetail({
   >
     <p>
       ${say(
-        '冻结后积分照常到账，但任何人都无法使用，为期 30 天。用户会收到消息。您自己无法撤销冻结。',
-        'Points still arrive, but nobody can spend them, for 30 days. The person gets a message. You cannot undo this yourself.',
+        '冻结后积分照常到账，但任何人都无法使用，直至找回或解冻。用户会收到消息。您自己无法撤销冻结。',
+        'Points still arrive, but nobody can spend them until a recovery or a thaw. The person gets a message. You cannot undo this yourself.',
       )}
     </p>
     <p>${recoveryAdvice(person)}</p>
@@ -394,7 +393,7 @@ export function PersonDetail({
       ${person.partner && partnerNote(person.partner)}
       ${person.suspension
         ? suspensionNote(person.suspension)
-        : person.frozen_until && frozenNote(person, context)}
+        : person.state === 'frozen' && frozenNote(person, context)}
       ${person.change === 'disputed' && disputeNote(person)}
       ${person.details
         ? detailsView(person, person.details, context, pager)

@@ -84,7 +84,7 @@ Page({
     }
     const recovery = gateway && this.data.canRecover ? (await gateway.me()).recovery : null;
     if (recovery) this.setData({ isSubmitted: false });
-    this.setData({ recovery: recovery && { ...recovery, at: timeOf(recovery.at * 1000) } });
+    this.setData({ recovery: recovery && { ...recovery, at: recovery.at && timeOf(recovery.at * 1000) } });
     refreshLater(this, pollMs);
   },
 
@@ -204,8 +204,8 @@ Page({
   recover({ currentTarget }) {
     const lost = Boolean(currentTarget.dataset.lost);
     const question = say(
-      '账户将立即冻结，最长 30 天内无法使用积分和减排量。确定吗？',
-      'This freezes the account now: nobody can spend from it for up to 30 days. Continue?',
+      '账户将立即冻结，找回完成前无法使用积分和减排量。确定吗？',
+      'This freezes the account now: nobody can spend from it until it is recovered. Continue?',
     );
     return act(this, async ({ gateway }) => {
       if (!gateway || (lost && !(await ask(question)))) return;
