@@ -206,12 +206,15 @@ describe('links', () => {
     const { body: renewed } = await wang.link('metro', card);
     await wang.ask(`/links/${renewed.id}/end`, {});
     await reasonAt(metro, renewed.id);
+    // As on a fast machine, all this has happened in one second.
+    const ofCard = `WHERE card = (SELECT card FROM links WHERE id = '${renewed.id}')`;
+    await metro.sql(`UPDATE links SET since = ${renewed.since}, ended = ${renewed.since} ${ofCard}`);
     assert.equal(refusal(await li.link('metro', card)), '409 too_many_moves');
     const { ticket } = await (await staffOf(metro, 'clerk')).ok('/v1/link-tickets', { card });
     assert.equal((await li.ask('/links', await li.consent(ticket))).status, 200);
 
     // The earlier moves are then 31 days old.
-    await metro.sql(`UPDATE links SET since = since - ${31 * 86_400} WHERE hint = '${card.slice(-4)}'`);
+    await metro.sql(`UPDATE links SET since = since - ${31 * 86_400} ${ofCard}`);
     assert.equal((await wang.link('metro', card)).status, 200);
   });
 

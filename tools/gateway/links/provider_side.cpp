@@ -78,12 +78,13 @@ NamedCard read_named_card(Gateway& gateway, const Call& call, FieldReader& in) {
     return {card_digest(gateway, card, in.has("meter")), hint_of_card(card), shape_of_card(card)};
 }
 
-// The card's links, beginning with the latest.
+// The card's links, beginning with the latest. Of those that ended in the same second, one that was
+// replaced or renewed has a successor, so it is not the latest.
 std::vector<CardLink> links_of_card(Database& db, const std::string& card) {
     return find_card_links(
         db,
         "WHERE card = $1 ORDER BY COALESCE(ended, $2) DESC,"
-        " CASE WHEN reason = 'renewed' THEN 1 ELSE 0 END, since DESC",
+        " CASE reason WHEN 'renewed' THEN 2 WHEN 'replaced' THEN 1 ELSE 0 END, since DESC",
         {card, time_s_max}
     );
 }
