@@ -6,7 +6,7 @@ import { afterEach, before, describe, test } from 'node:test';
 import { pae } from '../end_to_end/story.mjs';
 import { base64, bike, chat, city, consentText, envelopeOf, fresh, hooks, metro, policyText, sha256, shop, until, wallet } from './city.mjs';
 import { freshCard, people, person, report, ride, settle, ticketFor } from './people.mjs';
-import { staffOf } from './office/office.mjs';
+import { approvedTicket, hire, staffOf } from './office/office.mjs';
 import { specification } from './specification.mjs';
 
 const linkType = 'application/vnd.tanji.link+json';
@@ -125,7 +125,7 @@ describe('links', () => {
     const [ann, bo] = [await person(), await person({ cards: [] })];
     const [card, first] = [ann.cards.metro, ann.links.metro];
     await bo.link('metro', card);
-    await metro.sql(`UPDATE links SET since = since - ${31 * 86_400} WHERE hint = '${card.slice(-4)}'`); // one move a month
+    await metro.sql(`UPDATE links SET since = since - ${31 * 86_400} WHERE card = (SELECT card FROM links WHERE id = '${first}')`); // one move a month
     assert.equal((await ann.link('metro', card)).status, 200);
     await ann.ask(`/links/${ann.links.metro}/end`, {});
     await until(async () => (await ann.ask()).body.links.find(({ id }) => id === first).reason === 'user');
@@ -210,12 +210,35 @@ describe('links', () => {
     const ofCard = `WHERE card = (SELECT card FROM links WHERE id = '${renewed.id}')`;
     await metro.sql(`UPDATE links SET since = ${renewed.since}, ended = ${renewed.since} ${ofCard}`);
     assert.equal(refusal(await li.link('metro', card)), '409 too_many_moves');
-    const { ticket } = await (await staffOf(metro, 'clerk')).ok('/v1/link-tickets', { card });
+    const { ticket } = await approvedTicket(metro, { card });
     assert.equal((await li.ask('/links', await li.consent(ticket))).status, 200);
 
     // The earlier moves are then 31 days old.
     await metro.sql(`UPDATE links SET since = since - ${31 * 86_400} ${ofCard}`);
     assert.equal((await wang.link('metro', card)).status, 200);
+  });
+
+  test('no member of staff gets a ticket alone', async () => {
+    const [clerk, manager, other] = [await staffOf(metro, 'clerk'), await staffOf(metro, 'manager'), await hire(metro, 'manager')];
+    for (const [author, ownApproval] of [[clerk, '403 role_missing'], [manager, '403 own_request']]) {
+      const card = freshCard();
+      const tickets = () => metro.sql('SELECT id FROM tickets WHERE by_staff = 1');
+      const earlier = await tickets();
+      const asked = await author.post('/v1/link-tickets', { card });
+      assert.deepEqual([asked.status, Object.keys(asked.body), await tickets()], [202, ['approval'], earlier]);
+      const path = `/v1/cases/${asked.body.approval}`;
+      const { preview, digest } = (await author.ok(path)).request;
+      assert.deepEqual(preview, { hint: card.slice(-4), ended: null, first_day: null });
+      assert.equal(refusal(await author.post(`${path}/approve`, { digest })), ownApproval);
+      assert.equal(refusal(await author.post('/v1/link-tickets', { card, hint: '0000' })), '400 fields_invalid');
+
+      const { ticket } = await other.approve(asked.body);
+      assert.ok(!(await author.get(path)).text.includes(ticket));
+      const me = await person({ cards: [] });
+      assert.equal((await me.ask('/links', await me.consent(ticket))).body.hint, card.slice(-4));
+      assert.deepEqual(await results(ride(card, 5000)), ['accepted']);
+      assert.ok(!(await metro.dump()).includes(card));
+    }
   });
 
   test('a first day covers earlier rides, and a card may be written as people write it', async () => {

@@ -8,7 +8,7 @@ import { dayOf, gateFile, gateRide, lastDelivery, readFile, writeStations } from
 import { dateOf, decide, pack, publish, today } from '../governors.mjs';
 import { attest, havePoints, issue, riders, waitingBatches } from '../providing.mjs';
 import { look, openOffice, press, skip, textIn } from './browser.mjs';
-import { refusal, staffOf } from './office.mjs';
+import { approvedTicket, refusal, staffOf } from './office.mjs';
 
 const gates = { map: 'metro-gates' };
 const octets = { 'content-type': 'application/octet-stream' };
@@ -233,11 +233,15 @@ describe('deliveries in the office', () => {
     await metro.sql('DELETE FROM card_shapes'); // as before the first file
     await metro.sql('DELETE FROM unmatched_cards');
     const [early] = await riders(2, { cards: ['u1234567', 'U7654321'] });
+    const approved = await approvedTicket(metro, { card: 'u22222' });
+    await early.ask('/links', await early.consent(approved.ticket));
     const alarmOf = (me) => until(() => chat.of('metro').find((line) => line.includes(`link ${me.links.metro} may never earn`)));
     const [rare] = await riders(1, { cards: ['2345678'] });
     const cards = ['U1234567', 'U1234568', 'u7777777', rare.cards.metro]; // the last two prove no shape
     await readFile(gateFile(...cards.map((card) => gateRide({ cards: { metro: card } }, '08', 10))));
     assert.match(await alarmOf(early), /has 8 characters \(digits, small letters\), but .* have 8 characters \(digits, capital letters\)/);
+    await alarmOf({ links: { metro: approved.link } });
+    await metro.ok('/v1/links/end', { link: approved.link });
     const [late] = await riders(1, { cards: ['U123-4567'] });
     assert.match(await alarmOf(late), /hyphens/);
 
@@ -246,12 +250,14 @@ describe('deliveries in the office', () => {
     const window = await openOffice(test, clerk, '#/support');
     await press(window, 'Link a card');
     await window.page.fill('[name=number]', '1234567');
-    await press(window, 'Make a code');
+    await press(window, 'Request a code');
     assert.match(await textIn(window, '[role=alert]'), /has 7 characters \(digits\), but/);
     await look(window, 'support-shape');
     await window.page.check('[name=any_shape]');
-    await press(window, 'Make a code');
-    assert.match(await textIn(window, '[role=status]'), /link 4567/);
+    await press(window, 'Request a code');
+    const [, approval] = /A manager must approve.*case (\d+)/s.exec(await textIn(window, '[role=status]'));
+    const { ticket } = await manager.approve({ approval });
+    assert.equal((await rare.ask('/links/preview', { ticket })).body.hint, '4567');
 
     for (const [me, left] of [[early, 1], [late, 0]]) {
       await metro.ok('/v1/links/end', { link: me.links.metro });

@@ -109,3 +109,9 @@ export function staffOf(gateway, role) {
   if (!shared.has(name)) shared.set(name, hire(gateway, role));
   return shared.get(name);
 }
+
+/** A ticket that a clerk has requested, and a manager has approved. */
+export async function approvedTicket(gateway, body) {
+  const request = await (await staffOf(gateway, 'clerk')).ok('/v1/link-tickets', body);
+  return (await staffOf(gateway, 'manager')).approve(request);
+}

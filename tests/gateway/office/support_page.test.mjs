@@ -106,15 +106,23 @@ describe('customer service in the browser', { skip }, () => {
     const { page } = clerk;
     await page.getByLabel('Old number').fill(old);
     await page.getByLabel('New number').fill('6.88E+15');
-    await press(clerk, 'Unlink the old card and make a code');
+    await press(clerk, 'Unlink the old card and request a code');
     assert.match(await textIn(clerk, '[role=alert]'), /^New number is a placeholder/);
     await page.getByLabel('New number').fill(card.replace(/..../g, '$& '));
     await look(clerk, 'support-card');
-    await press(clerk, 'Unlink the old card and make a code');
+    await press(clerk, 'Unlink the old card and request a code');
     assert.match(await textIn(clerk), /is unlinked. Its rides up to .* still count/);
     await look(clerk, 'support-ticket');
-    const ticketShown = async () => /#\/wallet\/link\?ticket=(.*)/.exec(await page.getByLabel('Or send this link').inputValue())[1];
-    const linked = await me.ask('/links', await me.consent(await ticketShown()));
+    /** A manager follows the link to the clerk's request, and gets the ticket. */
+    async function approveRequestOf(asking) {
+      const request = await asking.page.getAttribute('[role=status] a', 'href');
+      const approving = await openOffice(test, await staffOf(metro, 'manager'), request);
+      await press(approving, 'Approve');
+      const address = await approving.page.getByLabel('Or send this link').inputValue();
+      await look(approving, 'support-approved');
+      return /#\/wallet\/link\?ticket=(.*)/.exec(address)[1];
+    }
+    const linked = await me.ask('/links', await me.consent(await approveRequestOf(clerk)));
     assert.equal(linked.status, 200);
     const link = linked.body.id;
 
@@ -127,7 +135,7 @@ describe('customer service in the browser', { skip }, () => {
     const later = await openOffice(test, await staffOf(metro, 'clerk'), '#/support');
     await press(later, 'Link a card');
     const send = async (number, button) => (await later.page.getByLabel('Number').fill(number), press(later, button));
-    await send(card, 'Make a code');
+    await send(card, 'Request a code');
     assert.match(await textIn(later, '[role=alert]'), /already linked.*unlink it here first/);
     await press(later, 'Unlink a card');
     await send(card, 'End its link');
@@ -135,20 +143,17 @@ describe('customer service in the browser', { skip }, () => {
     await look(later, 'support-unlinked');
     const [{ batch }] = await metro.sql(`SELECT batch FROM rides WHERE link = '${link}'`);
     await (await staffOf(metro, 'manager')).ok(`/v1/rows/${batch}`);
-    const trail = await metro.sql("SELECT action, object FROM audit WHERE status = 200 AND action NOT LIKE '%session%' AND staff > 0 ORDER BY id DESC LIMIT 4");
-    assert.deepEqual(trail.map(Object.values), [['GET /v1/rows/{batch}', batch], ['POST /v1/links/end', link], ['POST /v1/links/end', me.links.metro], ['POST /v1/link-tickets', link]]);
+    const trail = await metro.sql("SELECT action, object FROM audit WHERE status = 200 AND action NOT LIKE '%session%' AND action NOT LIKE '%cases%' AND staff > 0 ORDER BY id DESC LIMIT 4");
+    assert.deepEqual(trail.map(Object.values), [['GET /v1/rows/{batch}', batch], ['POST /v1/links/end', link], ['POST /v1/link-tickets', link], ['POST /v1/links/end', me.links.metro]]);
 
     await press(later, 'Link a card');
-    await send(card, 'Make a code');
+    await send(card, 'Request a code');
     await look(later, 'support-relink');
-    const approving = await openOffice(test, await staffOf(metro, 'manager'), await later.page.getAttribute('[role=status] a', 'href'));
-    await press(approving, 'Approve');
-    assert.match(await approving.page.getByLabel('Or send this link').inputValue(), /ticket=metro\./);
-    await look(approving, 'support-relinked');
+    assert.match(await approveRequestOf(later), /^metro\./);
 
     await press(later, 'Link a card');
-    await send('6880123456781237', 'Make a code');
-    const ticket = (await later.page.getByLabel('Or send this link').inputValue()).split('ticket=')[1];
+    await send('6880123456781237', 'Request a code');
+    const ticket = await approveRequestOf(later);
     assert.equal((await me.ask('/links/preview', { ticket })).body.hint, '1237');
 
     await press(later, 'Unlink a card');

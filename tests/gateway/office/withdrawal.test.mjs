@@ -6,7 +6,7 @@ import { describe, test } from 'node:test';
 import { city, fresh, gateways, metro, policyText, sdk, sha256, until, wallet, weChat } from '../city.mjs';
 import { freshCard, overHttp, phone, report, ride, settle, ticketFor } from '../people.mjs';
 import { daysAgo, indexOf, issue, localTime } from '../providing.mjs';
-import { hire, refusal, staffOf } from './office.mjs';
+import { approvedTicket, hire, refusal, staffOf } from './office.mjs';
 import { freshNumber, personWithPhone, prove } from './phones.mjs';
 
 /** The SDK logs in with the phone's key. */
@@ -99,8 +99,8 @@ describe('withdrawing and leaving', () => {
   });
 
   test("a clerk's spare ticket ends when the card is linked", async () => {
-    const [clerk, card] = [await hire(metro, 'clerk'), freshCard()];
-    const [handed, spare] = [await clerk.ok('/v1/link-tickets', { card }), await clerk.ok('/v1/link-tickets', { card })];
+    const card = freshCard();
+    const [handed, spare] = [await approvedTicket(metro, { card }), await approvedTicket(metro, { card })];
     const { gateway } = sessionOf(await personWithPhone({ cards: [] }));
     await gateway.preview(spare.ticket);
     await gateway.consent(await gateway.preview(handed.ticket));

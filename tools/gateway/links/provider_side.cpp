@@ -65,14 +65,26 @@ Json body_with_digest(const Call& call, const std::string& digest) {
 struct NamedCard {
     std::string digest;
     std::string hint;
-    CardShape shape = 0;  // unknown in an approved request
+    CardShape shape = 0;  // 0 if a stored request lacks it
 };
+
+// A card may have no link yet, so the request keeps what a ticket needs of its number.
+Json stored_ticket_request(const Call& call, const NamedCard& card) {
+    if (call.approval) {
+        return call.body;
+    }
+    return body_with_digest(call, card.digest).add({{"hint", card.hint}, {"shape", card.shape}});
+}
 
 NamedCard read_named_card(Gateway& gateway, const Call& call, FieldReader& in) {
     if (call.approval) {
         const std::string digest = in.text(kind_in(in));
         const auto link = gateway.db().one("SELECT hint FROM links WHERE card = $1", {digest});
-        return {digest, link ? link->text("hint") : ""};
+        return {
+            digest,
+            in.text_or("hint", link ? link->text("hint") : ""),
+            in.integer("shape", 0, FieldReader::integer_max, 0)
+        };
     }
     const std::string card = read_card(in);
     return {card_digest(gateway, card, in.has("meter")), hint_of_card(card), shape_of_card(card)};
@@ -113,8 +125,32 @@ TimeS start_of_link(const std::vector<CardLink>& others, const std::string& firs
     return start;
 }
 
-// Staff get no ticket for a linked card, because they could use it themselves, and take the card
-// from its holder. For the same reason, they need approval if the provider has unlinked it.
+// Staff could use a ticket themselves, and so get a stranger's rides and points. The manager also
+// learns if the provider ended the card's last link. REQUIRES: inside a transaction.
+void need_linking_approval(
+    Gateway& gateway,
+    const Call& call,
+    const NamedCard& card,
+    const std::vector<CardLink>& links,
+    const std::string& first_day
+) {
+    const bool was_unlinked = !links.empty() && (links.front().state == LinkState::unlinked ||
+                                                 links.front().is_ended_by_staff);
+    const Json preview = json_object(
+        {{"hint", card.hint},
+         {"ended", was_unlinked ? Json(links.front().ended.value()) : Json(nullptr)},
+         {"first_day", or_null(first_day)}}
+    );
+    need_approval(
+        gateway,
+        call,
+        {.kind = was_unlinked ? "card_relinking" : "card_linking",
+         .preview = preview,
+         .body = stored_ticket_request(call, card)}
+    );
+}
+
+// Staff get no ticket for a linked card, because it would take the card from its holder.
 Json issue_ticket(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
     in.allow_unset({"card"});
@@ -140,31 +176,17 @@ Json issue_ticket(Gateway& gateway, Call& call) {
             tr("This number is already linked. Its holder can unlink it in their wallet. If they "
                "cannot, identify them, and unlink it here first")
         );
-        if (!call.approval && !is_confirmed) {
+        if (card.shape != 0 && !is_confirmed) {
             const Message mismatch = note_card_shape(gateway.db(), digest, card.shape, scenes);
             need(mismatch.empty() || !call.staff, 409, "card_shape", mismatch);
         }
         audit_object(gateway, call, link);
         gateway.charge(call, "tickets");
-        std::vector<CardLink> others = links_of_card(gateway.db(), digest);
-        const std::optional<CardLink> last =
-            others.empty() ? std::nullopt : std::optional(others.front());
+        const std::vector<CardLink> links = links_of_card(gateway.db(), digest);
+        std::vector<CardLink> others = links;
         std::erase_if(others, is_continuable);  // only the consent will name the account
         start_of_link(others, text_of_day(first_day));
-        if (last && (last->state == LinkState::unlinked || last->is_ended_by_staff)) {
-            const Json preview = json_object(
-                {{"hint", card.hint},
-                 {"ended", last->ended.value()},
-                 {"first_day", or_null(text_of_day(first_day))}}
-            );
-            need_approval(
-                gateway,
-                call,
-                {.kind = "card_relinking",
-                 .preview = preview,
-                 .body = body_with_digest(call, digest)}
-            );
-        }
+        need_linking_approval(gateway, call, card, links, text_of_day(first_day));
         gateway.db().run(
             "INSERT INTO tickets (id, card, hint, first_day, expires, by_staff)"
             " VALUES ($1, $2, $3, NULLIF($4, ''), $5, $6)",

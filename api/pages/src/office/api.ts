@@ -51,6 +51,11 @@ export const randomHex = (bytes: number): string =>
     .map((byte) => byte.toString(16).padStart(2, '0'))
     .join('');
 
+let answeredMs = 0;
+
+/** When the gateway last answered, by its own clock, because this computer's may be wrong. */
+export const lastAnswerMs = (): number => answeredMs;
+
 /** Throws Refused. `path` is like `v1/cases`. A Blob is sent as bytes, anything else as JSON. */
 export async function send<T>(
   method: string,
@@ -81,6 +86,7 @@ export async function send<T>(
     throw new Refused({ status: response?.status ?? 0, code: 'no_answer', detail });
   }
   setZone(response.headers.get('Tanji-Utc-Offset'));
+  answeredMs = Date.parse(response.headers.get('Date') ?? '') || Date.now();
   if (response.ok) return answer as T;
   if ((answer as Problem).code === 'session_invalid') setToken(null);
   throw new Refused(answer as Problem);

@@ -1,10 +1,10 @@
-// A provider's service desk: a clerk makes the code that links a card, and ends the link of the card that it replaces.
+// A provider's service desk: a clerk requests the code that links a card, and ends the link of the card that it replaces.
 import type { Refused } from '../../node.js';
 import { Code } from '../../parts/code.js';
 import { count, say, time } from '../../text.js';
 import { type View, html, useState } from '../../view.js';
 import { localTime, startOfDay } from '../../zone.js';
-import { type GatewayInfo, type PendingApproval, isPendingApproval, post } from '../api.js';
+import { type GatewayInfo, type PendingApproval, lastAnswerMs, post } from '../api.js';
 import {
   type OfficeContext,
   type RequestKind,
@@ -19,8 +19,6 @@ import { sayRides } from '../wording.js';
 
 type Task = 'change' | 'link' | 'unlink';
 
-const ticketLifeS = 600;
-
 interface Unlinked {
   hint: string;
   wasLinked: boolean;
@@ -32,11 +30,10 @@ interface Unlinked {
 interface Ticket {
   ticket: string;
   expires_at: number;
-  hint?: string;
 }
 
 interface Result {
-  ticket?: Ticket | PendingApproval;
+  request?: PendingApproval;
   old?: Unlinked;
 }
 
@@ -76,25 +73,23 @@ async function unlink(data: FormData, name: string, untilMs: number): Promise<Un
   return { hint: number.slice(-4), wasLinked: ended.length > 0, untilMs, approval };
 }
 
-// The ticket comes first, so that a refused new card leaves the old one linked.
+// The request comes first, so that a refused new card leaves the old one linked.
 async function issue(data: FormData): Promise<Result> {
   const kind = textOf(data, 'kind');
   const [number, old] = [numberIn(data, 'number'), numberIn(data, 'old')];
   if (number === old) {
     throw new Error(say('新旧号码相同。', 'The old and the new number are the same.'));
   }
-  const created = await post<Ticket | PendingApproval>('v1/link-tickets', {
+  const request = await post<PendingApproval>('v1/link-tickets', {
     [kind]: number,
     first_day: textOf(data, 'first_day') || null,
     ...(data.has('any_shape') && { any_shape: true }),
   }).catch(errorAtField('number'));
-  const ticket = { ...created, hint: number.slice(-4) };
-  if (!old) return { ticket };
-  // The current time is derived from the ticket's expiry, because this computer's clock may be wrong.
-  const nowMs = isPendingApproval(created) ? Date.now() : (created.expires_at - ticketLifeS) * 1000;
+  if (!old) return { request };
+  const nowMs = lastAnswerMs();
   const lost = textOf(data, 'until');
   const untilMs = lost ? Math.min(msOf(lost), nowMs) : nowMs;
-  return { ticket, old: await unlink(data, 'old', untilMs) };
+  return { request, old: await unlink(data, 'old', untilMs) };
 }
 
 const approvalNote = (text: string, approval: number): View => html`<p class="note">
@@ -145,29 +140,26 @@ function oldCardNote({ hint, wasLinked, untilMs, approval }: Unlinked): View {
       </p>`;
 }
 
-function ticketView(answer: Ticket | PendingApproval, context: OfficeContext): View {
-  if (isPendingApproval(answer)) {
-    const text = say(
-      '这张卡曾由本单位解绑，重新绑定需主管复核。主管批准后会看到绑定码：',
-      'Your organisation unlinked this card, so a manager must approve linking it again, and then sees the code:',
-    );
-    return approvalNote(text, answer.approval);
-  }
-  const { ticket, expires_at, hint } = answer;
+const requestNote = ({ approval }: PendingApproval): View =>
+  approvalNote(
+    say(
+      '绑卡须经主管复核。请主管当着持卡人的面批准，批准后主管会看到绑定码：',
+      'A manager must approve the link while the holder is present, and then sees the code:',
+    ),
+    approval,
+  );
+
+function ticketView({ ticket, expires_at }: Ticket, context: OfficeContext): View {
   const page = (context.about as GatewayInfo & { wallet_page?: string }).wallet_page;
   const text = page ? `${page}#/wallet/link?ticket=${ticket}` : ticket;
   const until = localTime(expires_at * 1000).slice(11, 16);
   return html`<div class="panel">
-    <h2>
-      ${!hint
-        ? say('请用户扫码', 'Have the holder scan this')
-        : say(`请用户扫码，绑定尾号 ${hint}`, `Have the holder scan this to link ${hint}`)}
-    </h2>
+    <h2>${say('请用户扫码', 'Have the holder scan this')}</h2>
     <${Code} text=${text} title=${say('绑定码', 'Linking code')} />
     <p>
       ${say(
-        `用户在钱包的绑定页选择「扫描或输入绑定码」，确认授权后才算绑定。只能用一次，${until} 前有效；过期后请用「绑定新卡」重新生成。`,
-        `In their wallet they choose “Scan or enter a linking code”, and agree; only then is it linked. It works once, until ${until}. After that, make another with “Link a card”.`,
+        `用户在钱包的绑定页选择「扫描或输入绑定码」，确认授权后才算绑定。只能用一次，${until} 前有效；过期后请用「绑定新卡」重新申请。`,
+        `In their wallet they choose “Scan or enter a linking code”, and agree; only then is it linked. It works once, until ${until}. After that, request another with “Link a card”.`,
       )}
     </p>
     <label class="field">
@@ -191,20 +183,20 @@ function ticketView(answer: Ticket | PendingApproval, context: OfficeContext): V
   </div>`;
 }
 
-const relinkingView = (card: {
+const linkingView = (card: {
   hint: string;
-  ended: number;
+  ended: number | null;
   first_day: string | null;
 }): View => html`
   ${facts([
     [say('尾号', 'Number ending in'), card.hint],
-    [say('解绑时间', 'Unlinked'), time(card.ended * 1000)],
+    [say('本单位解绑时间', 'Unlinked by us'), card.ended ? time(card.ended * 1000) : '–'],
     [say('从哪天起计分', 'Counts from'), card.first_day ?? say('绑定时', 'The moment of linking')],
   ])}
   <p class="note">
     ${sayRides(
-      '扫码的人能看到这张卡的出行并获得积分。请核实持卡人身份，并在其在场时批准：绑定码十分钟内有效。',
-      "The person who scans the code sees the card's rides, and gets their points. Identify the holder, and approve while they are present: the code lasts ten minutes.",
+      '扫码的人能看到这张卡的出行并获得积分。请核实持卡人身份和卡号，并在其在场时批准：绑定码十分钟内有效。',
+      "The person who scans the code sees the card's rides, and gets their points. Identify the holder, look at the card, and approve while they are present: the code lasts ten minutes.",
     )}
   </p>
 `;
@@ -220,9 +212,10 @@ const unlinkingView = (card: { hint: string; until: number; rides: number }): Vi
   ]);
 
 export const cardRequests = (): Record<string, RequestKind> => ({
+  card_linking: { title: say('绑卡', 'Link a card'), preview: linkingView, result: ticketView },
   card_relinking: {
     title: say('重新绑卡', 'Link a card again'),
-    preview: relinkingView,
+    preview: linkingView,
     result: ticketView,
   },
   card_unlinking: {
@@ -269,7 +262,7 @@ function cardFields(task: Task): View {
   `;
 }
 
-export function Cards({ context }: { context: OfficeContext }): View {
+export function Cards(): View {
   const [task, setTask] = useState<Task>('change');
   const [result, setResult] = useState<Result | null>(null);
   const [isUnusual, setUnusual] = useState(false);
@@ -288,8 +281,8 @@ export function Cards({ context }: { context: OfficeContext }): View {
     setResult(null);
   };
   const buttons = {
-    change: say('解绑旧卡，生成绑定码', 'Unlink the old card and make a code'),
-    link: say('生成绑定码', 'Make a code'),
+    change: say('解绑旧卡，申请绑定码', 'Unlink the old card and request a code'),
+    link: say('申请绑定码', 'Request a code'),
     unlink: say('确认解绑', 'End its link'),
   };
   return html`<div class="cards">
@@ -306,7 +299,7 @@ export function Cards({ context }: { context: OfficeContext }): View {
       ? html`
           <div role="status">
             ${result.old && (result.old.untilMs ? oldCardNote : withdrawalNote)(result.old)}
-            ${result.ticket && ticketView(result.ticket, context)}
+            ${result.request && requestNote(result.request)}
           </div>
           <button onClick=${() => choose(task)}>${say('办理下一位', 'Next person')}</button>
         `
