@@ -70,22 +70,22 @@ begin stored "$year-06-15 12:00" --rules 1
 finds 3 "rules event_key $bare"
 said 2 offer publish metro.coffee --title Coffee --price 200 --key metro.key
 has 'Vote first: each governor runs tanji rules activate latest'
-for finding in rules rules rules paid_again rules_6; do
+for finding in rules rules rules paid_again rules_6 rules_7; do
     said 3 doctor --json
     follow ".code == \"$finding\""
     [ -s advice ] || fail "no finding $finding: $(cat said)"
 done
 finds 3 "event_key $bare wallet_gateway?"
 follow '.code != "wallet_gateway"'
-finds 0 'sampling_key? wallet_gateway?'
-follow '.code == "sampling_key"'
+finds 0 'sampling_key? custodian_limit? wallet_gateway?'
+follow '.code | IN("sampling_key", "custodian_limit")'
 ride_and_sell "$year-06-15"
 
 begin december "$year-12-31 20:00"
 finds 3 "event_key event_key? $bare wallet_gateway?"
 follow .blocks
-finds 0 'event_key? sampling_key? wallet_gateway?'
-follow '.code == "sampling_key"'
+finds 0 'event_key? sampling_key? custodian_limit? wallet_gateway?'
+follow '.code | IN("sampling_key", "custodian_limit")'
 ride_and_sell "$year-12-31"
 
 begin january "$year-01-01 03:00"  # still December in UTC
@@ -93,8 +93,8 @@ said 3 doctor --lang zh
 has '还没有商户'
 finds 3 "event_key? event_key $bare wallet_gateway?"
 follow '.code != "wallet_gateway"'
-finds 0 'sampling_key? wallet_gateway?'
-follow '.code == "sampling_key"'
+finds 0 'sampling_key? custodian_limit? wallet_gateway?'
+follow '.code | IN("sampling_key", "custodian_limit")'
 ride_and_sell "$year-01-01"
 finds 3 'wallet_gateway? gateway' --gateway "http://127.0.0.1:$((port + 3))"
 

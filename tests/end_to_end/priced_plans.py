@@ -223,7 +223,8 @@ def a_plan_without_a_price():
 
 
 def a_priced_plan():
-    says = (f"rules version {NEWEST_RULES}", "costs 0.056.", "500.00 a day", "is withdrawn within a week")
+    says = (f"rules version {NEWEST_RULES}", "costs 0.056.", "500.00 a day", "is withdrawn within a week",
+            "alone can take 10,000,000 points (1000.00 CNY) and 150,000,000 g a day")
     with launched("priced", *says, terms=PRICED, city=BUDGET):
         assert get("ledger")["rules"] == NEWEST_RULES
         programme = get("programmes/city-points")

@@ -82,6 +82,11 @@ test('the home screen finds the newest ride behind the horizon, despite a late b
   assert.equal(expanded.last_batch.value.page.data[0].batch, batch);
 });
 
+test("the gateway still finds the custodian's limit behind the horizon", async () => {
+  assert.deepEqual(await wallet.runJobs('votes'), []);
+  assert.doesNotMatch(wallet.log(), /alarm custodian_unlimited/);
+});
+
 test('the public pages work behind the horizon', { skip }, async () => {
   const { size } = await city.get('/v1/ledger');
   await until(async () => JSON.parse((await city.get('/log/savings/2')).savings).size >= size, 'new signed sums');

@@ -123,6 +123,10 @@ for (const words of [
 ]) {
   await ledger.tanji(words, { by: 'all' });
 }
+for (const member of members) {
+  const limit = { per_account: { points: null, grams: null }, in_all: { points: '10000000', grams: '150000000' } };
+  await ledger.apply('role.limit', { member, ...limit }, Object.values(keys));
+}
 const coffee = {
   ...{ offer: 'shop.coffee', programme: 'green-points', title: { zh: '咖啡', en: 'Coffee' }, price: '200', stock: '10000000' },
   ...{ opens_at: Date.now() - 60_000, closes_at: Date.now() + 3 * 365 * 86_400_000, limit: null, cooldown_s: 0 },

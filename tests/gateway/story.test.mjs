@@ -55,7 +55,7 @@ describe('story', () => {
     await settle('metro');
     const reserve = () => wallet.post('/v1/redemptions', { user, offer: 'shop.coffee', order: 'counter 3' });
     const limit = (points) => {
-      const body = { member: 'wallet', per_account: { points, grams: null }, in_all: { points: null, grams: null } };
+      const body = { member: 'wallet', per_account: { points, grams: null }, in_all: { points: '10000000', grams: '150000000' } };
       return city.apply('role.limit', body, ['registry', ...Object.keys(gateways)].map(city.key));
     };
     await limit('300');

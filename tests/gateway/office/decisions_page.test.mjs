@@ -132,6 +132,21 @@ describe('decisions in the browser', { skip }, () => {
     assert.ok(merchants.includes('buses') && earners.includes('buses'));
   });
 
+  test("an operator is admitted with the custodian's limit that the command line would give it", async (test) => {
+    const [office, node, file] = [await openDecisions(test), await openNode(test), await requestFile('beta')];
+    const said = await city.tanji(`member admit ${file} --role operator --expected-users 80000 --dry-run`, { by: 'all' });
+    assert.match(said, /role limit beta --all-points 16000000 --all-grams 240000000/);
+    await office.page.getByLabel('Request file').setInputFiles(file);
+    await office.page.check('[name=roles][value=operator]');
+    await office.page.getByLabel('Expected users').fill('80000');
+    await follow(office, node);
+    assert.match(await flat(node), /2 new proposals .* A day, from all accounts 16,000,000 points, 240 t/);
+    await sign(node, 'Sign and propose');
+    await passAll();
+    const { data } = await city.get('/v1/proposals?state=executed&limit=500');
+    assert.deepEqual(data.find(({ action }) => action.type === 'role.limit').action.body.in_all, { points: '16000000', grams: '240000000' });
+  });
+
   test('a rate, a double day before it and a budget reach the ledger exactly', async (test) => {
     const [office, node] = [await openDecisions(test), await openNode(test)];
     const { page } = office;

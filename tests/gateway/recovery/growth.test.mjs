@@ -15,6 +15,7 @@ const rider = await person();
 
 test('a quarter of the planned users can join on one day, and staff are warned once before the limit', async () => {
   assert.match(wallet.approved, /Daily limits for 2000000 users\n {2}500000 sign-ups/);
+  assert.match(wallet.approved, /alone can take 400\s000\s000 points/);
   assert.match(read('city/gateway/gateway.toml'), /^users_a_day = 50000 .*\ncodes_a_day = 50000 /m);
   for (const [gateway, counter, join, warning] of [
     [wallet, 'signups', () => new Citizen().open(), /new accounts is near: 400000 of 500000.* signups_a_day/],

@@ -15,6 +15,7 @@
 #include "tools/cmd/demo/story.h"
 #include "tools/cmd/demo/waiting.h"
 #include "tools/cmd/demo/work.h"
+#include "tools/lib/client/custodian_limit.h"
 #include "tools/lib/client/key_request.h"
 #include "tools/lib/client/remote.h"
 
@@ -169,6 +170,19 @@ void allow_grants(DemoSender& sender) {
               .body = city_programme(2, 1, nullptr).text()},
          }) {
         must(sender.send(draft, sender.governors()));
+    }
+}
+
+void limit_custodians(DemoSender& sender) {
+    const JsonValue programme = parse_json(assets::pack_city_points).value();
+    const tools::CustodianLimit limit = tools::suggested_custodian_limit(
+        tools::tonne_price_of(programme, programme), tools::custodian_users_min
+    );
+    for (const ledger::Member& each : sender.genesis().members) {
+        if (std::ranges::count(each.roles, ledger::Role::operator_, &ledger::RoleGrant::role) > 0) {
+            const tools::Draft draft{.type = "role.limit", .body = limit.body(each.member).text()};
+            must(sender.send(draft, sender.governors()));
+        }
     }
 }
 
@@ -524,6 +538,7 @@ void DemoCity::start() {
     RunningLedger ledger(nodes_.any().service());
     DemoSender sender(ledger, nodes_.alliance(), read_u64(random_bytes(8)));
     allow_grants(sender);
+    limit_custodians(sender);
     for (std::size_t gateway = 0; gateway < demo_gateways.size(); ++gateway) {
         const DemoGateway& own = demo_gateways.at(gateway);
         add_service_key(sender, own, service_key(seed_, own.member));

@@ -11,6 +11,7 @@
 #include "ledger/base/text.h"
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/database_watch.h"
+#include "tools/gateway/core/due_votes.h"
 #include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/core/registry.h"
@@ -190,6 +191,7 @@ void Gateway::add_jobs() {
     daily("key", [this] {
         recheck_alarms(*this, {"key_ending"}, [this] { check_own_key(*this); });
     });
+    daily("votes", [this] { check_due_votes(*this); });
     daily("line", [this] { queue_daily_line(); });
     gauge("outbox_open", [this] {
         return db_->one("SELECT COUNT(*) AS n FROM outbox WHERE status IS NULL")

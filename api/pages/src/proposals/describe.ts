@@ -1,6 +1,13 @@
 // Describes any action. What has no words here, or is malformed, is raw.
 import { fromBase64 } from '../../../js/src/bytes.js';
-import type { Action, MemberAdmit, NewKey, RoleGrant, Scheme } from '../../../js/src/contract.js';
+import type {
+  Action,
+  MemberAdmit,
+  NewKey,
+  RoleGrant,
+  RoleLimit,
+  Scheme,
+} from '../../../js/src/contract.js';
 import { keyId } from '../../../js/src/hash.js';
 import type { FactorSet } from '../formula.js';
 import { Refused, readAll } from '../node.js';
@@ -20,7 +27,7 @@ import {
 } from '../parts/proposal_words.js';
 import { Distrust } from '../proof/trust.js';
 import { regionName } from '../regions.js';
-import { day, say } from '../text.js';
+import { day, massText, say } from '../text.js';
 import { localTime } from '../zone.js';
 import {
   type Describe,
@@ -57,6 +64,12 @@ const keyText = ({ public: key, purposes, until, refund_limit: refunds }: NewKey
       : []),
   ]) + ` · ${keyId(fromBase64(key) ?? new Uint8Array())}`;
 
+const limitText = ({ points, grams }: RoleLimit['in_all']): string =>
+  listText([
+    points === null ? say('积分不限', 'any points') : pointsText(points),
+    grams === null ? say('减排量不限', 'any credits') : massText(grams),
+  ]);
+
 const commonLabels = (nameOf: MemberName): Labels => ({
   member: [say('成员', 'Member'), nameOf],
   successor: [say('承接方', 'Successor'), (slug: string | null) => (slug ? nameOf(slug) : '–')],
@@ -70,6 +83,8 @@ const commonLabels = (nameOf: MemberName): Labels => ({
     (key: NewKey | string) => (typeof key === 'string' ? key : keyText(key)),
   ],
   scheme: [say('碳普惠机制', 'Scheme'), String],
+  per_account: [say('每个账户每天', 'A day, from one account'), limitText],
+  in_all: [say('全部账户每天合计', 'A day, from all accounts'), limitText],
   people: [say('核查结论的签署人数', 'People who sign a verdict'), String],
 });
 

@@ -1,6 +1,8 @@
 #include "tools/cmd/tanji/alliance/member.h"
 
 #include "ledger/base/ids.h"
+#include "ledger/base/rules.h"
+#include "ledger/base/text.h"
 #include "tools/cmd/tanji/alliance/proposal.h"
 #include "tools/cmd/tanji/command/publication.h"
 #include "tools/cmd/tanji/command/sending.h"
@@ -12,6 +14,7 @@
 #include "tools/lib/base/external_key.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
+#include "tools/lib/client/custodian_limit.h"
 #include "tools/lib/client/key_request.h"
 #include "tools/lib/client/present_members.h"
 #include "tools/lib/client/remote.h"
@@ -44,6 +47,36 @@ void print_new_vote(const CliContext& tool, const std::string& member) {
     }
     tool.log_info(fmt::format("{} gets a vote{}", member, more));
     tool.log_info("for a member without a vote, ask for a request with --no-vote");
+}
+
+void add_expected_users(Subcommand& command, unsigned& users) {
+    command
+        .option(
+            "--expected-users", &users, "of an operator, for its custodian limit; default: 50000"
+        )
+        .between(1, 100'000'000);
+}
+
+// Follows the decision that makes an operator, in the same way: signed, proposed or saved. A limit
+// that the member already has stays.
+void limit_new_operator(
+    const CliContext& tool, const std::string& member, unsigned users, SendOptions send
+) {
+    Remote remote(tool);
+    if (older_rules::lacks_service_keys(fetch_ledger_info(remote).rules) ||
+        contains(limited_custodians(remote), member)) {
+        return;
+    }
+    const CustodianLimit limit = suggested_custodian_limit(remote, users);
+    tool.log_info(tr("a second decision limits the operator: tanji {}", limit.command(member)));
+    if (send.dry_run) {
+        return;  // the ledger may not have the member yet
+    }
+    send.save.clear();
+    if (!send.envelope.empty()) {
+        send.envelope = std::filesystem::path(send.envelope).replace_extension(".limit.json");
+    }
+    decide(tool, "role.limit", limit.body(member), send);
 }
 
 void check_member_and_reason(const std::string& member, const std::string& reason) {
@@ -153,6 +186,7 @@ void register_admit_member(Group& members) {
     );
     const auto& file = command.required("FILE", "file of tanji member request");
     const auto& given_roles = command.list("--role", role_help);
+    const auto& users = command.include(add_expected_users);
     const auto& send = command.include(add_decision_options);
     command.run([&](CliContext& tool) {
         InputErrors errors;
@@ -174,6 +208,9 @@ void register_admit_member(Group& members) {
             print_new_vote(tool, request.member);
         }
         decide(tool, "member.admit", body, send);
+        if (std::ranges::count(roles, ledger::Role::operator_, &ledger::RoleGrant::role) > 0) {
+            limit_new_operator(tool, request.member, users, send);
+        }
     });
 }
 
@@ -318,6 +355,7 @@ void register_grant_role(Group& roles) {
     const auto& member = command.required("MEMBER");
     const auto& given_role = command.required("ROLE", role_help);
     const auto& until = command.text("--ends", "first day without the role");
+    const auto& users = command.include(add_expected_users);
     const auto& send = command.include(add_decision_options);
     command.run([&](CliContext& tool) {
         auto role = read_granted_role(given_role);
@@ -326,6 +364,9 @@ void register_grant_role(Group& roles) {
             role.until = read_end(remote, until);
         }
         decide(tool, "role.grant", with_grant(json_object({{"member", member}}), role), send);
+        if (role.role == ledger::Role::operator_) {
+            limit_new_operator(tool, member, users, send);
+        }
     });
 }
 

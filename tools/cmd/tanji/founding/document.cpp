@@ -8,6 +8,7 @@
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/commands.h"
+#include "tools/lib/client/custodian_limit.h"
 #include "tools/lib/rides/names.h"
 #include "tools/lib/text/edited_text.h"
 
@@ -84,6 +85,27 @@ Json budgeted_programme(const Plan& plan) {
         );
     });
     return Json(plan.programme).add("earns_from", nullptr).add("budgets", budgets);
+}
+
+CustodianLimit custodian_limit_of(const Plan& plan) {
+    return suggested_custodian_limit(plan.price(), number_of(plan.json, "expected_users"));
+}
+
+// The approvals of a plan that states no rules do not cover a limit.
+std::vector<std::string> custodians_to_limit(const Plan& plan) {
+    return plan.states_rules() ? plan.with_role("operator") : std::vector<std::string>();
+}
+
+Values custody_values(const Plan& plan) {
+    if (custodians_to_limit(plan).empty()) {
+        return {{"if_custody_unlimited", ""}};
+    }
+    const CustodianLimit limit = custodian_limit_of(plan);
+    return {
+        {"custody_points", with_separators(limit.points)},
+        {"custody_value", exact_money(Int128{limit.points} * plan.terms.micro_per_point)},
+        {"custody_grams", with_separators(limit.grams)},
+    };
 }
 
 Json member_of(
@@ -307,6 +329,9 @@ Document::Document(const JsonValue& body)
     } else {
         decide("programme.publish", plan.programme, plan.terms.slug);
     }
+    for (const std::string& member : custodians_to_limit(plan)) {
+        decide("role.limit", custodian_limit_of(plan).body(member), member);
+    }
     if (const std::uint64_t days = number_of(plan.json, "history_days"); days > 0) {
         decide("history.set", json_object({{"days", days}}), std::to_string(days));
     }
@@ -357,6 +382,7 @@ std::string Document::in_words(std::string_view language) const {
         return quoted(name.chinese) + " " + quoted(name.english);
     };
     Values values = anchor_values(plan);
+    values.merge(custody_values(plan));
     // Each term is available as @name@, and as the condition @name=value@.
     for (const JsonValue* terms :
          {&plan.json,

@@ -16,7 +16,9 @@
 #include "tools/lib/base/format.h"
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/anchor_gaps.h"
+#include "tools/lib/client/custodian_limit.h"
 #include "tools/lib/client/deadlines.h"
+#include "tools/lib/client/decisions.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/factor_gaps.h"
 #include "tools/lib/client/present_members.h"
@@ -75,6 +77,7 @@ public:
             check_methodologies();
             check_offers();
             check_terms();
+            check_custodians();
             check_retention();
             check_deadlines();
             check_gateways(gateways);
@@ -163,24 +166,6 @@ private:
         ask("tanji member request NEW --name-en NAME --name-zh NAME --region REGION --no-vote "
             "--key NEW.key");
         ask_governors("member admit NEW.request.json --role " + role);
-    }
-    // The bodies of all applied commands of a type, including executed proposals.
-    JsonValue::Array decided(std::string_view type) {
-        JsonValue::Array bodies;
-        for (const JsonValue& each : remote_.get_list("/v1/decisions")) {
-            if (text_of(each, "type") == type) {
-                const auto leaf =
-                    remote_.get_json(fmt::format("/v1/leaves/{}", number_of(each, "leaf_index")));
-                const auto payload = parse_json(text_of(part(leaf, "value"), "payload"));
-                bodies.push_back(part(unwrap(Exit::unavailable, payload), "body"));
-            }
-        }
-        for (const JsonValue& each : remote_.get_list("/v1/proposals?state=executed")) {
-            if (text_of(part(each, "action"), "type") == type) {
-                bodies.push_back(part(part(each, "action"), "body"));
-            }
-        }
-        return bodies;
     }
 
     // False without a quorum, when further reads could time out.
@@ -279,11 +264,11 @@ private:
             reviewers_.emplace("sz-ph", 1);
         }
 
-        for (const JsonValue& body : decided("draw_key.add")) {
+        for (const JsonValue& body : decided_bodies(remote_, "draw_key.add")) {
             genesis_.draw_keys.try_emplace(text_of(body, "member"));
         }
         std::set<std::string> withdrawn;
-        for (const JsonValue& body : decided("methodology.withdraw")) {
+        for (const JsonValue& body : decided_bodies(remote_, "methodology.withdraw")) {
             if (std::cmp_less_equal(number_of(body, "from"), now_ / ms_per_s)) {
                 withdrawn.insert(text_of(body, "methodology"));
             }
@@ -537,6 +522,21 @@ private:
         }
     }
 
+    // A limit needs the price of points, and so a programme.
+    void check_custodians() {
+        if (programmes_.empty() || older_rules::lacks_service_keys(rules_)) {
+            return;
+        }
+        const Names limited = limited_custodians(remote_);
+        const auto users = number_of(part(founding_, "plan"), "expected_users");
+        for (const std::string& name : holders(Role::operator_)) {
+            if (!contains(limited, name)) {
+                note("custodian_limit", unlimited_custodian_warning(name), false);
+                ask_governors(suggested_custodian_limit(remote_, users).command(name));
+            }
+        }
+    }
+
     void check_gateways(const Names& given) {
         const Names operators = holders(Role::operator_);
         const auto signs_up = [&](const auto& name) {
@@ -698,7 +698,7 @@ private:
 
     // Only the worst gap, because the votes that close it lead to the next one.
     void check_rules() {
-        if (!older_rules::lacks_suspensions(rules_)) {
+        if (!older_rules::lets_freezes_expire(rules_)) {
             return;
         }
         if (older_rules::lacks_service_keys(rules_)) {
@@ -713,12 +713,14 @@ private:
                    "may be paid again; rules 5 prevent that",
                    rules_);
             note("paid_again", problem, false);
-        } else {
+        } else if (older_rules::lacks_suspensions(rules_)) {
             const Message problem =
                 tr("under rules {}, staff cannot suspend a cheat, and a revoked batch can earn its "
                    "sponsor money; rules 6 correct both",
                    rules_);
             note("rules_6", problem, false);
+        } else {
+            note("rules_7", theft_warning(rules_), false);
         }
         ask("tanji rules activate latest --key GOVERNOR.key", governors_);
     }

@@ -146,6 +146,17 @@ const gatewayAlarms = (): Record<string, Advice> => {
       say('网关密钥即将到期', 'The gateway’s key expires soon'),
       forTechnician('在到期前更换密钥。', 'rotate the key before it expires.'),
     ],
+    rules_outdated: [
+      say('账本规则过旧，手机被盗的用户可能损失积分', 'Old rules let a stolen phone spend'),
+      forTechnician(
+        '与其他治理成员一起，表决启用新版规则。',
+        'vote for the newest rules, together with the other governors.',
+      ),
+    ],
+    custodian_unlimited: [
+      say('托管账户未设每日代办额度', 'Accounts without a key have no daily limit'),
+      forTechnician('运行其中的命令，发起提案。', 'open the proposal that they name.'),
+    ],
     command_too_old: [
       say('一项操作的结果无法确认', 'The result of an operation is unknown'),
       forTechnician(

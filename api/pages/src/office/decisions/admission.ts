@@ -20,6 +20,7 @@ import {
   type DraftContext,
   type LedgerState,
   DraftForm,
+  digitsIn,
   hasRole,
   nextVersion,
   note,
@@ -46,6 +47,7 @@ interface Methodology {
 }
 
 const fileBytesMax = 1_000_000;
+const custodianUsersMin = 50_000;
 const offeredRoles = ['merchant', 'provider', 'verifier', 'operator', 'acquirer'] as const;
 
 async function readJson<T>(file: File): Promise<[Partial<T>, string]> {
@@ -115,6 +117,22 @@ function programmeChanges(
   });
 }
 
+/** The limit that `tanji member admit` gives an operator (tools/lib/client/custodian_limit.cpp). */
+function custodianLimit({ programmes }: LedgerState, member: string, typed: string): Action {
+  if (!/^\d{1,8}$/.test(typed))
+    throw new Error(say('预计用户数请填写整数。', 'Enter the expected users as a whole number.'));
+  const users = BigInt(Math.max(Number(typed), custodianUsersMin));
+  const spentGrams = users * BigInt(200);
+  const candidates = programmes.flatMap(({ today: { rate, clearing } }) => [
+    (spentGrams * BigInt(rate.points)) / BigInt(rate.grams),
+    BigInt(Math.floor(1e9 / (Number(clearing.micro_per_point) || 1e4))),
+  ]);
+  const points = candidates.reduce((a, b) => (a > b ? a : b), candidates[0] ?? spentGrams);
+  const inAll = { points: `${points}`, grams: `${users * BigInt(3000)}` };
+  const body = { member, per_account: { points: null, grams: null }, in_all: inAll };
+  return { type: 'role.limit', v: 1, body };
+}
+
 const unverified = ({ members }: LedgerState, activities: Methodology[]): Methodology[] =>
   activities.filter(({ slug }) => !members.some((member) => hasRole(member, 'verifier', slug)));
 
@@ -157,6 +175,10 @@ function actionsOf(
     },
     ...programmeChanges(current, request.member, chosen.includes('merchant'), reported),
   ];
+  if (chosen.includes('operator')) {
+    const users = digitsIn(textOf(data, 'users')) || `${custodianUsersMin}`;
+    actions.push(custodianLimit(current, request.member, users));
+  }
   if (lacking.length && verifier)
     actions.push({
       type: 'role.grant',
@@ -358,6 +380,12 @@ export function AdmissionForm(draftContext: DraftContext): View {
     )}
     ${(roles.includes('provider') || roles.includes('verifier')) &&
       scopeFields(draftContext, uploads, data, upload)}
+    ${roles.includes('operator') &&
+      field(
+        say('预计用户数（决定每日代办额度）', 'Expected users, for its custodian limit'),
+        'users',
+        { inputmode: 'numeric', defaultValue: custodianUsersMin },
+      )}
     ${numbered(say('将发起的提案', 'Proposals that it needs'), planned())}
     ${numbered(
       say('通过后还要做', 'After they pass'),
