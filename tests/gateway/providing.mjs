@@ -11,7 +11,7 @@ export const inbox = `${metro.folder}/inbox`;
 let cardsMade = 0;
 export const newCard = () => `77${String(++cardsMade * 7919).padStart(9, '0')}`;
 
-/** People whose cards count from `days` ago on. `trip` makes one of their rides, which overlaps no other. */
+/** People whose cards count from `days` ago on. `trip` makes one of their rides, which overlaps no other of theirs. */
 export async function riders(count, { days = 3, provider = 'metro', cards = [] } = {}) {
   const all = await people(count, { cards: [] });
   for (const [n, me] of all.entries()) {
@@ -20,7 +20,7 @@ export async function riders(count, { days = 3, provider = 'metro', cards = [] }
     const ends = [];
     me.trip = (km, ago = 1) => {
       let end = daysAgo(ago);
-      while (ends.some((other) => Math.abs(other - end) < longRideMs)) end -= longRideMs;
+      for (const other of ends.toSorted((a, b) => b - a)) if (Math.abs(other - end) < longRideMs) end = other - longRideMs;
       ends.push(end);
       return ride(me.cards[provider], km * 1000, end, longRideMs);
     };

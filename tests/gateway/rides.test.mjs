@@ -61,7 +61,8 @@ describe('rides', () => {
   test('changed rides are one atomic correction for each old batch, and cancelled ones are revoked', async () => {
     const all = await riders(2);
     const [ann, bo] = all;
-    const [a, b, c, d] = [ann.trip(10), ann.trip(20), bo.trip(30), bo.trip(40)];
+    // `b` will move to Bo, so it is on a day without a ride of his.
+    const [a, b, c, d] = [ann.trip(10), ann.trip(20, 2), bo.trip(30), bo.trip(40)];
     await results(a, b, c);
     const [first] = await issue();
     await results(d);
