@@ -18,11 +18,6 @@ for (const [member, { settings }] of Object.entries(members)) gateways[member].c
 export const { wallet, metro, bike, verifier, shop } = gateways;
 await ledger.tanji(['key', 'draw', '--draw-key', verifier.keyFile], { by: 'verifier' });
 
-/** For a file about logins that verify no phone number. Call it before the operators start. */
-export function withoutPhoneCheck(operators = [wallet]) {
-  for (const operator of operators) for (const each of [operator.defaults, operator.settings]) each.wallet.login.phone = false;
-}
-
 export const city = {
   ...ledger,
   ...{ env, folder, gatewayProgram, isPostgres, isSanitized, port, programs, root },

@@ -1,17 +1,15 @@
 // Logins at providers that differ from the usual, several logins of one account, and what alarms and `check` say of them.
 import assert from 'node:assert/strict';
 import { afterEach, describe, test } from 'node:test';
-import { chat, city, fresh, hooks, lacks, openId, policyText, sdk, sha256, until, wallet, weChat, withoutPhoneCheck } from './city.mjs';
+import { chat, city, fresh, hooks, lacks, openId, policyText, sdk, sha256, until, wallet, weChat } from './city.mjs';
 import { startGlewlwyd } from './glewlwyd.mjs';
 import { overHttp, phone } from './people.mjs';
-
-withoutPhoneCheck();
 
 const acceptance = { policy: sha256(policyText), over_14: true };
 const restartWith = (login) => wallet.restart({ wallet: { login } });
 const alarms = (pattern) => chat.of('wallet').filter((line) => pattern.test(line));
 const codeOf = (call) => call.then(() => 'ok', (refusal) => refusal.code ?? assert.fail(refusal));
-const byWeChat = (openid) => ({ login: 'wechat', code: weChat.code(openid) });
+const byWeChat = weChat.login;
 
 /** A phone with a new key, and the SDK's client of the gateway. */
 async function newPhone() {
@@ -97,7 +95,7 @@ describe('logins', () => {
   test('Glewlwyd, whose auth_time is 0, signs people up and in, but its session recovers no account', { skip: lacks('glewlwyd') }, async (context) => {
     const provider = await startGlewlwyd(openId.redirect);
     context.after(provider.stop);
-    await restartWith({ oidc: { ...provider.settings, auth_time: 'optional' } });
+    await restartWith({ phone: false, oidc: { ...provider.settings, auth_time: 'optional' } }); // it verifies no number
     assert.match(await wallet.run('check'), /ready to run/);
     const proof = await byOpenId('', provider);
     const { account } = await signedUp(proof);

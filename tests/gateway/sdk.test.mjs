@@ -1,10 +1,8 @@
 // The SDK's client of the gateway, over the adapter for mini-programs.
 import assert from 'node:assert/strict';
 import { afterEach, describe, test } from 'node:test';
-import { city, fresh, request, sdk, wallet, weChat, withoutPhoneCheck } from './city.mjs';
+import { city, fresh, request, sdk, wallet, weChat } from './city.mjs';
 import { freshCard, phone, ticketFor } from './people.mjs';
-
-withoutPhoneCheck();
 
 /** Like wx.request. `seen` sees each request with its reply, and drops the reply by returning false. */
 const hostRequest = (seen) => async ({ url, method, header, data, success, fail }) => {
@@ -23,7 +21,7 @@ async function newcomer({ openid = `o${fresh()}`, seen } = {}) {
   const me = await phone();
   const gateway = gatewayOf(me, seen);
   const acceptance = { policy: (await gateway.about()).policy.digest, over_14: true };
-  const { account } = await gateway.login({ login: 'wechat', code: weChat.code(openid) });
+  const { account } = await gateway.login(weChat.login(openid));
   return { me, gateway, acceptance, openid, account };
 }
 
@@ -77,7 +75,7 @@ describe('sdk', () => {
 
   test('claims an account from the counter', async () => {
     const { me, gateway, acceptance } = await newcomer();
-    const { account, user } = await wallet.ok('/v1/users', { user: fresh(), ...acceptance });
+    const { account, user } = await wallet.ok('/v1/users', { user: fresh(), ...acceptance, id_seen: true });
     const { code } = await wallet.ok('/v1/claim-codes', { user });
     assert.equal(await gateway.claim(code, acceptance), account);
     assert.equal((await gatewayOf(me).me()).account, account);

@@ -11,6 +11,8 @@ import { checkWebhook } from './specification.mjs';
 const outsidePort = port();
 const outside = `http://127.0.0.1:${outsidePort}`;
 const json = (body) => ({ status: 200, body });
+/** Each login has its own phone number. */
+const numberOf = (subject) => `17${`${parseInt(sha256(subject).slice(0, 12), 16)}`.slice(-8)}7`;
 
 export const hooks = {
   secret: `whsec_${randomBytes(32).toString('base64')}`,
@@ -90,11 +92,8 @@ export const weChat = {
     phoneCodes.set(code, { openid, purePhoneNumber, countryCode, end: Date.now() + 300_000 });
     return code;
   },
-  /** A login that shares the person's number, which follows from the openid. */
-  login(openid) {
-    const number = `17${`${parseInt(sha256(openid).slice(0, 12), 16)}`.slice(-8)}7`;
-    return { login: 'wechat', code: weChat.code(openid), phone_code: weChat.phoneCode(openid, number) };
-  },
+  /** A login that shares the person's number. */
+  login: (openid) => ({ login: 'wechat', code: weChat.code(openid), phone_code: weChat.phoneCode(openid, numberOf(openid)) }),
   /** Replace it as another server's `force_refresh` does. */
   accessToken: fresh(),
   refusesTokens: false,
@@ -164,6 +163,10 @@ await serve(outsidePort, (asked) => {
 const providerPort = port();
 let provider;
 
+function claimsOf(user) {
+  return openId.claims.has(user) ? openId.claims.get(user) : { phone_number: `+86${numberOf(`oidc ${user}`)}`, phone_number_verified: true };
+}
+
 async function startProvider() {
   const { default: Provider } = await import('oidc-provider');
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
@@ -171,7 +174,7 @@ async function startProvider() {
   const seconds = Object.fromEntries(['AccessToken', 'Grant', 'IdToken', 'Interaction', 'Session'].map((name) => [name, 3600]));
   const made = new Provider(openId.issuer, {
     clients: [{ client_id: client, client_secret: secret, redirect_uris: [redirect, ...otherRedirects] }],
-    findAccount: (_context, accountId) => ({ accountId, claims: () => ({ sub: accountId, ...openId.claims.get(accountId) }) }),
+    findAccount: (_context, accountId) => ({ accountId, claims: () => ({ sub: accountId, ...claimsOf(accountId) }) }),
     claims: { openid: ['sub'], phone: ['phone_number', 'phone_number_verified'] },
     ...{ jwks: { keys: [privateKey.export({ format: 'jwk' })] }, cookies: { keys: [fresh()] }, ttl: seconds },
   });
@@ -187,7 +190,7 @@ export const openId = {
   ...{ origin: outside, redirect: `${outside}/back`, otherRedirects: [] },
   /** Call it before a page logs in: on a busy machine, loading can block this process for longer than a wallet waits. */
   load,
-  /** By user: what UserInfo has beside `sub`. */
+  /** By user: what UserInfo has beside `sub`. Other users have a verified phone number. */
   claims: new Map(),
 
   /** Acts as the browser of `user`, from the authorisation URL on. Returns the URL to which it is sent back. */

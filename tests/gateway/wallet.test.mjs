@@ -2,10 +2,8 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { afterEach, describe, test } from 'node:test';
-import { base64, chat, city, envelopeOf, fresh, hooks, metro, openId, policyText, sha256, until, wallet, weChat, withoutPhoneCheck } from './city.mjs';
+import { base64, chat, city, envelopeOf, fresh, hooks, metro, openId, policyText, sha256, until, wallet, weChat } from './city.mjs';
 import { grant, people, person, phone } from './people.mjs';
-
-withoutPhoneCheck();
 
 const policy = sha256(policyText);
 const anonymous = (path, body, options) => wallet.post(path, body, { as: null, ...options });
@@ -60,7 +58,7 @@ async function openIdLogin(user, { cookies, alter = () => {} } = {}) {
   return { login: 'oidc', code: back.get('code'), state: back.get('state'), attempt };
 }
 
-const atCounter = async (more) => wallet.ok('/v1/users', { user: `u-${fresh()}`, policy, over_14: true, ...more });
+const atCounter = async (more) => wallet.ok('/v1/users', { user: `u-${fresh()}`, policy, over_14: true, id_seen: true, ...more });
 
 async function claim(me, code, more) {
   const found = await me.ask('/claim', { code });
@@ -273,7 +271,8 @@ describe('wallet', () => {
       const body = { envelope: opening(me), policy, over_14: true };
       return anonymous('/v1/me/cosign', body, { bearer: me.token, headers: { 'x-forwarded-for': address } });
     };
-    await wallet.restart({ wallet: { signups_an_address: 1, recoveries_a_day: 0 } });
+    // Only sign-ups without a verified number count for their address.
+    await wallet.restart({ wallet: { signups_an_address: 1, recoveries_a_day: 0, login: { phone: false } } });
     answer(await from('192.0.2.1'));
     answer(await from('192.0.2.2'));
     const leaves = await city.leaves();
@@ -282,21 +281,21 @@ describe('wallet', () => {
     refused(await recover(await loggedIn(owner.openid)), 429, 'daily_limit_reached');
     await wallet.restart({ wallet: { signups_a_day: 2 } });
     refused(await from('192.0.2.3'), 429, 'daily_limit_reached');
-    refused(await wallet.post('/v1/users', { user: fresh(), policy, over_14: true }), 429, 'daily_limit_reached');
+    refused(await wallet.post('/v1/users', { user: fresh(), policy, over_14: true, id_seen: true }), 429, 'daily_limit_reached');
     assert.deepEqual([await city.leaves(), await wallet.sql('SELECT * FROM openings')], [leaves, []]);
     for (const name of [/sign-ups from one network/, /account recoveries/, /new accounts/]) await until(() => chat.of('wallet').some((line) => /⚠/.test(line) && name.test(line)));
     assert.ok(!(await wallet.dump()).includes('192.0.2.'));
   });
 
   test('a counter opens accounts without keys, and a claim code gives one to a phone', async () => {
-    refused(await wallet.post('/v1/users', { user: 'child', policy, over_14: false }), 403, 'guardian_required');
+    refused(await wallet.post('/v1/users', { user: 'child', policy, over_14: false, id_seen: true }), 403, 'guardian_required');
     const faults = (await wallet.post('/v1/users', { user: 'a/b', guardian: 'mother' })).body.errors;
-    assert.deepEqual(faults.map(({ pointer }) => pointer).sort(), ['/guardian', '/over_14', '/policy', '/user']);
+    assert.deepEqual(faults.map(({ pointer }) => pointer).sort(), ['/guardian', '/id_seen', '/over_14', '/policy', '/user']);
     const name = fresh();
     const opened = await Promise.all([0, 1, 2].map(() => atCounter({ user: name })));
     const [{ user, account }] = opened;
     assert.deepEqual([new Set(opened.map((each) => each.account)).size, (await accountView(account)).keys], [1, []]);
-    refused(await wallet.post('/v1/users', { user, policy, over_14: false, guardian: sha256('form') }), 409, 'user_exists');
+    refused(await wallet.post('/v1/users', { user, policy, over_14: false, id_seen: true, guardian: sha256('form') }), 409, 'user_exists');
 
     const [me, rival, owner] = [await loggedIn(), await loggedIn(), await newcomer()];
     const replaced = await wallet.ok('/v1/claim-codes', { user });
@@ -417,7 +416,8 @@ describe('wallet', () => {
       assert.deepEqual([groups.length, grams], [1, null]);
       assert.deepEqual(answer(await friend.ask('/groups/preview', { invitation })), { ...new_group, people: 1 });
       refused(await friend.ask('', { join_group: invitation }), 400, 'fields_invalid');
-      for (const join_group of [id, `${invitation}0`, friend.token.slice(4)]) {
+      const { token } = answer(await logInByKey(friend)); // one with a phone number is too long for the field
+      for (const join_group of [id, `${invitation}0`, token.slice(4)]) {
         refused(await outsider.ask('', { join_group, share_grams: true }), 404, 'invitation_unknown');
       }
       await Promise.all([0, 1, 2].map(() => profile(friend, { join_group: invitation, share_grams: true })));
@@ -550,6 +550,7 @@ describe('wallet', () => {
   });
 
   test('closing ends the links at once, and deletes the user when the time to object is over', async () => {
+    await wallet.restart({ wallet: { login: { phone_wait_days: 0 } } }); // office/phones tests the wait for a new account
     const [leaver, doubter, counter] = [await person(), await newcomer(), await atCounter()];
     weChat.unionids.set(leaver.openid, fresh());
     await leaver.logIn();

@@ -6,17 +6,15 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { afterEach, before, describe, test } from 'node:test';
 import { sum } from './books.mjs';
-import { city, fresh, metro, sdk, sha256, shop, until, wallet, weChat, withoutPhoneCheck } from './city.mjs';
+import { city, fresh, metro, sdk, sha256, shop, until, wallet, weChat } from './city.mjs';
 import { capGrams, dateOf, nights, publishCaps, timesOn, today } from './governors.mjs';
 import { allowGrants } from './granting.mjs';
 import { ownLinkPage, secondOperator, thaw } from './guests.mjs';
 import { freshCard, overHttp, report, ticketFor } from './people.mjs';
 
-withoutPhoneCheck([wallet, secondOperator]);
-
 const setting = (name, usual) => Number(process.env[`TANJI_${name}`] ?? usual);
 const [firstSeed, seeds, steps] = [setting('SEED', 1), setting('SEEDS', 1), setting('STEPS', 12)];
-const byWeChat = (openid = `o${fresh()}`) => ({ login: 'wechat', code: weChat.code(openid) });
+const byWeChat = (openid = `o${fresh()}`) => weChat.login(openid);
 
 /** An app of this operator. `reopen` starts it again on the same store. */
 async function install(operator, { name = 'App', storage = {} } = {}) {

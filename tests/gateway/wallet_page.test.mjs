@@ -2,11 +2,9 @@
 // the key as text on an iPhone, and the recovery on a second phone.
 import assert from 'node:assert/strict';
 import { afterEach, describe, test } from 'node:test';
-import { city, fresh, lacks, openId, sha256, shop, wallet, withoutPhoneCheck } from './city.mjs';
+import { city, fresh, lacks, openId, sha256, shop, wallet } from './city.mjs';
 import { run } from './machine.mjs';
 import { freshCard, report, ride, settle, ticketFor } from './people.mjs';
-
-withoutPhoneCheck();
 
 const skip = city.isPostgres || lacks('chromium');
 const redirect = `${city.url}/`;
@@ -125,7 +123,7 @@ describe('the wallet page', () => {
     /** Gives the login of `account` one that the ledger lacks, on a phone that has shown `home`. */
     async function reopenLostAccount({ account, home }) {
       const lost = fresh();
-      await wallet.sql(`UPDATE users SET account = '${lost}' WHERE account = '${account}'`);
+      for (const table of ['users', 'phones']) await wallet.sql(`UPDATE ${table} SET account = '${lost}' WHERE account = '${account}'`);
       await wallet.sql(`INSERT INTO doubtful_accounts VALUES ('${lost}')`);
       const window = await openPhone(`#/wallet/join/${lost}`);
       await window.page.check('[name=keep]');

@@ -40,7 +40,6 @@ const invitationIn = (address) => new URLSearchParams(address.split('?')[1]).get
 async function webPhone(page) {
   const [user, does] = [fresh(), stepsOn(page, 'web')];
   const visit = (screen) => page.evaluate((hash) => void (globalThis.location.hash = hash), `#/wallet/${screen}`);
-  openId.claims.set(user, { phone_number: `+86${freshNumber()}`, phone_number_verified: true });
   // The provider's own forms load a font from the internet, so `authorize` fills them in.
   await page.route(`${openId.issuer}/**`, async (route) => {
     const url = await openId.authorize(route.request().url(), user);

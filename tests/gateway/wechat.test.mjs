@@ -3,11 +3,9 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { after, before, describe, test } from 'node:test';
 import { buildKit, dataOf, hostSample, idle, picture, scan, sees, tap } from '../../api/js/test/phone/host.mjs';
-import { city, consentText, envelopeOf, fresh, lacks, policyText, shop, until, wallet, weChat, withoutPhoneCheck } from './city.mjs';
+import { city, consentText, envelopeOf, fresh, lacks, policyText, shop, until, wallet, weChat } from './city.mjs';
 import { run } from './machine.mjs';
 import { freshCard, report, ride, settle, ticketFor } from './people.mjs';
-
-withoutPhoneCheck();
 
 const chromium = ['chromium-headless-shell', 'chromium']
   .flatMap((name) => process.env.PATH.split(':').map((folder) => `${folder}/${name}`))
@@ -20,6 +18,11 @@ describe('the WeChat mini-program', { skip }, () => {
   const openPhone = (options) => host.openPhone({ loginCode: () => weChat.code(openid), ...options });
   const holdUp = (phone, text) => phone.evaluate((scanned) => (globalThis.phone.scanned = scanned), text);
   const pullDown = (phone) => phone.evaluate(() => globalThis.pageNow().onPullDownRefresh());
+
+  async function signUp(phone, user) {
+    await phone.evaluate((code) => (globalThis.phone.number = { code }), weChat.login(user).phone_code);
+    await tap(phone, '验证手机号并开通');
+  }
 
   /** Each step builds on the last, so a failure skips the rest. */
   const step = (name, act) =>
@@ -55,14 +58,14 @@ describe('the WeChat mini-program', { skip }, () => {
     await sees(page, policyText);
     await tap(page, '已满 14 周岁');
     await idle(page);
-    assert.ok(await page.getByText('立即开通').isDisabled());
+    assert.ok(await page.getByText('验证手机号并开通').isDisabled());
     await tap(page, '我已阅读并同意以上内容');
     await tap(page, '未满 14 周岁');
     await sees(page, '监护人');
-    assert.ok(await page.getByText('立即开通').isDisabled());
+    assert.ok(await page.getByText('验证手机号并开通').isDisabled());
     await picture(page, 'form');
     await tap(page, '已满 14 周岁');
-    await tap(page, '立即开通');
+    await signUp(page, openid);
     await sees(page, `尾号 ${card.slice(-4)}`); // the ticket has waited for the account
     await picture(page, 'card');
   });
@@ -180,7 +183,8 @@ describe('the WeChat mini-program', { skip }, () => {
     await tap(lost, '扫原手机登录');
     await sees(lost, '开户记录已丢失');
     await picture(lost, 'lost');
-    for (const text of ['已满 14 周岁', '我已阅读并同意以上内容', '立即开通']) await tap(lost, text);
+    for (const text of ['已满 14 周岁', '我已阅读并同意以上内容']) await tap(lost, text);
+    await signUp(lost, holder);
     await until(async () => !(await wallet.sql(`SELECT account FROM doubtful_accounts WHERE account = '${account}'`)).length);
     await lost.close();
   });

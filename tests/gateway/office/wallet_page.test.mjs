@@ -3,15 +3,13 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { after, before, describe, test } from 'node:test';
-import { city, fresh, metro, shop, until, verifier, wallet, weChat, withoutPhoneCheck } from '../city.mjs';
+import { city, fresh, metro, shop, until, verifier, wallet, weChat } from '../city.mjs';
 import { dayOf, enters, gateFile, gateRide, lastDelivery, leaves, readFile, writeStations } from '../gates.mjs';
 import { attest, people, submit } from '../people.mjs';
 import { issue, riders } from '../providing.mjs';
 import { gramsIn } from '../service.mjs';
 import { skip } from './browser.mjs';
 import { hire, staffOf } from './office.mjs';
-
-withoutPhoneCheck();
 
 const chromium = ['chromium-headless-shell', 'chromium']
   .flatMap((name) => process.env.PATH.split(':').map((folder) => `${folder}/${name}`))
