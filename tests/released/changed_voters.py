@@ -4,7 +4,8 @@
 
 In that release's consortium, a node with new keys replaces the founding one while the gateways are stopped. A proxy
 at the old address leaves out the certificates. Today's gateways must go on without a person's confirmation, and so must
-a till without a pin. A till with a stored pin must wait for that confirmation.
+a till without a pin. A till with a stored pin must wait for that confirmation. No till may pin the former voters
+because the change is not certified yet.
 """
 
 import contextlib
@@ -15,7 +16,7 @@ import sys
 
 from apps import GOVERNORS, SHOP
 from consortium import GRAMS_OF_A_RIDE, unpacked
-from programs import ask, free_ports, until
+from programs import ask, ask_with_retries, free_ports, until
 from proxy import Proxy
 from story import start_node
 
@@ -29,17 +30,24 @@ def without_handovers(path, content):
         name: value for name, value in each.items() if name != "handover"})).encode()
 
 
+def read_checkpoint(url):
+    status, note = ask_with_retries(url + "/log/checkpoint")
+    assert status == 200, note
+    return note
+
+
 def replace_the_node(consortium):
-    """Returns the new node, and the port of its API."""
+    """Returns the port of the new node's API, when the change is certified."""
     port = free_ports(3)
     api, peers, admin = (f"127.0.0.1:{port + offset}" for offset in range(3))
 
     def is_replaced():
         status, text = ask(f"http://{api}/v1/memberships")
         newest = status == 200 and json.loads(text)["data"][-1]
-        return newest and newest["phase"] == "final" and [each["node"] for each in newest["voters"]] == [3]
+        if not newest or newest["phase"] != "final" or [each["node"] for each in newest["voters"]] != [3]:
+            return False
+        return int(read_checkpoint(f"http://{api}").splitlines()[1]) > newest["leaf_index"]
 
-    consortium.start_node()
     consortium.run("tanjid", "init", "--genesis", "city/genesis.json", "--member", "city", "--join", 3, "--data-dir",
                    "new/data", "--out", "new", "--listen", api, "--address", peers, "--peers", peers, "--admin", admin)
     consortium.run("tanji", "membership", "decide", "--add", "new/node-3.json", "--remove", 1, "--yes", *GOVERNORS)
@@ -47,8 +55,7 @@ def replace_the_node(consortium):
                       cwd=consortium.folder, env=consortium.environment)
     consortium.node.may_end = lambda: True
     until(is_replaced, "the new node is the only voter")
-    consortium.node.kill()
-    consortium.node.wait()
+    consortium.kill()
     consortium.node = node
     return port
 
@@ -69,27 +76,37 @@ def sell_at_gateway(consortium):
     assert consortium.sell("order-2", consortium.reserve())["state"] == "confirmed"
 
 
-def sell_at_tills(consortium):
-    def confirm(code, refused=""):
-        return consortium.run("tanji", "confirm", code, "--yes", "--until", "certified", *SHOP, refused=refused)
+def confirm(consortium, code, refused=""):
+    return consortium.run("tanji", "confirm", code, "--yes", "--until", "certified", *SHOP, refused=refused)
 
+
+def sell_at_pinned_till(consortium):
     code = consortium.reserve()
-    confirm(code, refused="--confirmed-policy")
+    confirm(consortium, code, refused="--confirmed-policy")
     consortium.confirm_voters()
-    assert "sold: " in confirm(code)
+    assert "sold: " in confirm(consortium, code)
 
-    code = consortium.reserve()
+
+def sell_at_new_till(consortium, code, proxy, former_checkpoint):
+    """REQUIRES: the gateways are stopped, because they would take the former checkpoint for a loss."""
     (consortium.folder / "new-till").mkdir()
     consortium.environment["HOME"] = str(consortium.folder / "new-till")
-    assert "sold: " in confirm(code)
+    proxy.change = lambda path, content: former_checkpoint.encode() if path == "/log/checkpoint" else content
+    confirm(consortium, code, refused="the change of voters is not certified yet")
+    proxy.change = without_handovers
+    assert "sold: " in confirm(consortium, code)
 
 
 def check(programs):
     with unpacked(programs, RELEASE / "sqlite.tar.xz") as consortium:
-        with Proxy(consortium.port, replace_the_node(consortium), change=without_handovers):
+        consortium.start_node()
+        former_checkpoint = read_checkpoint(consortium.url)
+        with Proxy(consortium.port, replace_the_node(consortium), change=without_handovers) as proxy:
             with consortium.running_gateways():
                 sell_at_gateway(consortium)
-                sell_at_tills(consortium)
+                sell_at_pinned_till(consortium)
+                code = consortium.reserve()
+            sell_at_new_till(consortium, code, proxy, former_checkpoint)
     print("gateways and tills of 0.6.0 go on after a change of voters without a certificate")
 
 

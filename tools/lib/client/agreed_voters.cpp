@@ -1,5 +1,6 @@
 #include "tools/lib/client/agreed_voters.h"
 
+#include "ledger/log/policy.h"
 #include "tools/lib/client/memberships.h"
 #include "tools/lib/client/receipt_verifier.h"
 
@@ -39,6 +40,13 @@ std::string policies_leading_to(const NamedVoters& named) {
     const FollowOptions options{.confirmation = {.policy = sha256(named.policy)}};
     const FollowResult log =
         follow_memberships(getter_of(node), genesis, pinned_by(genesis), options);
+    // Just after a change, the certified log still ends at former voters. A pin of those might
+    // never move on.
+    for (const ledger::PolicySection& section : ledger::policy_sections(named.policy)) {
+        if (section.from > log.membership_history.newest().policy_from()) {
+            fail(Cause::unavailable, tr("the change of voters is not certified yet: try again"));
+        }
+    }
     return policies_text(log.membership_history);
 }
 

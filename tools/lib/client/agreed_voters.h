@@ -14,7 +14,7 @@ namespace tanji::tools {
 
 // The policy file that leads to the voters whom all answering nodes of this ledger name. It is
 // empty if they name the founders, and nothing if they disagree. Fails as unavailable if none
-// answers, and as unproven if no node's log leads to those voters.
+// answers or the change is not certified yet, and as unproven if no log leads to those voters.
 std::optional<std::string> agreed_policies(
     const std::vector<std::string>& urls, const Hash& ledger
 );
