@@ -15,8 +15,8 @@ endfunction()
 set(areas node gateway office wallet pages sdk docs)
 tests_named(area_node alarms alliance anchor_contract away backup chain.* cluster collusion contract.* erasure horizon
     interop joining kill_rounds large_state library long_stop membership newer_rules.* operate poison proxies public_text
-    purge_cycle race records released rewritten rules_4 service snapshot stopped strangers successor timestamps trust
-    two_away withholding witnesses wrong_time year)
+    purge_cycle race records released.* rewritten rules_4 service snapshot stopped strangers successor timestamps
+    trust two_away withholding witnesses wrong_time year)
 tests_named(area_gateway gateway.*)
 tests_named(area_office gateway.office.*)
 tests_named(area_wallet "gateway.(office.)?wallet_.*" gateway.wechat pages.erase pages.wallet)
@@ -82,10 +82,16 @@ function(add_story name)
 endfunction()
 
 file(GLOB stories CONFIGURE_DEPENDS ${scripts}/*.sh)
-list(FILTER stories EXCLUDE REGEX "/(gateway|gateway_postgresql|gateway_recovery|pages)\\.sh$")  # they take names
+list(FILTER stories EXCLUDE REGEX "/(gateway|gateway_postgresql|gateway_recovery|pages|released)\\.sh$")  # they take names
 foreach(path ${stories} ${scripts}/invitations.py ${scripts}/priced_plans.py)
     cmake_path(GET path STEM name)
     add_story(end_to_end.${name} ${runner} ${path} ${TANJI_PROGRAMS})
+endforeach()
+
+file(GLOB releases CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/released released/*/city.tar.xz)
+foreach(path ${releases})
+    cmake_path(GET path PARENT_PATH name)
+    add_story(end_to_end.released.${name} ${runner} ${scripts}/released.sh ${TANJI_PROGRAMS} ${name})
 endforeach()
 
 foreach(name certificate changes city custody_limits desk door drawn erase figures killed_leader lost_draw_key lying_till

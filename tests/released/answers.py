@@ -32,7 +32,7 @@ def ask(url: str, path: str, token: str | None) -> tuple[int, str]:
         headers["Authorization"] = "Bearer " + token
     try:
         request = urllib.request.Request(url + path, headers=headers)
-        with urllib.request.urlopen(request, timeout=20) as answer:
+        with urllib.request.urlopen(request) as answer:
             return answer.status, answer.read().decode("utf-8", "replace")
     except urllib.error.HTTPError as error:
         return error.code, error.read().decode("utf-8", "replace")

@@ -9,12 +9,11 @@ from those files, and the audit must pass under the newest rules.
 import json
 import pathlib
 import sys
-import tempfile
 import time
 
 from answers import batch_routes, body, missing, saved
 from horizon import Copy
-from programs import ask_with_retries, pack, unpack, until
+from programs import ask_with_retries, pack, scratch_folder, unpack, until
 
 
 def record(programs, work, target):
@@ -35,8 +34,8 @@ def record(programs, work, target):
 
 
 def check(programs, release):
-    with tempfile.TemporaryDirectory(prefix="tanji-release-") as scratch:
-        folder, recorded = unpack(release / "archive.tar.xz", pathlib.Path(scratch))
+    with scratch_folder() as scratch:
+        folder, recorded = unpack(release / "archive.tar.xz", scratch)
         copy = Copy(programs, folder, "today", recorded + 60 - time.time())
         copy.archive = folder / "archive"
         try:
@@ -50,9 +49,7 @@ def check(programs, release):
             copy.vote_for_newest_rules(copy.governors)
             copy.audit_and_fsck("city/genesis.json", copy.data)
         finally:
-            if copy.node:
-                copy.node.kill()
-                copy.node.wait()
+            copy.kill()
     print(f"{len(answers)} answers from the archive are equal")
 
 

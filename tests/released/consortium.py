@@ -27,7 +27,7 @@ import urllib.request
 from answers import missing
 from apps import Apps, add_partner, change_voters
 from office import Office
-from programs import STORIES, Release, ask, free_ports, pack, signed_by, unpack, until
+from programs import STORIES, Release, ask, free_ports, pack, recorded_ports, scratch_folder, signed_by, unpack, until
 from restores import Restores
 from story import start
 
@@ -184,7 +184,7 @@ class Consortium(Release):
         return self.request(self.ports[member] + 10, self.api_key(member), path, body, key)
 
     def request(self, port, token, path, body, key):
-        """A GET, a POST of JSON, or a PUT of bytes."""
+        """A GET, a POST of JSON, or a PUT of bytes. It is repeated while its outcome is unknown, as the API asks."""
         request = urllib.request.Request(f"http://127.0.0.1:{port}{path}", headers={"Idempotency-Key": key})
         if token:
             request.add_header("Authorization", f"Bearer {token}")
@@ -194,11 +194,17 @@ class Consortium(Release):
         elif body is not None:
             request.data = json.dumps(body).encode()
             request.add_header("Content-Type", "application/json")
-        try:
-            with urllib.request.urlopen(request) as answer:
-                return json.load(answer)
-        except urllib.error.HTTPError as error:
-            raise AssertionError(f"{path}: {error.read().decode()}") from None
+
+        def send():
+            try:
+                with urllib.request.urlopen(request) as answer:
+                    return answer.read()
+            except urllib.error.HTTPError as error:
+                problem = error.read().decode()
+                assert '"outcome_unknown"' in problem, f"{path}: {problem}"
+                return None
+
+        return json.loads(until(send, f"{path} has an outcome"))
 
     def run_jobs(self):
         for member in ("metro", "grid", "certco", "city"):
@@ -309,15 +315,15 @@ class Consortium(Release):
 
 @contextlib.contextmanager
 def unpacked(programs, archive):
-    with tempfile.TemporaryDirectory(prefix="tanji-release-") as scratch:
-        folder, time = unpack(archive, pathlib.Path(scratch))
+    with scratch_folder() as scratch:
+        folder, time = unpack(archive, scratch)
         consortium = Consortium(programs, folder)
         consortium.clock.shift(time + 60 - consortium.clock.now())
-        try:
-            yield consortium
-        finally:
-            if consortium.node:
-                consortium.node.kill()
+        with recorded_ports(consortium.port):
+            try:
+                yield consortium
+            finally:
+                consortium.kill()
 
 
 def record_a_day(programs, target, database):
@@ -350,8 +356,8 @@ def record_a_day(programs, target, database):
 
 
 def record(programs, target):
-    with tempfile.TemporaryDirectory(prefix="tanji-release-") as scratch:
-        folder = pathlib.Path(scratch, "consortium")
+    with scratch_folder() as scratch:
+        folder = scratch / "consortium"
         folder.mkdir()
         (folder / "plan.toml").write_text(PLAN)
         consortium = Consortium(programs, folder)

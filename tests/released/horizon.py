@@ -16,7 +16,7 @@ import sys
 import threading
 import time
 
-from programs import PATIENCE_S, Release, ask, signed_by, until
+from programs import PATIENCE_S, Release, ask, ask_with_retries, signed_by, until
 
 TOTALS = ("/v1/classes", "/v1/programmes", "/v1/obligations", "/v1/retirements", "/v1/clearing", "/v1/offers")
 
@@ -60,7 +60,7 @@ class Copy(Release):
     def get(self, path):
         """As the first member that may read it."""
         for token in self.tokens.values():
-            status, text = ask(self.url + path, token)
+            status, text = ask_with_retries(self.url + path, token)
             if status == 200:
                 return json.loads(text)
         raise AssertionError(f"{path}: {text}")
@@ -129,10 +129,9 @@ def main():
         play(*copies)
     finally:
         for copy in copies:
-            if copy.node:
-                copy.node.kill()
-                copy.node.wait()
-            shutil.rmtree(copy.folder)
+            copy.kill()
+    for copy in copies:
+        shutil.rmtree(copy.folder)
 
 
 if __name__ == "__main__":

@@ -20,8 +20,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 def command_lines(program: pathlib.Path, words: tuple[str, ...] = ()) -> set[str]:
     """Subcommands, and the options of each, out of the help."""
-    text = subprocess.run([program, *words, "--help"], capture_output=True, text=True, timeout=60,
-                          check=False).stdout
+    text = subprocess.run([program, *words, "--help"], capture_output=True, text=True, check=False).stdout
     here = " ".join((program.name, *words))
     found = {here}
     for line in text.splitlines():
@@ -40,7 +39,7 @@ def settings(programs: pathlib.Path) -> set[str]:
     """The keys of a fresh node.toml, which lists all of them."""
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run([programs / "tanjid", "init", "--member", "metro", "--data-dir", f"{folder}/data",
-                        "--out", folder], capture_output=True, check=True, timeout=60)
+                        "--out", folder], capture_output=True, check=True)
         section, found = "", set()
         for line in pathlib.Path(folder, "node.toml").read_text().splitlines():
             if header := re.fullmatch(r"\[([\w.]+)\]", line):
@@ -87,7 +86,7 @@ def metrics(admin: str) -> set[str]:
 
 
 def read(url: str) -> str:
-    with urllib.request.urlopen(url, timeout=20) as answer:
+    with urllib.request.urlopen(url) as answer:
         return answer.read().decode()
 
 

@@ -16,7 +16,7 @@ import sys
 import tempfile
 
 from city import CHINA, PACKS
-from programs import STORIES, Release, ask_with_retries, pack, signed_by, unpack, until
+from programs import STORIES, Release, ask_with_retries, pack, scratch_folder, signed_by, unpack, until
 from proxy import Proxy
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -273,8 +273,8 @@ class AccessLog:
 
 
 def record(programs, target):
-    with tempfile.TemporaryDirectory(prefix="tanji-release-") as scratch:
-        folder = pathlib.Path(scratch, "machine")
+    with scratch_folder() as scratch:
+        folder = scratch / "machine"
         folder.mkdir()
         machine = Machine(programs, folder)
         machine.found()
@@ -290,8 +290,8 @@ def record(programs, target):
 
 
 def check(programs, release):
-    with tempfile.TemporaryDirectory(prefix="tanji-release-") as scratch:
-        folder, recorded = unpack(release / "local_files.tar.xz", pathlib.Path(scratch))
+    with scratch_folder() as scratch:
+        folder, recorded = unpack(release / "local_files.tar.xz", scratch)
         machine = Machine(programs, folder)
         machine.clock.shift(recorded + 60 - machine.clock.now())
         try:
@@ -304,8 +304,7 @@ def check(programs, release):
             access_log.check(recorded_lines)
             machine.audit_and_fsck("ledger/genesis.json", "ledger/metro/data")
         finally:
-            if machine.node:
-                machine.node.kill()
+            machine.kill()
 
 
 if __name__ == "__main__":

@@ -17,7 +17,6 @@ import json
 import lzma
 import pathlib
 import sys
-import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.dont_write_bytecode = True
@@ -29,7 +28,7 @@ import plans  # noqa: E402
 from answers import routes, saved  # noqa: E402
 from city import City  # noqa: E402
 from interface import everything  # noqa: E402
-from programs import Json, Release, ask, pack, until  # noqa: E402
+from programs import Json, Release, ask, pack, scratch_folder, until  # noqa: E402
 
 SNAPSHOT_EVERY = 8
 KEEP_BLOCKS = 12
@@ -134,8 +133,7 @@ def main() -> int:
     programs, commit = sys.argv[1:3]
     target = HERE / commit
     target.mkdir()
-    with tempfile.TemporaryDirectory(prefix="tanji-release-") as scratch:
-        folder = pathlib.Path(scratch)
+    with scratch_folder() as folder:
         live_in_a_city(Release(programs, folder), target)
         pack(folder / "city", target / "city.tar.xz")
         pack(folder / "backup", target / "backup.tar.xz")

@@ -179,6 +179,7 @@ class Office:
     def check(self):
         recorded = json.loads(self.file.read_text())
         self.sessions = recorded["sessions"]
+        self.consortium.run_jobs()  # they also run in the background, and must not change the lists
         found = {**self.lists(), "audit": self.audit_trail()[:len(recorded["audit"])]}
         for name, old in {**recorded["lists"], "audit": recorded["audit"]}.items():
             assert without_new_fields(found.get(name), old) == old, f"{name}\nwas {old}\nis  {found.get(name)}"

@@ -10,10 +10,9 @@ import itertools
 import pathlib
 import re
 import sys
-import tempfile
 import tomllib
 
-from programs import Release, ask, pack, signed_by, unpack, until
+from programs import Release, ask, pack, recorded_ports, scratch_folder, signed_by, unpack, until
 from story import start, start_node
 
 FIRST_PORT = 10300  # give each release another hundred, as in consortium.py
@@ -76,8 +75,8 @@ class Founders(Release):
 
 
 def record(programs, target):
-    with tempfile.TemporaryDirectory(prefix="tanji-release-") as scratch:
-        folder = pathlib.Path(scratch, "plain")
+    with scratch_folder() as scratch:
+        folder = scratch / "plain"
         folder.mkdir()
         (folder / "node.log").touch()
         Release(programs, folder, FIRST_PORT).run("tanji", "found", "plan")
@@ -88,14 +87,15 @@ def record(programs, target):
 
 
 def check(programs, archive):
-    with tempfile.TemporaryDirectory(prefix="tanji-release-") as scratch:
-        folder, recorded = unpack(archive, pathlib.Path(scratch))
+    with scratch_folder() as scratch:
+        folder, recorded = unpack(archive, scratch)
         founders = Founders(programs, folder)
         founders.clock.shift(recorded + 60 - founders.clock.now())
         founders.approve(LAST)
         derived = (folder / LAST / "genesis.json").read_bytes()
         assert derived == (folder / "bureau/genesis.json").read_bytes(), "the document gives another genesis file"
-        founders.launch()
+        with recorded_ports(founders.port):
+            founders.launch()
 
         (folder / "again").mkdir()
         plan = (folder / "plan.toml").read_text()

@@ -1,17 +1,20 @@
 """The programs of one release, in the folder where its story takes place."""
 
+import contextlib
 import json
 import os
 import pathlib
 import re
 import shutil
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
 import time
 import urllib.error
 import urllib.request
+from collections.abc import Iterator
 from typing import Any
 
 STORIES = pathlib.Path(__file__).resolve().parents[1] / "end_to_end"
@@ -28,7 +31,7 @@ def ask(url: str, token: str = "") -> tuple[int, str]:
     if token:
         headers["Authorization"] = "Bearer " + token
     try:
-        with urllib.request.urlopen(urllib.request.Request(url, headers=headers), timeout=20) as got:
+        with urllib.request.urlopen(urllib.request.Request(url, headers=headers), timeout=PATIENCE_S) as got:
             return got.status, got.read().decode()
     except urllib.error.HTTPError as error:
         return error.code, error.read().decode()
@@ -41,6 +44,27 @@ def ask_with_retries(url: str, token: str = "") -> tuple[int, str]:
     while (answer := ask(url, token))[0] in (0, 429, 503) and time.monotonic() < deadline:
         time.sleep(0.1)
     return answer
+
+
+@contextlib.contextmanager
+def scratch_folder() -> Iterator[pathlib.Path]:
+    """It stays after a failure, with the programs' logs."""
+    folder = pathlib.Path(tempfile.mkdtemp(prefix="tanji-release-"))
+    yield folder
+    shutil.rmtree(folder)
+
+
+@contextlib.contextmanager
+def recorded_ports(first: int) -> Iterator[None]:
+    """Waits until no other run on this machine uses the ports that a founding document names."""
+    with socket.socket(socket.AF_UNIX) as lock:
+        def is_locked() -> bool:
+            with contextlib.suppress(OSError):
+                lock.bind(f"\0tanji-story-ports-{first}")
+            return bool(lock.getsockname())
+
+        until(is_locked, f"another run frees the ports from {first}")
+        yield
 
 
 class Clock:
@@ -111,6 +135,12 @@ class Release:
         self.node.send_signal(signal.SIGTERM)
         if status := self.node.wait(PATIENCE_S):
             sys.exit(f"the node ended with {status}:\n{(self.folder / 'node.log').read_text()[-3000:]}")
+
+    def kill(self) -> None:
+        """Returns when the node's ports are free, and it writes no more files."""
+        if self.node:
+            self.node.kill()
+            self.node.wait()
 
     def rules(self) -> int:
         return int(json.loads(ask_with_retries(self.url + "/v1/ledger")[1])["rules"])
