@@ -149,6 +149,12 @@ void Node::Parts::make_service() {
         .savings = [this] { return savings->newest(); },
         .check_entry = [this](const auto& command) { return blocks->check_entry(command); },
         .blocked_reason = [this] { return blocks->blocked_reason(); },
+        .read_not_logged =
+            [this](const std::string& why) {
+                context.logger.log_message(
+                    LogLevel::error, "storage", "access_log.not_written", why
+                );
+            },
         .archive = context.config.storage.archive.empty() ? nullptr : archiver.get(),
         .has_large_store = [this] { return archiver->has_large_store(); },
         .had_k_customers =

@@ -16,7 +16,7 @@ set(areas node gateway office wallet pages sdk docs)
 tests_named(area_node alarms alliance anchor_contract away backup chain.* cluster collusion contract.* erasure horizon
     interop joining kill_rounds large_state library long_stop membership newer_rules.* operate poison proxies public_text
     purge_cycle race records released.* rewritten rules_4 service snapshot stopped strangers successor timestamps
-    trust two_away withholding witnesses wrong_time year)
+    trust two_away unlogged_reads withholding witnesses wrong_time year)
 tests_named(area_gateway gateway.*)
 tests_named(area_office gateway.office.*)
 tests_named(area_wallet "gateway.(office.)?wallet_.*" gateway.wechat pages.erase pages.wallet)

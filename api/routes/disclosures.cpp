@@ -3,6 +3,7 @@
 // lists for a holder which members have read its data at this node. A read of a whole batch is
 // stored once, and is found through the batches in which the account has records.
 
+#include "api/http/problem.h"
 #include "api/json.h"
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
@@ -274,7 +275,11 @@ Handler with_access_log(Context& context, Handler handler) {
             Response unanswered;
             unanswered.status = 500;
             const Response& answered = response ? *response : unanswered;
-            log_answer(context, *request, answered, steady_clock::now() - begun);
+            try {
+                log_answer(context, *request, answered, steady_clock::now() - begun);
+            } catch (const Refused& unlogged) {
+                response = problem(unlogged.error, *request);
+            }
             if (response) {
                 respond(std::move(*response));
             }

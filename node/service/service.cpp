@@ -1,5 +1,6 @@
 #include "node/service/service.h"
 
+#include "api/routes/handlers.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "node/base/file.h"
 #include "node/service/witness_endpoint.h"
@@ -213,7 +214,7 @@ void NodeService::log_access(const api::AnsweredRead& read) {
     const std::string address = anonymize_address(read.peer);
     // All tokens of this node were made by its operator.
     const bool is_own = read.member.empty() || read.member == dependencies_.member;
-    dependencies_.access_log.write({
+    const Status written = dependencies_.access_log.write({
         .time = now_ms(),
         .request_id = read.request_id,
         .route = read.route,
@@ -230,6 +231,12 @@ void NodeService::log_access(const api::AnsweredRead& read) {
         .is_account = read.is_account,
         .purpose = read.purpose,
     });
+    if (!written) {
+        dependencies_.read_not_logged(written.error().detail);
+        throw api::Refused(refuse(
+            ErrorCode::storage_full, "this node cannot write its access log: ask another node"
+        ));
+    }
 }
 
 }  // namespace tanji::node

@@ -68,6 +68,7 @@ public:
         };
         // Which committed block cannot be executed, and why. Empty if there is none.
         std::function<std::string()> blocked_reason = [] { return std::string(); };
+        std::function<void(const std::string& why)> read_not_logged = [](const auto&) {};
         api::Archive* archive = nullptr;
         std::function<bool()> has_large_store = [] { return false; };
         std::function<bool(const ledger::ClearingPair&, std::uint64_t rows)> had_k_customers =
@@ -115,6 +116,7 @@ public:
     std::vector<std::pair<std::string, Bytes>> evidence() const override;
     std::string metrics() override;
     std::int64_t now_ms() const override { return dependencies_.clock.now_ms(); }
+    // Throws api::Refused if the line cannot be written, so that the answer is not sent.
     void log_access(const api::AnsweredRead& read) override;
     api::DisclosureLog& disclosure_log() override { return dependencies_.disclosure_log; }
 

@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <array>
-#include <atomic>
 #include <cerrno>
 #include <charconv>
 #include <cmath>
@@ -202,7 +201,6 @@ struct AccessLog::Inside {
     int descriptor = -1;
     Day day = -1;  // day of the lines in the file
     std::mutex mutex;
-    std::atomic<std::uint64_t> dropped = 0;
 
     ~Inside() { close(); }
 
@@ -265,7 +263,7 @@ Result<std::unique_ptr<AccessLog>> AccessLog::open(
 AccessLog::AccessLog(std::unique_ptr<Inside> inside) : inside_(std::move(inside)) {}
 AccessLog::~AccessLog() = default;
 
-void AccessLog::write(const AccessEntry& entry) {
+Status AccessLog::write(const AccessEntry& entry) {
     const std::string line = line_of(entry);
     const Day today = day_of(entry.time);
     const std::scoped_lock lock(inside_->mutex);
@@ -274,11 +272,14 @@ void AccessLog::write(const AccessEntry& entry) {
     } else if (today > inside_->day) {
         inside_->begin_day(today);
     }
+    const bool is_open = inside_->descriptor >= 0 || inside_->open();  // a rotation may have failed
     // A single write of a whole line to a file opened for appending, so lines never mix.
-    const ssize_t written = ::write(inside_->descriptor, line.data(), line.size());
+    const ssize_t written = is_open ? ::write(inside_->descriptor, line.data(), line.size()) : -1;
     if (written != static_cast<ssize_t>(line.size())) {
-        inside_->dropped += 1;
+        const std::string why = errno_message(written < 0 ? errno : ENOSPC);
+        return refuse(ErrorCode::internal, "cannot write to {}: {}", inside_->file, why);
     }
+    return {};
 }
 
 // The current file comes first, because it may be renamed meanwhile.
@@ -313,10 +314,6 @@ Status AccessLog::compress_rotated(const Rest& rest) {
         done = done ? compressed : done;
     }
     return done;
-}
-
-std::uint64_t AccessLog::dropped() const {
-    return inside_->dropped;
 }
 
 }  // namespace tanji::node

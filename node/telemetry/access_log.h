@@ -1,7 +1,6 @@
 // The audit log of reads of non-public data, as JSON Lines with daily rotation and a retention
-// period. Logging is best effort: a line that cannot be written is dropped and counted, because
-// answering requests matters more. Rotated files are compressed. An erasure redacts a person's
-// lines in all files.
+// period. A read whose line cannot be written is not answered. Rotated files are compressed. An
+// erasure redacts a person's lines in all files.
 
 #pragma once
 
@@ -47,8 +46,7 @@ public:
     static Result<std::unique_ptr<AccessLog>> open(const std::string& file, std::int64_t keep_days);
     ~AccessLog();
 
-    void write(const AccessEntry& entry);
-    std::uint64_t dropped() const;
+    Status write(const AccessEntry& entry);
 
     // Whether a line is about a person who has erased. It gets `time`, `caller`, `member` and
     // `object`.

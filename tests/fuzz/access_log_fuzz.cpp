@@ -46,10 +46,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     entry.object = "erased";
     entry.is_account = true;
     entry.purpose = input.substr(0, std::min<std::size_t>(input.find('\n'), 100));
-    log->write(entry);
+    log->write(entry).value();
     const std::size_t second_at = log_text().size();
     entry.object = "kept";
-    log->write(entry);
+    log->write(entry).value();
     const std::string before = log_text();
 
     const std::string one =

@@ -107,7 +107,7 @@ TEST_F(CompressedAccessLog, Expires) {
     AccessEntry entry;
     for (const TimeMs time : {november_21, november_21 + ms_per_day}) {
         entry.time = time;
-        log->write(entry);
+        EXPECT_TRUE(log->write(entry));
     }
     EXPECT_TRUE(log->compress_rotated(goes_on));
     EXPECT_EQ(names(), (Names{"log", "log.2026-11-21.zst"}));

@@ -233,8 +233,7 @@ TEST(AccessLog, HasOneObjectPerLineAndContinuesAfterARestart) {
     for (int run = 0; run < 2; ++run) {
         const auto log = AccessLog::open(folder / "access.log", 190);
         ASSERT_TRUE(log);
-        (*log)->write(entry_at(logged_at));
-        EXPECT_EQ((*log)->dropped(), 0u);
+        EXPECT_TRUE((*log)->write(entry_at(logged_at)));
     }
     const std::string line =
         R"({"ts":1795219200123,"request":"r-1","route":"submitCommand","method":"POST","status":200,)"
@@ -255,8 +254,8 @@ TEST(AccessLog, StartsANewFileEachDayAndDeletesOldOnes) {
     test::put_content(folder / "access.log.of-somebody-else", "kept");
     const auto log = AccessLog::open(folder / "access.log", 190);
     ASSERT_TRUE(log);
-    (*log)->write(entry_at(logged_at));
-    (*log)->write(entry_at(logged_at + ms_per_day));
+    EXPECT_TRUE((*log)->write(entry_at(logged_at)));
+    EXPECT_TRUE((*log)->write(entry_at(logged_at + ms_per_day)));
     EXPECT_TRUE(std::filesystem::exists(folder / "access.log.2026-11-21"));
     EXPECT_TRUE(std::filesystem::exists(folder / "access.log.2026-11-20"));
     EXPECT_TRUE(std::filesystem::exists(folder / "access.log.of-somebody-else"));
@@ -269,9 +268,9 @@ TEST(AccessLog, ADayThatEndsTwiceLosesNoLine) {
         const TemporaryDirectory folder;
         test::put_content(folder / name, "before the wrong clock");
         const auto log = AccessLog::open(folder / "access.log", 190).value();
-        log->write(entry_at(logged_at));
-        log->write(entry_at(logged_at + ms_per_day));
-        log->write(entry_at(logged_at + 2 * ms_per_day));
+        EXPECT_TRUE(log->write(entry_at(logged_at)));
+        EXPECT_TRUE(log->write(entry_at(logged_at + ms_per_day)));
+        EXPECT_TRUE(log->write(entry_at(logged_at + 2 * ms_per_day)));
         EXPECT_EQ(content_of(folder / name), "before the wrong clock");
         EXPECT_EQ(std::ranges::count(content_of(folder / "access.log.2026-11-22"), '\n'), 2);
     }
@@ -286,9 +285,9 @@ TEST(AccessLog, MasksAnErasedPersonInAllItsFiles) {
     by_wallet.member = {};
     by_wallet.caller = "0123456789abcdef0123456789abcdef";
     const AccessEntry later = entry_at(by_wallet.time + 1);
-    log->write(by_member);
-    log->write(by_wallet);
-    log->write(later);
+    EXPECT_TRUE(log->write(by_member));
+    EXPECT_TRUE(log->write(by_wallet));
+    EXPECT_TRUE(log->write(later));
     const std::string before = content_of(folder / "access.log");
     const auto is_erased = [&](const AccessEntry& line) {
         return line.object == by_member.object && line.time < later.time;
@@ -335,7 +334,7 @@ TEST(AccessLog, MasksLinesThatWereCutOff) {
     const TemporaryDirectory folder;
     AccessEntry entry = entry_at(logged_at);
     entry.purpose = R"("\)";
-    AccessLog::open(folder / "whole", 190).value()->write(entry);
+    EXPECT_TRUE(AccessLog::open(folder / "whole", 190).value()->write(entry));
     const std::string line = content_of(folder / "whole");
     std::string torn;
     for (std::size_t size = 0; size < line.size(); ++size) {
