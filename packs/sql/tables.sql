@@ -16,7 +16,7 @@ CREATE TABLE tanji.log (
 );
 INSERT INTO tanji.log (schema_version, size) VALUES (1, 0);
 
--- `text` is exactly what the Merkle tree hashes. jsonb would reorder it, and load more slowly.
+-- `text` is exactly what the Merkle tree hashes, unless it is withheld. jsonb would reorder it, and load more slowly.
 CREATE TABLE tanji.leaves (
     leaf bigint PRIMARY KEY,
     time timestamptz NOT NULL,

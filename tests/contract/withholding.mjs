@@ -181,15 +181,27 @@ await step('mirrors drop the marker, and their audits list the orders', async ()
   assert.deepEqual(unfit.map((each) => each.leaf_index), [decoy.leaf, decoy.leaf]);
 });
 
-await step('a new replica has no marker, and continues after masked entries', async () => {
+await step('a replica has no marker, drops one that is withheld later, and follows a lifting', async () => {
   const database = `postgresql://tanji@127.0.0.1:${port + 7}/postgres`;
   const server = await startProgram([new URL('../end_to_end/postgresql_server', import.meta.url).pathname, 'pg', `${port + 7}`], 'pg.log', async () => (await sh(`psql ${database} -c SELECT`, null)).includes('1 row'));
   await tanji(`replica ${url} ${database}`);
   entries.late = await ledger.declare('shop', { note: text });
+  async function loadsMarker() {
+    const { size } = await ledger.get('/v1/ledger');
+    await until(async () => Number((await ledger.ask('/log/checkpoint')).text.split('\n')[1]) >= size, 'the checkpoint');
+    await tanji(`replica ${url} ${database}`);
+    const stored = await sh(`psql -XAt ${database} -c 'SELECT text FROM tanji.leaves'`);
+    assert.equal(stored.trim().split('\n').length, size);
+    return stored.includes(marker);
+  }
+  assert.equal(await loadsMarker(), true);
   assert.match(await tanji(`withhold ${entries.late.leaf} ${asRegistrar}`), /withholds these leaves/);
-  await tanji(`replica ${url} ${database}`);
-  const stored = await sh(`psql -XAt ${database} -c 'SELECT text FROM tanji.leaves'`);
-  assert.deepEqual([stored.trim().split('\n').length, stored.includes(marker)], [(await ledger.get('/v1/ledger')).size, false]);
+  assert.equal(await loadsMarker(), false);
+  const order = await ledger.get(`/v1/leaves/${(await ledger.get(`/v1/leaves/${entries.late.leaf}`)).withheld_by}`);
+  await tanji(`declaration withdraw ${order.value.id} --owner registry ${asRegistrar}`);
+  assert.equal(await loadsMarker(), true);
+  await tanji(`withhold ${entries.late.leaf} ${asRegistrar}`);
+  assert.equal(await loadsMarker(), false);
   server.kill('SIGINT');
   await once(server, 'exit');
 });
@@ -241,7 +253,7 @@ await step('a withdrawn order is lifted, and a mirror sees that with --all', asy
   const { leaf, id } = entries.retirement;
   const order = await ledger.get(`/v1/leaves/${(await ledger.get(`/v1/leaves/${leaf}`)).withheld_by}`);
   await tanji(`declaration withdraw ${order.value.id} --owner registry ${asRegistrar}`);
-  assert.match(await tanji(`audit ${url}`), /It was lifted in leaf/);
+  assert.equal((await tanji(`audit ${url}`)).match(/It was lifted in leaf/g).length, 2, 'with that of the replica');
   for (const path of [`/v1/leaves/${leaf}/receipt`, `/v1/retirements/${id}`]) assert.ok(hasMarker((await expect(200, path)).text));
   await expect(451, `/v1/leaves/${entries.gift.leaf}/receipt`);
   await seal('site', withToken);

@@ -2,6 +2,7 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/text.h"
+#include "ledger/declarations/declaration.h"
 #include "ledger/governance/successor.h"
 #include "ledger/log/leaf.h"
 #include "ledger/log/merkle.h"
@@ -16,6 +17,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <optional>
 #include <ostream>
 #include <set>
@@ -181,8 +183,7 @@ public:
     void commit_chunk(const ledger::TreeBuilder& tree, const Hash& id, const LogTree& log) {
         db_.end_copy();
         for (const auto& [leaf, hash] : std::exchange(masked_, {})) {
-            db_.run("CREATE TABLE IF NOT EXISTS tanji.masked (leaf bigint PRIMARY KEY, hash text)");
-            db_.run("INSERT INTO tanji.masked VALUES ($1, $2)", {leaf, hash});
+            note_masked(leaf, hash);
         }
         const std::string size = std::to_string(tree.size());
         if (tree.size() % leaves_per_chunk == 0) {
@@ -195,6 +196,44 @@ public:
             "UPDATE tanji.log SET (ledger, origin, size, root, checkpoint) = ($1, $2, $3, $4, $5)",
             {id.hex(), log.checkpoint().origin, size, tree.root().hex(), log.note()}
         );
+        db_.run("COMMIT");
+    }
+
+    // Masks the entries of all current orders. Returns the masked entries whose orders have ended,
+    // with their hashes.
+    std::map<LeafIndex, std::string> obey_orders() {
+        begin();
+        std::map<LeafIndex, std::string> lifted;
+        if (has_table("masked")) {
+            for (const auto& row : db_.run("SELECT leaf, hash FROM tanji.masked")) {
+                lifted[parse_int<LeafIndex>(row[0]).value_or(0)] = row[1];
+            }
+        }
+        const auto masked_before = lifted;
+        const auto orders = db_.run(
+            "SELECT filed.text, entry.text FROM tanji.declarations AS d "
+            "JOIN tanji.leaves AS filed USING (leaf) JOIN tanji.leaves AS entry ON entry.leaf = "
+            "d.about WHERE d.kind = $1 AND d.ended_by IS NULL",
+            {std::string(ledger::withheld_kind)}
+        );
+        for (const auto& row : orders) {
+            const auto order = ledger::order_in(ledger::read_leaf(row[0]).value_or(ledger::Leaf{}));
+            if (order && masked_before.contains(order->about)) {
+                lifted.erase(order->about);
+            } else if (const auto masked =
+                           order ? masked_as_ordered(*order, row[1]) : std::nullopt) {
+                note_masked(std::to_string(order->about), order->subject.hex());
+                replace_text(order->about, masked->text);
+            }
+        }
+        db_.run("COMMIT");
+        return lifted;
+    }
+
+    void unmask(LeafIndex index, ByteView original) {
+        begin();
+        replace_text(index, original);
+        db_.run("DELETE FROM tanji.masked WHERE leaf = $1", {std::to_string(index)});
         db_.run("COMMIT");
     }
 
@@ -219,6 +258,18 @@ public:
 private:
     [[noreturn]] static void fail_contended() {
         fail(Exit::unavailable, "another loader writes to this database");
+    }
+
+    void note_masked(const std::string& leaf, const std::string& hash) {
+        db_.run("CREATE TABLE IF NOT EXISTS tanji.masked (leaf bigint PRIMARY KEY, hash text)");
+        db_.run("INSERT INTO tanji.masked VALUES ($1, $2) ON CONFLICT DO NOTHING", {leaf, hash});
+    }
+
+    void replace_text(LeafIndex index, ByteView text) {
+        db_.run(
+            "UPDATE tanji.leaves SET text = $2 WHERE leaf = $1",
+            {std::to_string(index), std::string(text)}
+        );
     }
 
     // The timeout lets the server notice that a killed loader is gone. The key spells "tanji". A
@@ -295,6 +346,7 @@ public:
 
 private:
     void load();
+    void obey_orders(const LogTree& log);
     void load_points();
     void check_ledger(const ReplicaPosition& stored, const LogTree& log);
     void check_history(const ReplicaPosition& stored, LogTree& log);
@@ -308,6 +360,7 @@ private:
     AuditSource source_;
     std::optional<ledger::Pinned> policies_;  // that certified the last checkpoint
     std::chrono::steady_clock::time_point points_due_;
+    bool may_have_new_orders_ = true;  // also at first: an earlier loader may have left some
 };
 
 void ReplicaLoader::run() {
@@ -353,11 +406,27 @@ void ReplicaLoader::load() {
     if (log.size() > stored.size) {
         copy_leaves(stored, log);
     }
+    obey_orders(log);
     db_->mark_current();
     if (log.size() > stored.size || !options_.follow) {
         print_size(stored.size, log.size());
     }
     load_points();
+}
+
+// An order that is lifted needs the original from the source, which may still mask it.
+void ReplicaLoader::obey_orders(const LogTree& log) {
+    if (!may_have_new_orders_) {
+        return;
+    }
+    for (const auto& [index, hash] : db_->obey_orders()) {
+        const BundleFile bundle = read_bundle(index / ledger::tile_entries, log.size());
+        const ByteView text = bundle.read_entries().at(index % ledger::tile_entries).text;
+        if (ledger::leaf_hash(text).hex() == hash) {
+            db_->unmask(index, text);
+        }
+    }
+    may_have_new_orders_ = false;
 }
 
 void ReplicaLoader::load_points() {
@@ -459,6 +528,7 @@ void ReplicaLoader::copy_leaves(const ReplicaPosition& stored, LogTree& log) {
             for (std::size_t i = tree.size() % ledger::tile_entries; i < entries.size(); ++i) {
                 db_->add(tree.size(), entries[i]);
                 tree.append(entries[i].hash);
+                may_have_new_orders_ |= entries[i].text.contains(ledger::declaration_type);
             }
         }
         if (tree.root() != root) {
