@@ -283,6 +283,7 @@ Config node_config(const InitRequest& request) {
     config.node.data_dir = absolute_path(request.data_dir);
     config.node.genesis = absolute_path(request.out + "/genesis.json");
     config.api.listen = request.listen;
+    config.api.cors_origins = {"*"};  // as at a founder's node: a saved till has no origin
     return config;
 }
 

@@ -478,8 +478,7 @@ std::string AllianceFetch::waits_for() const {
     return fmt::format(
         "a proof of who takes part since membership {}, {}",
         newest.manifest.membership,
-        asked_ ? fmt::format("asked of node {}", asked_->node)
-               : "which no node has given yet; at least one voter has to run a program that can"
+        asked_ ? fmt::format("asked of node {}", asked_->node) : "which no node has given yet"
     );
 }
 

@@ -59,4 +59,9 @@ tanjid init --member metro --data-dir alone/data --out alone >/dev/null
 has_newest_rules alone/genesis.json
 tanjid cluster new --members metro,ev --origin log.example/try --out pair --loopback >/dev/null
 has_newest_rules pair/metro/genesis.json
+tanjid init --member ev --genesis pair/metro/genesis.json --join 3 --address 127.0.0.1:8461 --data-dir late/data \
+    --out late >/dev/null
+for file in wallet/node.toml late/node.toml; do
+    grep -qF 'cors_origins = ["*"]' "$file" || fail "a saved till cannot use the node of $file"
+done
 echo "defaults: ok"
