@@ -66,6 +66,9 @@ said 0 account erase "$gone" --instruction order.txt --yes
 files_with "$gone" >said
 has 'a.csv.tanji/rows.csv' && has 'b.csv.tanji/rows.csv' && has '\.container$'
 
+said 3 show sample "$batch" --key "$verifier" --token-file certco.token
+has 'a record of it was erased'
+
 # An erased ride under another number is not new. The ledger erases within a few blocks.
 sed '2s/,\([0-9]*-[0-9]*\),/,other-\1,/' data/a.csv >data/renumbered.csv
 is_gone() {

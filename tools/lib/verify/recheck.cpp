@@ -149,6 +149,14 @@ std::vector<ServedRecord> parse_records(std::string_view lines, const std::strin
         const auto value = parse_tolerant_json(line);
         const JsonValue* body = value ? value->find("record") : nullptr;
         const JsonValue* result = value ? value->find("result") : nullptr;
+        if (body != nullptr && body->find("erased") != nullptr) {
+            fail(
+                Cause::not_found,
+                tr("batch {} is decided, and a record of it was erased, so its sample cannot be "
+                   "drawn again",
+                   batch)
+            );
+        }
         auto record = body != nullptr ? ledger::read_record(to_canonical_text(*body))
                                       : Result<ledger::Record>(ledger::Record{});
         const auto micrograms =
