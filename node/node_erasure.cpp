@@ -101,10 +101,14 @@ BlockIndex NodeErasure::gone_until() const {
 }
 
 // RocksDB keeps old rows while a snapshot pins them. In a quiet ledger, all readers share a view
-// from before the erased rows were flushed.
+// from before the erased rows were flushed, and the archiver keeps each view for one more pass.
 void NodeErasure::renew_view() {
     dependencies_.view.changed();
     static_cast<void>(dependencies_.view.get());
+    const std::uint64_t released = dependencies_.archive_passes() + 2;
+    while (dependencies_.archive_passes() < released && !stops_) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    }
 }
 
 void NodeErasure::remove_rest(BlockIndex until) {

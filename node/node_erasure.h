@@ -43,6 +43,7 @@ public:
         DisclosureStore& reads;
         // Why no old block may be deleted here, as a sentence. Empty: nothing prevents it.
         std::function<std::string()> keeps_blocks;
+        std::function<std::uint64_t()> archive_passes;
     };
     explicit NodeErasure(const Dependencies& parts);
 

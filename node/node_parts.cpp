@@ -155,7 +155,7 @@ void Node::Parts::make_service() {
                     LogLevel::error, "storage", "access_log.not_written", why
                 );
             },
-        .archive = context.config.storage.archive.empty() ? nullptr : archiver.get(),
+        .archive = archiver.get(),
         .has_large_store = [this] { return archiver->has_large_store(); },
         .had_k_customers =
             [this](const auto& pair, auto rows) { return listed_debts->contains(pair, rows); },
@@ -423,8 +423,9 @@ void Node::Parts::stop() {
 }
 
 void Node::Parts::make_archiver() {
+    const std::string& folder = context.config.storage.archive;
     archiver = std::make_unique<Archiver>(Archiver::Dependencies{
-        .folder = context.config.storage.archive,
+        .folder = folder.empty() ? context.directory.archive() : folder,
         .url = context.config.storage.archive_url,
         .data_dir = context.directory.path,
         .free_bytes_min = 2 * context.disk_limits().low,  // the spool must never stop the ledger
@@ -434,7 +435,6 @@ void Node::Parts::make_archiver() {
         .warn = [this](
                     std::string_view event, const std::string& message
                 ) { context.logger.log_message(LogLevel::warn, "storage", event, message); },
-        .has_batches = context.config.storage.archive_batches,
         .store_bytes = [this] { return ledger_store_bytes(context.directory); },
     });
 }

@@ -219,6 +219,7 @@ void Node::Parts::make_monitors() {
                 return fault.empty() ? records->about_missing()
                                      : "nobody could join without block 1: " + fault;
             },
+        .archive_passes = [this] { return archiver->passes(); },
     });
     successor = std::make_unique<SuccessorMonitor>(context, *store, [this](const std::string& why) {
         loop->post([why](Replica& replica) { replica.end_for_successor(why); });

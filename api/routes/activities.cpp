@@ -190,6 +190,7 @@ Response show_records(
         }
         return page_or_all(request, view, form).reply_as(form, std::move(*bytes));
     }
+    require_record_texts(view, batch.id);
     const auto records = cache.find(view, batch.id, batch.row);
     if (!records) {
         throw NeedsArchive(Archive::Batch{batch.id});

@@ -29,7 +29,14 @@ void require_leaves(const ledger::View& view, LeafIndex from, LeafIndex until) {
     }
 }
 
+void require_record_texts(const ledger::View& view, const CommandId& batch) {
+    if (view.get(only_hashes_key)) {
+        throw NeedsArchive(Archive::Batch{batch});
+    }
+}
+
 void require_results(const ledger::View& view, const CommandId& batch) {
+    require_record_texts(view, batch);
     if (!view.get(ledger::schema::results(batch))) {
         throw NeedsArchive(Archive::Batch{batch});
     }

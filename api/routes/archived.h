@@ -5,6 +5,7 @@
 #pragma once
 
 #include "api/archive.h"
+#include "api/only_hashes.h"
 #include "api/routes/handlers.h"
 
 namespace tanji::api {
@@ -16,6 +17,7 @@ struct NeedsArchive : Refused {
 };
 
 // Each throws NeedsArchive unless the view has all of it.
+void require_record_texts(const ledger::View& view, const CommandId& batch);
 void require_leaves(const ledger::View& view, LeafIndex from, LeafIndex until);
 void require_results(const ledger::View& view, const CommandId& batch);
 // Returns the tree of the allocations that the batch got at its issue: empty if it got none.

@@ -305,7 +305,8 @@ FoundRecord find_record(Context& context, const Request& request, const ledger::
         throw Refused(refuse(ErrorCode::not_found, "there is no record {} in batch {}", n, id.hex())
         );
     }
-    auto records = context.records->find(view, id, *row);
+    RecordCache unshared(0);  // other requests must not find a batch that has only hashes
+    auto records = (view.get(only_hashes_key) ? unshared : *context.records).find(view, id, *row);
     if (!records) {
         throw NeedsArchive(Archive::Batch{id});
     }
@@ -318,6 +319,7 @@ FoundRecord find_own_record(Context& context, const Request& request, const ledg
     std::optional<FoundRecord> found;
     try {
         found = find_record(context, request, view);
+        require_record_texts(view, found->id);
     } catch (const NeedsArchive&) {
         // Only the file tells whose record it is. All else is checked before it is fetched.
         const CommandId id = path_id(request, "batch");

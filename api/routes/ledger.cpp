@@ -82,7 +82,7 @@ void write_limits(JsonWriter& out, const Limits& limits) {
         .close_object();
 }
 
-void write_history_horizon(JsonWriter& out, const ledger::View& view, bool has_archive) {
+void write_history_horizon(JsonWriter& out, const ledger::View& view) {
     const ledger::Horizon horizon = horizon_of(view);
     if (horizon.next_days == 0) {
         return;
@@ -92,9 +92,6 @@ void write_history_horizon(JsonWriter& out, const ledger::View& view, bool has_a
         .member("days", static_cast<std::uint64_t>(horizon.days_at(view.head().time)))
         .member("leaf", horizon.cursor);
     write_time(out, "time", horizon.time);
-    if (const auto from = has_archive ? std::nullopt : next_pruning(view)) {
-        write_time(out, "unarchived_from", *from);
-    }
     if (view.head().time < horizon.next_from) {
         out.name("next").open_object().member(
             "days", static_cast<std::uint64_t>(horizon.next_days)
@@ -159,7 +156,7 @@ Response about(Context& context, const Request& request, const ledger::View& vie
         out.member("rules", decided->rules).member("block", decided->block);
     });
     write_rules_votes(out, view);
-    write_history_horizon(out, view, context.service.archive() != nullptr);
+    write_history_horizon(out, view);
     if (context.service.has_large_store() && !next_pruning(view)) {
         out.member("needs_horizon", true);
     }

@@ -24,6 +24,7 @@ constexpr std::uint32_t download_timeout_ms = 10'000;
 constexpr std::size_t archived_bytes_max = 64U << 20U;
 constexpr std::size_t archive_note_bytes_max = 4'096;
 constexpr std::size_t queued_restores_max = 32;
+constexpr std::uint64_t progress_version = 2;
 constexpr TimeMs store_measure_ms = 600'000;
 constexpr std::uint64_t large_store_bytes = 20'000'000'000;
 
@@ -50,18 +51,17 @@ Archiver::Archiver(Dependencies parts)
     : dependencies_(std::move(parts)),
       files_(
           [this](const std::string& name) { return fetch(name); },
-          [this](const CommandId& batch) { return find_old_batch(dependencies_.data_dir, batch); },
-          dependencies_.has_batches
-      ) {
-    if (dependencies_.folder.empty()) {
-        return;
-    }
-    previous_ = dependencies_.view();
+          [this](const CommandId& batch) { return find_old_batch(dependencies_.data_dir, batch); }
+      ),
+      previous_(dependencies_.view()),
+      size_at_start_(previous_->head().size) {
     const auto read = [&](JsonReader& in) {
+        in.integer("version", progress_version, progress_version);
         written_.next = in.integer("written", 0, ledger::tree_size_max);
         confirmed_.next = in.integer("confirmed", 0, ledger::tree_size_max);
     };
-    // After damage, and in a successor, everything is written again.
+    // After damage, in a successor, and after a release that wrote whole batches, everything is
+    // written again.
     if (!read_ledger_file(
             path_of("progress"), archive_note_bytes_max, previous_->head().ledger, read
         )) {
@@ -89,6 +89,7 @@ void Archiver::tick() {
             dependencies_.warn("archive.at_risk", message);
         }
         warning_ = std::move(message);
+        ++passes_;
         is_busy_ = false;
     });
 }
@@ -101,21 +102,13 @@ void Archiver::measure_store() {
 }
 
 Status Archiver::work() {
-    if (dependencies_.folder.empty()) {
-        return api::next_pruning(*dependencies_.view())
-                   ? refuse(
-                         ErrorCode::internal,
-                         "the ledger has a history horizon, but storage.archive is not set: this "
-                         "node deletes history without archiving it"
-                     )
-                   : Status();
-    }
     const ViewPtr view = std::exchange(previous_, dependencies_.view());
-    if (dependencies_.is_quarantined()) {
+    const bool has_store = !dependencies_.url.empty();
+    if (dependencies_.is_quarantined() || (!has_store && !api::next_pruning(*previous_))) {
         return {};
     }
     TRY(make_directory(dependencies_.folder));
-    if (!exists(path_of("password"))) {
+    if (has_store && !exists(path_of("password"))) {
         TRY(write_file(path_of("password"), to_hex(random_bytes(16)), secret_mode, Existing::refuse)
         );
     }
@@ -123,7 +116,7 @@ Status Archiver::work() {
         std::pair(written_.next / ledger::tile_entries, confirmed_.next / ledger::tile_entries);
     const TimeMs now = std::max(dependencies_.now(), previous_->head().time);
     TRY(walk(view, now, written_, &Archiver::write));
-    if (confirmation_ || std::abs(now - confirmed_at_) >= confirm_retry_ms) {
+    if (has_store && (confirmation_ || std::abs(now - confirmed_at_) >= confirm_retry_ms)) {
         confirmed_at_ = now;
         confirmation_ = walk(view, now - upload_within_ms, confirmed_, &Archiver::confirm);
     }
@@ -132,12 +125,35 @@ Status Archiver::work() {
         std::pair(written_.next / ledger::tile_entries, confirmed_.next / ledger::tile_entries)) {
         JsonWriter out;
         out.open_object().member("ledger", view->head().ledger.hex());
+        out.member("version", progress_version);
         out.member("written", written_.next).member("confirmed", confirmed_.next);
         TRY(write_file(
             path_of("progress"), out.close_object().take(), secret_mode, Existing::replace
         ));
     }
-    return confirmation_ ? retry_failed_read(now) : confirmation_;
+    TRY(confirmation_);
+    TRY(retry_failed_read(now));
+    return check_names_nobody(now);
+}
+
+// Asks to delete the whole batches only after their hashes have been written.
+Status Archiver::check_names_nobody(TimeMs now) {
+    const std::string folder(ArchiveFiles::whole_batches);
+    if (written_.next >= size_at_start_ && std::abs(now - listed_at_) >= confirm_retry_ms) {
+        listed_at_ = now;
+        has_whole_batches_ =
+            exists(dependencies_.folder + "/" + folder) || download(folder, false).has_value();
+    }
+    if (!has_whole_batches_) {
+        return {};
+    }
+    return refuse(
+        ErrorCode::internal,
+        "{0} in the archive names people, and no erasure reaches it. Once all nodes that share the "
+        "bucket report this, delete it and its old versions: rclone --config "
+        "/etc/tanji/rclone.conf purge archive:{0}",
+        folder
+    );
 }
 
 // Repeats a client's failed read, so that the alarm lasts as long as the fault.
@@ -245,6 +261,13 @@ void Archiver::report_lost(const std::string& message) {
 
 // Its errors reach API clients, so they name no address.
 Result<Bytes> Archiver::download(const std::string& name, bool first_byte) const {
+    if (dependencies_.url.empty()) {
+        return refuse(
+            ErrorCode::pruned,
+            "this node no longer keeps this data, and its archive does not have the file {}",
+            name
+        );
+    }
     const api::SplitUrl url = api::split_url(dependencies_.url);
     api::ClientRequest request;
     request.target = url.target + (url.target.ends_with('/') ? "" : "/") + name;

@@ -1,5 +1,6 @@
 #include "node/archive/files.h"
 
+#include "api/only_hashes.h"
 #include "ledger/base/archive.h"
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/points/clearing.h"
@@ -21,12 +22,15 @@ using ledger::tile_entries;
 
 constexpr std::uint64_t rows_per_file = 4'096;
 constexpr std::size_t cached_months_max = 256;
+constexpr std::string_view hashes_folder = "private/hashes/";
+constexpr std::string_view months_folder = "private/months/";
 
 struct BatchFile {
     std::uint8_t version = 1;
     Bytes command;
     ledger::StoredResults results;
     std::vector<std::string> allocations;
+    bool has_texts = false;  // not stored: verification finds whether it has more than hashes
 
     template <typename Archive>
     void serialize(Archive& archive) {
@@ -43,14 +47,14 @@ std::string single_leaf_name(LeafIndex index) {
 }
 
 // Folders by UTC day stay small, and a store lists them quickly.
-std::string private_name(std::string_view kind, TimeMs time, const CommandId& id) {
+std::string dated_name(std::string_view folder, TimeMs time, const CommandId& id) {
     std::string day = to_text(civil_from_day(local_day(time / ms_per_s, 0)));
     std::ranges::replace(day, '-', '/');
-    return fmt::format("private/{}/{}/{}", kind, day, id.hex());
+    return fmt::format("{}{}/{}", folder, day, id.hex());
 }
 
 std::string month_part_name(const ledger::ClearingMonth& month, std::uint64_t part) {
-    return fmt::format("{}-{}", private_name("months", month.closed_at, month.closing), part);
+    return fmt::format("{}-{}", dated_name(months_folder, month.closed_at, month.closing), part);
 }
 
 std::unexpected<Error> changed_file(std::string_view name) {
@@ -105,6 +109,20 @@ Hash archived_entry_hash(const std::string& text) {
                : ledger::leaf_hash(text);
 }
 
+Hash result_hash_in(
+    const ledger::DecodedBatch& batch,
+    const ledger::StoredResults& results,
+    std::uint32_t n,
+    bool has_salts
+) {
+    const ledger::Record& record = batch.records[n];
+    if (record.is_erased()) {
+        return record.erased_result;
+    }
+    const auto entry = result_entry(n, record, batch.hashes[n], results.records[n], has_salts);
+    return ledger::leaf_hash(to_text(entry));
+}
+
 bool has_signed_results(
     const ledger::View& view,
     const CommandId& id,
@@ -114,17 +132,10 @@ bool has_signed_results(
     const bool has_salts = find_batch_sample(view, id).has_value();
     std::vector<Hash> hashes;
     for (std::uint32_t i = 0; i < batch.records.size(); ++i) {
-        const ledger::Record& record = batch.records[i];
-        const ledger::StoredResult& result = results.records[i];
-        if (result.outcome >= outcome_names.size()) {
+        if (results.records[i].outcome >= outcome_names.size()) {
             return false;
         }
-        hashes.push_back(
-            record.is_erased() ? record.erased_result
-                               : ledger::leaf_hash(to_text(
-                                     result_entry(i, record, batch.hashes[i], result, has_salts)
-                                 ))
-        );
+        hashes.push_back(result_hash_in(batch, results, i, has_salts));
     }
     return effects_of_leaf(view, find_batch(view, id)->leaves.front()).results_root ==
            ledger::tree_root(hashes);
@@ -157,14 +168,45 @@ Result<BatchFile> verify_batch_file(
         return changed_file(name);
     }
     // Under rules 1 and 2, an erased record does not keep the hash of its result.
-    if (!find_batch_sample(view, id) &&
-        std::ranges::any_of(batch->records, &ledger::Record::is_erased)) {
-        return refuse(
-            ErrorCode::erased, "a person in this batch has had a record erased that the proof needs"
-        );
-    }
-    if (!has_signed_results(view, id, *batch, file.results)) {
+    const bool has_salts = find_batch_sample(view, id).has_value();
+    const bool has_result_hashes =
+        has_salts || std::ranges::none_of(batch->records, &ledger::Record::is_erased);
+    if (has_result_hashes && !has_signed_results(view, id, *batch, file.results)) {
         return changed_file(name);
+    }
+    file.has_texts =
+        has_result_hashes && !std::ranges::all_of(batch->records, &ledger::Record::is_erased);
+    if (!file.has_texts) {  // no root covers these results, so the store could have changed them
+        file.results = {};
+        file.results.records.resize(row.count);
+    }
+    return file;
+}
+
+Bytes with_checksum(const BatchFile& file) {
+    Bytes bytes = encode(file);
+    return bytes.insert(0, sha256(bytes).view());
+}
+
+// What would be left if all its people had asked for an erasure. REQUIRES: the file is verified.
+BatchFile erased_form(const BatchFile& whole, bool has_salts) {
+    auto stored = ledger::read_stored(whole.command).value();
+    const auto batch = ledger::decode_batch(stored.attachment).value();
+    std::vector<ledger::Record> records(batch->records.size());
+    for (std::uint32_t i = 0; i < records.size(); ++i) {
+        records[i].erased = batch->hashes[i];
+        // Without a salt, the hash of a result would give away the metres after a few tries.
+        if (has_salts) {
+            records[i].erased_result = result_hash_in(*batch, whole.results, i, has_salts);
+        }
+    }
+    stored.attachment = ledger::to_attachment(records);
+    BatchFile file;
+    file.command = to_stored(stored);
+    file.results.records.resize(records.size());
+    for (const std::string& text : whole.allocations) {
+        const auto given = ledger::read_allocation(text);
+        file.allocations.push_back(given ? erase_account(*given) : text);
     }
     return file;
 }
@@ -207,8 +249,8 @@ std::vector<ArchiveFiles::File> ArchiveFiles::completed_by(const ViewPtr& view, 
     const ledger::Leaf leaf = ledger::read_leaf(text).value();
     const CommandId id = leaf.effects.batch ? leaf.effects.batch->id : leaf.id;
     if (const auto row = find_batch(*view, id);
-        has_batches_ && row && row->issued_at != 0 && row->leaves.at(1) == index) {
-        files.push_back({private_name("batches", row->issued_at, id), [this, view, id] {
+        row && row->issued_at != 0 && row->leaves.at(1) == index) {
+        files.push_back({dated_name(hashes_folder, row->issued_at, id), [this, view, id] {
                              return batch(*view, id);
                          }});
     } else if (const auto pair = find_closing(*view, id)) {
@@ -244,27 +286,20 @@ Result<Bytes> ArchiveFiles::batch(const ledger::View& view, const CommandId& id)
     const ledger::BatchRow row = *find_batch(view, id);
     const auto blocks = [&](BlockIndex block) { return view.block_bytes(block); };
     const auto command = find_stored_command(view, blocks, {row.block, row.position});
-    BatchFile file{
+    const BatchFile own{
         .command = command ? *command : saved_(id),
         .results = find_results(view, id),
         .allocations = view.allocations(row.leaves.at(1)),
     };
-    const auto records = ledger::batch_in_command(file.command);
-    if (!records || records->records.size() != file.results.records.size()) {
-        return already_deleted();
-    }
-    TRY(redact_batch_file(view, row.leaves.front(), file));
-    for (ledger::StoredResult& result : file.results.records) {
-        result.later = {};
-    }
-    Bytes bytes = encode(file);
-    bytes.insert(0, sha256(bytes).view());
     // A partly swept batch must not replace another node's complete file.
-    const auto valid = verify_batch_file(view, id, bytes, "");
-    if (!valid && valid.error().code != ErrorCode::erased) {
-        return already_deleted();
+    auto whole = verify_batch_file(view, id, with_checksum(own), "");
+    if (!whole) {
+        const std::string name = dated_name(whole_batches, row.issued_at, id);
+        TRY_ASSIGN(const Bytes earlier, fetch_(name));
+        whole = verify_batch_file(view, id, earlier, name);
     }
-    return bytes;
+    TRY(whole);
+    return with_checksum(erased_form(*whole, find_batch_sample(view, id).has_value()));
 }
 
 Result<ArchiveFiles::ViewPtr> ArchiveFiles::restore(
@@ -337,9 +372,14 @@ Status ArchiveFiles::add(
     if (row.issued_at == 0) {
         return already_deleted();
     }
-    const std::string name = private_name("batches", row.issued_at, wanted.id);
-    TRY_ASSIGN(const Bytes bytes, fetch_(name));
-    TRY_ASSIGN(auto file, verify_batch_file(view, wanted.id, bytes, name));
+    std::string name = dated_name(whole_batches, row.issued_at, wanted.id);
+    auto bytes = fetch_(name);
+    if (!bytes && bytes.error().code == ErrorCode::pruned) {
+        name = dated_name(hashes_folder, row.issued_at, wanted.id);
+        bytes = fetch_(name);
+    }
+    TRY(bytes);
+    TRY_ASSIGN(auto file, verify_batch_file(view, wanted.id, *bytes, name));
     const auto later = api::later_changes(view, wanted.id);
     for (std::size_t i = 0; i < row.count; ++i) {
         file.results.records[i].later = later.at(i);
@@ -347,7 +387,11 @@ Status ArchiveFiles::add(
     save(rows, ledger::schema::results(wanted.id), file.results);
     TRY(redact_batch_file(rows, row.leaves.front(), file));
     rows.put(ledger::schema::retained_command(row.block, row.position), std::move(file.command));
-    put_entries(rows, ledger::schema::allocations(row.leaves.at(1)), file.allocations, true);
+    if (file.has_texts) {
+        put_entries(rows, ledger::schema::allocations(row.leaves.at(1)), file.allocations, true);
+    } else {
+        rows.put(Bytes(api::only_hashes_key), "1");
+    }
     return {};
 }
 
@@ -372,7 +416,7 @@ Result<std::vector<Hash>> ArchiveFiles::verify_month(
         }
     }
     if (chain != month.digest) {
-        return changed_file(private_name("months", month.closed_at, closing) + "-*");
+        return changed_file(dated_name(months_folder, month.closed_at, closing) + "-*");
     }
     const std::lock_guard lock(mutex_);
     if (months_.size() == cached_months_max) {

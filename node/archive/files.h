@@ -2,7 +2,8 @@
 // their verification. A name follows from the ledger alone and its file is never updated, so
 // several nodes can share a bucket and no reader lists it. The store is untrusted: leaves are
 // checked against the tiles, a batch against the Merkle roots in its leaves, and a month against
-// the digest that closed it. Later revocations and erasures come from the state.
+// the digest that closed it. Later revocations come from the state. No erasure reaches a file, so
+// none names a person: a batch has only the hashes of its records and allocations.
 
 #pragma once
 
@@ -16,6 +17,7 @@
 #include <memory>
 #include <mutex>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -36,11 +38,13 @@ public:
         std::function<Result<Bytes>()> content;
     };
 
-    // Without `has_batches`, no leaf completes a batch's file, but existing ones are still read.
-    ArchiveFiles(Fetch fetch, SavedBatch saved, bool has_batches = true)
+    // Releases up to 0.7.0 wrote whole batches there. They are read until the operator deletes
+    // them.
+    static constexpr std::string_view whole_batches = "private/batches/";
+
+    ArchiveFiles(Fetch fetch, SavedBatch saved)
         : fetch_(std::move(fetch)),
-          saved_(std::move(saved)),
-          has_batches_(has_batches) {}
+          saved_(std::move(saved)) {}
 
     // The files that this leaf completes: its bundle, an issued batch or a closed month.
     std::vector<File> completed_by(const ViewPtr& view, LeafIndex index);
@@ -66,7 +70,6 @@ private:
 
     Fetch fetch_;
     SavedBatch saved_;
-    bool has_batches_;
     std::mutex mutex_;
     // A hash chain verifies only as a whole. So this caches the SHA-256 of each file of a month.
     std::map<CommandId, std::vector<Hash>> months_;

@@ -293,6 +293,10 @@ Status link_or_copy_new(const std::string& from, const std::string& to) {
     for (const auto& entry : fs::directory_iterator(from, none)) {
         const std::string name = entry.path().filename().string();
         const std::string there = to + "/" + name;
+        if (entry.is_directory(none)) {
+            TRY(link_or_copy_new(entry.path().string(), there));
+            continue;
+        }
         if (name.ends_with(being_written) || is_up_to_date(there, entry.path().string())) {
             continue;
         }
@@ -314,6 +318,15 @@ Status copy_file(const std::string& from, const std::string& to) {
         return refuse(ErrorCode::not_found, "{} is missing", from);
     }
     return write_file(to, *content, secret_mode, Existing::replace);
+}
+
+Status copy_folder(const std::string& from, const std::string& to) {
+    std::error_code none;
+    for (const auto& entry : fs::directory_iterator(from, none)) {
+        const std::string there = to + "/" + entry.path().filename().string();
+        TRY((entry.is_directory(none) ? copy_folder : copy_file)(entry.path().string(), there));
+    }
+    return {};
 }
 
 Result<bool> read_ledger_file(

@@ -90,10 +90,12 @@ private:
 // Copies a file of up to 64 MiB, with mode 0600. The copy is on disk when this returns. Refused
 // with `not_found` if there is no such file.
 Status copy_file(const std::string& from, const std::string& to);
+// Does that for each file below a folder, if there is one.
+Status copy_folder(const std::string& from, const std::string& to);
 // Makes a hard link to a file, or copies it where that is impossible. The caller syncs the folder.
 // REQUIRES: neither file is ever changed in place.
 Status link_or_copy(const std::string& from, const std::string& to);
-// Does that for each file of a folder that the other one lacks, or has in an older version. Does
+// Does that for each file below a folder that the other one lacks, or has in an older version. Does
 // nothing if there is no such folder. Everything is on disk when this returns.
 Status link_or_copy_new(const std::string& from, const std::string& to);
 

@@ -362,6 +362,7 @@ Status check_is_free(const BackupFiles& files) {
         "snapshots",
         "blocks",
         "anchors",
+        "archive",
         "evidence",
         "records",
         "report"
@@ -578,7 +579,10 @@ Status BackupStep::take_files() const {
             return copied;
         }
     }
-    return {};
+    // Without an object store, this folder has the only copy of what the horizon has deleted.
+    return exists(source_.directory.archive_password())
+               ? Status()
+               : link_or_copy_new(source_.directory.archive(), files_.path + "/archive");
 }
 
 // Whether a restore could execute blocks that begin there.

@@ -33,15 +33,6 @@ bool has_whole_body(ByteView block, const Hash& hash) {
 }
 
 // Does nothing if there is no such folder.
-Status copy_folder(const std::string& from, const std::string& to) {
-    std::error_code none;
-    for (const auto& entry : std::filesystem::directory_iterator(from, none)) {
-        const std::string file = to + "/" + entry.path().filename().string();
-        TRY(copy_file(entry.path().string(), file));
-    }
-    return {};
-}
-
 class Restoring {
 public:
     Restoring(
@@ -165,7 +156,7 @@ Status Restoring::append_blocks(LogStore& log, BlockIndex first) {
 
 // The snapshot lets the node make its state again, and the rest is what only this backup may have.
 Status Restoring::copy_files() const {
-    std::vector<std::string> folders = {"/anchors", "/evidence", "/records", "/report"};
+    std::vector<std::string> folders = {"/anchors", "/archive", "/evidence", "/records", "/report"};
     if (state_.snapshot) {
         folders.push_back(fmt::format("/snapshots/{:020}", state_.snapshot->block));
     }
@@ -208,7 +199,13 @@ Result<BackupState> Restoring::run(
     if (!status) {
         // The caller removes the rest. An error here does not matter beside the first one.
         for (const char* copied :
-             {"/anchors", "/evidence", "/records", "/report", "/snapshots", "/alliance.json"}) {
+             {"/anchors",
+              "/archive",
+              "/evidence",
+              "/records",
+              "/report",
+              "/snapshots",
+              "/alliance.json"}) {
             static_cast<void>(remove_folder(directory_.path + copied));
         }
         return refusal(status);

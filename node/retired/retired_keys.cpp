@@ -19,6 +19,7 @@ constexpr auto retired_keys = std::to_array<RetiredKey>({
     {SettingsKind::node, "api.strict_text", "true"},
     {SettingsKind::node, "api.withhold", "true"},
     {SettingsKind::node, "access_log.compress", "true"},
+    {SettingsKind::node, "storage.archive_batches", ""},
     {SettingsKind::node, "metrics.enabled", ""},
     {SettingsKind::node, "metrics", ""},  // the empty section that remains
     {SettingsKind::gateway, "confirm_signers", "true"},

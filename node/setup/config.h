@@ -113,7 +113,6 @@ struct Config {
         std::int64_t log_keep_blocks = 100'000;  // 0: all
         std::string archive;
         std::string archive_url;
-        bool archive_batches = true;
     } storage;
 
     TimestampSettings timestamps;

@@ -300,15 +300,12 @@ std::vector<ConfigKey> make_keys() {
          "Blocks that pruning keeps. 0: all of them. An erasure overrides this.",
          whole(0, 1'000'000'000'000, AT(storage.log_keep_blocks))},
         {"storage.archive",
-         "Folder for history that rclone moves to object storage. Empty: no archive.",
+         "Folder for history that the horizon deletes. Default: <data_dir>/archive.",
          TextKey{any_text, AT(storage.archive)}},
         {"storage.archive_url",
-         "HTTP server from which the node reads that history. Required with storage.archive.",
+         "HTTP server with the files that rclone has moved from there to object storage. Required "
+         "with storage.archive.",
          TextKey{url, AT(storage.archive_url)}},
-        {"storage.archive_batches",
-         "Whether the archive gets batches. No erasure reaches them there, but without them "
-         "old rides have no receipts or dossiers.",
-         BooleanKey{AT(storage.archive_batches)}},
 
         {"timestamps.urls",
          "Timestamp authorities (RFC 3161) for checkpoints.",

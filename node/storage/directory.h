@@ -32,6 +32,9 @@ struct DataDirectory {
     std::string anchors() const { return path + "/anchors"; }
     std::string reserve() const { return path + "/reserve"; }
     std::string keys() const { return path + "/keys"; }
+    std::string archive() const { return path + "/archive"; }
+    // Only a node with an object store has it.
+    std::string archive_password() const { return path + "/archive-password"; }
     std::string access_log() const { return path + "/access.log"; }
     // An empty file that exists while a running node has not yet read all its data. If it ends
     // before that, the next start reads everything first.

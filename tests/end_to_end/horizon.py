@@ -1,6 +1,7 @@
 """The story of horizon.sh.
 
-The nodes of metro and wallet archive into one bucket, and the others have no archive.
+The nodes of metro and wallet archive into one bucket, that of certco has no setting and archives on its own disk, and
+that of registry cannot write its folder.
 Rides, a sale, a closed month and a yearly reading fall behind the horizon. They never count
 again, and years later they are proven from the object store. The modules horizon_*.py add their own steps.
 """
@@ -120,8 +121,9 @@ class Story(City):
             last = self.get("/v1/ledger")["size"] - 1
             self.clock.shift(self.clock.ahead + 8 * 86_400)
             names = (f"public/leaves/{last // 256}/{last}", f"public/tile/entries/{last // 256:03}")
-            for member in ARCHIVING:
-                paths = [folder / name for folder in (self.spool(member), self.store.bucket) for name in names]
+            for member in {*ARCHIVING, "certco"} & self.processes.keys():
+                folders = (self.spool(member), self.store.bucket) if member in ARCHIVING else (self.spool(member),)
+                paths = [folder / name for folder in folders for name in names]
                 until(lambda: any(path.exists() for path in paths), f"{member} archives leaf {last}")
         super().go_to(year, month, day)
 
@@ -143,6 +145,7 @@ class Story(City):
         until(password.exists, "the node creates a password")
         shutil.copy(password, self.folder / "city/wallet/data")  # the two nodes share one reader
         self.store.start_reader()
+        self.spool("registry").touch()
         for member in NODES[1:]:
             self.launch(member)
         until(self.is_ready, "the nodes are ready")
@@ -239,9 +242,9 @@ def first_weeks(story):
     story.attest(story.old_batch)
     story.old_sale, story.old_leaf = story.sell(story.old_rides[0].card)
     story.records = [story.get(f"/v1/records/{story.old_batch}/{n}", "metro") for n in range(30)]
-    assert not story.alarm("registry")
+    assert not story.alarm("registry") and not story.spool("certco").exists()
     story.tanji("rules", "history", "--keep-days", 90, by=GOVERNORS)
-    story.await_alarm("registry", "storage.archive is not set")
+    story.await_alarm("registry", "data/archive")
 
     story.go_to(YEAR + 1, 2, 2)
     story.add_tokens()
@@ -253,21 +256,17 @@ def first_weeks(story):
 
     # The batch changes after its file has left the node.
     accounts = [each["record"]["account"] for each in story.records]
-    story.kept, story.revoked, story.erased = (accounts.index(story.account(ride.card)) for ride in story.old_rides[:3])
+    story.kept, story.revoked = (accounts.index(story.account(ride.card)) for ride in story.old_rides[:2])
     story.tanji("revoke", story.old_batch, "--records", story.revoked, "--reason", "false_data",
                 "--token-file", "certco.token", by="certco")
 
     story.kill("certco")
     too_much = shutil.disk_usage(story.folder).free >> 20
-    story.launch("certco", *story.archive_settings("certco"), f"storage.min_free_mb={min(too_much * 3 // 4, 2**20)}")
+    shutil.rmtree(story.spool("certco"))
+    story.launch("certco", f"storage.min_free_mb={min(too_much * 3 // 4, 2**20)}")
     until(lambda: ask(story.url_of("certco", admin=True) + "/admin/status")[0] == 200, "the node starts")
     if too_much < 2**20:  # the setting's limit
         story.await_alarm("certco", "archiving has stopped")
-    story.kill("certco")
-    shutil.rmtree(story.spool("certco"), ignore_errors=True)
-    story.launch("certco", *story.archive_settings("certco"), "storage.archive_batches=false")
-    until((story.spool("certco") / "private/months").exists, "the month, which follows the batch, is archived")
-    assert not (story.spool("certco") / "private/batches").exists()
     story.kill("certco")
     story.launch("certco")
     until(story.is_ready, "the nodes are ready")
@@ -282,7 +281,7 @@ def nothing_counts_twice(story):
 
 
 def three_years(story):
-    """Every half year has a batch and a sale. A node without an archive keeps as many in each year."""
+    """Every half year has a batch and a sale. The node without an archive keeps as many in each year."""
     paths = []
     for year in range(YEAR + 1, YEAR + 4):
         if not (story.folder / f"city/event-{year + 1}.hex").exists():
@@ -325,32 +324,32 @@ def complete_bundle(story):
 
 def old_proofs(story):
     record = f"/v1/records/{story.old_batch}"
-    ride, sale = f"{record}/{story.kept}/result-proof", f"/v1/leaves/{story.old_leaf}/receipt"
-    assert story.get(f"{record}/{story.kept}", "metro") == story.records[story.kept]
-    assert len(story.get(ride, "metro")["receipts"]) == 2
-    story.verify(ride, "metro")
+    ride, sale = f"{record}/{story.kept}/proof", f"/v1/leaves/{story.old_leaf}/receipt"
+    story.verify(ride)
+    kept = json.dumps(story.records[story.kept]["record"], separators=(",", ":")).encode()
+    for url in (story.url, story.url_of("certco")):
+        assert hashlib.sha256(b"\0" + kept).hexdigest() in ask_with_retries(url + ride)[1], "a kept record has no proof"
     story.tanji("receipt", story.old_leaf, "--save", "sale.json")
     story.tanji("verify", "sale.json")
-    assert story.get(f"{record}/{story.revoked}", "metro")["later"] == "revoked"
     assert story.get(f"{record}/{story.revoked}/proof")["revocations"]
     assert [row["row"] for row in story.get(story.month, "grid")["data"]] == story.month_rows != []
     assert [each["leaf_index"] for each in story.rows("/v1/leaves") if each["value"]][:256] == list(range(256))
-    for member in ARCHIVING:
+    for member in (*ARCHIVING, "certco"):
         assert "audit: ok" in story.tanji("audit", story.url_of(member))
     assert ask(story.url_of("registry") + "/log/tile/entries/000")[0] == 410
     story.tanji("trust", "update", story.url_of("registry"))  # a till needs the decisions to follow the membership
 
-    account = story.records[story.erased]["record"]["account"]
+    # Nobody has asked for an erasure, so no answer may say so.
     lists = [f"/v1/activities/{story.old_batch}/{what}" for what in ("records", "allocations")]
-    assert all(account in ask_with_retries(story.url + path, story.tokens["metro"])[1] for path in lists)
-    story.tanji("account", "erase", account, "--instruction", DIGEST, by="wallet")
-    story.refused(f"{record}/{story.erased}", "metro", 410, "erased")
-    for path in lists:
-        status, text = ask_with_retries(story.url + path, story.tokens["metro"])
-        assert status == 200 and account not in text, text
-    recomputed = story.tanji("--json", "recompute", "--batch", story.old_batch, "--token-file", "metro.token")
-    assert len(json.loads(recomputed)["records"]) == sum(each["record"]["account"] != account for each in story.records)
-    story.verify(ride, "metro")
+    for path in (f"{record}/{story.kept}", f"{record}/{story.kept}/result-proof", *lists):
+        story.refused(path, "metro", 410, '"pruned"')
+    story.tanji("recompute", "--batch", story.old_batch, "--token-file", "metro.token", status=3)
+    accounts = [each["record"]["account"] for each in story.records]
+    names = [form for each in accounts for form in (each.encode(), bytes.fromhex(each))]
+    for file in (*story.store.bucket.rglob("*"), *story.spool("certco").rglob("*")):
+        content = file.read_bytes() if file.is_file() else b""
+        assert not any(name in content for name in names), f"{file} names a rider"
+    assert not story.alarm("certco")
 
     changed_file(story, story.store.file("000"), sale, "")
     changed_file(story, story.store.file("*-0"), story.month, "grid")
@@ -360,7 +359,7 @@ def old_proofs(story):
     story.refused(ride, "metro", 503, "overloaded")
     story.clock.shift(story.clock.ahead + 61)
     story.await_alarm("metro", "does not answer")
-    story.refused(ride, "grid", 403, "forbidden")
+    story.refused(f"{record}/{story.kept}", "grid", 403, "forbidden")
     story.refused(story.month, "certco", 403, "forbidden")
     story.store.start_reader()
     story.await_archived()
@@ -368,8 +367,10 @@ def old_proofs(story):
 
 def changed_file(story, file, path, member, has_checksum=False):
     good = file.read_bytes()
-    # In a batch: the header, a record, the last result, and an allocation.
-    places = (60, len(good) // 4, good.index(b'{"allocation"') - 5, -9) if has_checksum else (-9,)
+    # In a batch: the header, and the hashes of the last record, of its result and of an allocation.
+    allocation = good.find(b'{"erased"')
+    results = allocation - 4 - 30 * 10 - 2
+    places = (60, results - 70, results - 10, allocation + 20) if has_checksum else (-9,)
     for place in places:
         bad = bytearray(good)
         bad[place] ^= 1

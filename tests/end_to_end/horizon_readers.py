@@ -54,7 +54,7 @@ def before_sweep(story):
 
 
 def after_sweep(story):
-    story.kill("registry")  # it has no archive, and adds up the leaves that are left
+    story.kill("registry")  # its archive is empty, and adds up the leaves that are left
     story.launch("registry")
     until(story.is_ready, "the nodes are ready")
     sums = signed_sums(story)

@@ -112,6 +112,7 @@ def at_end(story):
         story.kill(member)
     story.run("tanjid", "backup", "check", "backup")
     init_learner(story, "restored", 6, "--from", "backup")
+    assert any(story.spool("restored").glob(f"private/hashes/*/*/*/{story.old_batch}"))
     for name in ("certco", "joiner", "restored"):
         story.run("tanjid", "fsck", "--data-dir", f"city/{name}/data")
 
@@ -128,6 +129,7 @@ def at_end(story):
     until(lambda: story.is_ready() and ask(story.url + "/readyz")[0] == 200, "the successor is ready")
     story.tanji("trust", "add", "successor.json")
     assert cursor_at(story.url) >= cursor
+    story.get(f"/v1/leaves/{story.old_leaf}")  # from certco's archive, which its backup has
     status, text = Api(story.port).ask("POST", "/v1/commands", story.old_sale)
     assert status == 410 and "command_too_old" in text, text
     story.signer.facts["ledger"] = hashlib.sha256((story.folder / "successor.json").read_bytes()).hexdigest()

@@ -91,7 +91,7 @@ def decide(kind, body):
 def findings():
     """Without those about the shop, the gateways and anchors, which this story lacks, and retention."""
     said = subprocess.run("tanji doctor --json".split(), stdout=subprocess.PIPE, cwd="metro").stdout
-    ignored = ("history_unarchived", "short_corrections", "merchant", "offer", "gateway", "unchecked", "anchor_missing")
+    ignored = ("short_corrections", "merchant", "offer", "gateway", "unchecked", "anchor_missing")
     return [each for each in json.loads(said)["findings"] if each["code"] not in ignored]
 
 

@@ -304,7 +304,7 @@ def with_template(city):
     assert city.statement("certco")["provisional"]
 
     city.visit(YEAR + 1, 4, 15)
-    assert not {"history_unarchived", "short_corrections"} & city.warnings().keys()
+    assert "short_corrections" not in city.warnings()
     assert city.get(f"/v1/report?period={YEAR}")["attested"] == {"by_people": 4, "by_program": 2}
     assert [city.get(f"/v1/report?period={YEAR}-{month}")["unpublished"] for month in ("06", "12")] == [[], [METRO]]
     city.revoke(*city.january, 3)
@@ -366,16 +366,11 @@ def with_short_retention(city):
     play_year(city)
 
     city.visit(YEAR + 1, 1, 1)
-    warnings = city.warnings()
-    problem = warnings["history_unarchived"]["problem"]
-    days = (14, 15) if YEAR % 4 else (13, 14)
-    assert f"on {days[0]} February {YEAR + 1}" in problem and f"before {days[1]} January" in problem, problem
-    for code in ("history_unarchived", "short_corrections"):
-        city.tanji(*warnings[code]["commands"][0].split(" --key")[0].split()[1:], by=GOVERNORS)
-        assert code not in city.warnings()
+    city.tanji("rules", "history", "--keep-days", 36_500, by=GOVERNORS)
+    city.tanji(*city.warnings()["short_corrections"]["commands"][0].split(" --key")[0].split()[1:], by=GOVERNORS)
+    assert "short_corrections" not in city.warnings()
 
     city.visit(YEAR + 1, 4, 15)
-    assert "storage.archive" not in fetch(f"http://127.0.0.1:{city.port + 2}/admin/status", {})[1].decode()
     statement = city.statement("certco")
     expect_books(city, statement, closed=57)
     assert [row["basis"] for row in statement["classes"][0]["months"]] == ["node", "published", "node"]

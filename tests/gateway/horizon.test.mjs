@@ -1,21 +1,19 @@
-// A history horizon without an archive: a large ledger asks for one, Today and the chat announce it, and the pages
-// work behind it.
+// A history horizon without any setting: a large ledger asks for one, and the pages and the audit work behind it.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { test } from 'node:test';
 import { failures, openPages, settled, show } from '../../api/pages/test/browser.mjs';
 import { chat, city, until, wallet } from './city.mjs';
-import { ending, folder } from './machine.mjs';
+import { folder } from './machine.mjs';
 import { browser, look, openOffice, press, skip, textIn } from './office/browser.mjs';
 import { staffOf } from './office/office.mjs';
 import { attest, submit } from './people.mjs';
 import { riders } from './providing.mjs';
 
 const day = 86_400;
-const announced = () => chat.of('wallet').filter((line) => line.includes('rules history --keep-days 36500'));
 const ballast = `${folder}/ledger/metro/data/ledger/ballast`; // a sparse file
-let batch, rider;
-ending.audit = null; // it needs the entries that the horizon deletes
+let batch, rider, sold;
+const archivedSale = () => `${folder}/ledger/metro/data/archive/public/leaves/0/${sold}`;
 
 async function warningsAfter(days) {
   await city.advance(days * day);
@@ -41,40 +39,26 @@ test('`doctor`, Today and the chat ask for a horizon once the store has passed 2
   await look(window, 'today-horizon');
 });
 
-test('Today and the chat name the day of the deletion, while a vote can prevent it', async (test) => {
+test('a horizon ends that advice, and the node archives the log by itself', async () => {
   const people = await riders(20);
   const endMs = Date.now() - day * 1000;
   rider = people[1];
   batch = await submit(people.map(({ account }) => account), 12_000);
   await attest(batch);
   await people[0].buy(); // the horizon deletes the entries of sales
+  sold = (await city.get('/v1/leaves?limit=500')).data.findLast(({ value }) => value.type === 'redemption.reserve').leaf_index;
   await city.tanji('rules history --keep-days 150', { by: 'all' });
-  const due = Math.floor((await city.get('/v1/leaves/0')).value.time / 1000) + 150 * day;
   assert.deepEqual(await warningsAfter(1), []);
   fs.rmSync(ballast, { force: true });
   await city.advance(9 * day);
   await attest(await submit([rider.account], 1000, { endMs }));
-  assert.deepEqual((await warningsAfter(31)).map((item) => [item.due, item.for_you]), [[due, true]]);
-  await until(() => announced().length === 1, 'the warning');
-  assert.match(announced()[0], /on \d+ \w+ \d{4}, the node of .* pass this vote before \d+ \w+ \d{4}/);
-  if (!skip) {
-    const window = await openOffice(test, await staffOf(wallet, 'manager'), '#/staff');
-    await press(window, 'Today');
-    assert.match(await textIn(window, '.tasks'), /History will be deleted without an archive on [^]*vote before/);
-    await look(window, 'today-history');
-  }
-  await warningsAfter(75);
-  await until(() => announced().length === 2, 'the reminder');
-
-  await warningsAfter(10);
-  await city.tanji('rules history --keep-days 36500', { by: 'all' });
-  assert.deepEqual((await warningsAfter(1)).map((item) => item.due), [due], 'that vote came too late');
+  await until(() => fs.existsSync(archivedSale()), 'the archive');
 });
 
 test('the home screen finds the newest ride behind the horizon, despite a late batch', async () => {
-  await city.advance(27 * day);
-  const { size } = await city.get('/v1/ledger');
-  await until(async () => (await fetch(`${city.url}/v1/leaves?from=0&limit=${size}`)).status === 410, 'the sweep');
+  await city.advance(144 * day);
+  await until(async () => (await city.get('/v1/ledger')).history.leaf > sold, 'the sweep');
+  assert.equal((await city.get(`/v1/leaves/${sold}`)).value.type, 'redemption.reserve');
   const path = `/v1/accounts/${rider.account}/home?batches_from=2020-01&expand=last_batch`;
   const headers = { authorization: `Bearer ${city.token('wallet')}`, 'tanji-purpose': 'custody' };
   const { expanded } = await (await fetch(city.url + path, { headers })).json();
@@ -87,7 +71,9 @@ test("the gateway still finds the custodian's limit behind the horizon", async (
   assert.doesNotMatch(wallet.log(), /alarm custodian_unlimited/);
 });
 
-test('the public pages work behind the horizon', { skip }, async () => {
+test('the public pages work behind the horizon, even if the archive lacks an entry', { skip }, async (test) => {
+  fs.renameSync(archivedSale(), `${folder}/sale`);
+  test.after(() => fs.renameSync(`${folder}/sale`, archivedSale()));
   const { size } = await city.get('/v1/ledger');
   await until(async () => JSON.parse((await city.get('/log/savings/2')).savings).size >= size, 'new signed sums');
   const window = await openPages(await browser(), city.url, { locale: 'en' });

@@ -3,6 +3,8 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/points/clearing.h"
+#include "ledger/log/batch.h"
+#include "ledger/state/store/horizon_row.h"
 #include "node/archive/archiver.h"
 #include "node/base/file.h"
 #include "tests/node/running/node_fixture.h"
@@ -167,7 +169,7 @@ TEST_F(ArchivedRows, ADamagedBundleIsRefused) {
     });
 }
 
-TEST_F(ArchivedRows, ADamagedBatchWithAValidChecksumIsRefused) {
+TEST_F(ArchivedRows, ABatchNamesNobodyAndIsRefusedIfDamagedDespiteItsChecksum) {
     test::RunningNode running;
     running.seed_data();
     const auto state = running.service().local();
@@ -185,13 +187,16 @@ TEST_F(ArchivedRows, ADamagedBatchWithAValidChecksumIsRefused) {
     );
     const auto file = files_.completed_by(state, smallest.leaves.at(1)).back();
     bucket_[file.name] = file.content().value();
-    ArchiveFiles without_batches(
-        [&](const std::string& name) { return fetch(name); }, nullptr, false
-    );
-    for (const auto& other : without_batches.completed_by(state, smallest.leaves.at(1))) {
-        EXPECT_NE(other.name, file.name);
+    const auto records = state->records(smallest);
+    const auto archived = files_.restore(state, api::Archive::Batch{id}).value()->records(smallest);
+    EXPECT_EQ(ledger::record_hashes(*archived), ledger::record_hashes(*records));
+    for (const ledger::Record& record : *records) {
+        for (const ByteView secret :
+             {record.account.view(), record.tag.view(), record.salt.view()}) {
+            EXPECT_FALSE(bucket_[file.name].contains(secret));
+            EXPECT_FALSE(bucket_[file.name].contains(to_hex(secret)));
+        }
     }
-    EXPECT_TRUE(without_batches.restore(state, api::Archive::Batch{id})) << "older files are read";
     fuzz(state, api::Archive::Batch{id}, 1'000, [&](const ledger::View& restored) {
         return std::tuple(
             restored.record_bytes(smallest).value(),
@@ -204,6 +209,9 @@ TEST_F(ArchivedRows, ADamagedBatchWithAValidChecksumIsRefused) {
 TEST_F(ArchivedRows, ALeafThatIsSweptAtStartupIsStillWritten) {
     const ScratchDirectory folder(testing::TempDir() + "archive-" + to_hex(random_bytes(8)));
     append("a sale");
+    ledger::Horizon horizon;
+    horizon.days = horizon.next_days = 90;
+    put(ledger::schema::horizon(), encode(horizon));
     auto current = view();
     Archiver archiver({
         .folder = folder.path() + "/archive",
@@ -218,10 +226,11 @@ TEST_F(ArchivedRows, ALeafThatIsSweptAtStartupIsStillWritten) {
     put(ledger::schema::leaf(0), std::nullopt);
     current = view();
     archiver.tick();
-    while (archiver.warning().empty()) {  // there is no store
+    while (archiver.passes() == 0) {
         std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
     EXPECT_EQ(read_file(folder.path() + "/archive/public/leaves/0/0", 99).value(), "a sale");
+    EXPECT_EQ(archiver.warning(), "") << "it needs no object store";
 }
 
 }  // namespace

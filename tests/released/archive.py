@@ -3,17 +3,19 @@
     tests/released/archive.py PROGRAMS FOLDER_OF_A_RELEASE
 
 make.py records the node, its archive and its answers. With today's programs, the node must give the same answers
-from those files, and the audit must pass under the newest rules.
+from those files, ask to delete those that name people, and still prove a record afterwards. The audit must pass under
+the newest rules.
 """
 
 import json
 import pathlib
+import shutil
 import sys
 import time
 
 from answers import batch_routes, body, missing, saved
 from horizon import Copy
-from programs import ask_with_retries, pack, scratch_folder, unpack, until
+from programs import ask, ask_with_retries, pack, scratch_folder, unpack, until
 
 
 def record(programs, work, target):
@@ -33,6 +35,20 @@ def record(programs, work, target):
     pack(copy.folder, target / "archive.tar.xz", copy.clock.now())
 
 
+def delete_whole_batches(copy, answers):
+    def has_alarm():
+        copy.ahead += 61  # the node looks once a minute
+        copy.clock.shift(copy.ahead)
+        return "purge archive:private/batches/" in ask(f"http://127.0.0.1:{copy.port + 2}/admin/status")[1]
+    until(has_alarm, "the node asks to delete the whole batches")
+    shutil.rmtree(copy.archive / "private/batches")
+    until(lambda: not has_alarm(), "the alarm ends")
+    proof, = (each for each in answers if each["path"].endswith("/0/proof"))
+    status, text = ask_with_retries(copy.url + proof["path"])
+    assert status == 200 and body(text)["parts"] == proof["body"]["parts"], text
+    assert ask_with_retries(copy.url + proof["path"].removesuffix("/proof"), copy.tokens["metro"])[0] == 410
+
+
 def check(programs, release):
     with scratch_folder() as scratch:
         folder, recorded = unpack(release / "archive.tar.xz", scratch)
@@ -46,6 +62,7 @@ def check(programs, release):
                 assert status == 200, f"{each['path']}: {text}"
                 lost = missing(each["body"], body(text), each["path"], fixed="/receipt" not in each["path"])
                 assert not lost, lost
+            delete_whole_batches(copy, answers)
             copy.vote_for_newest_rules(copy.governors)
             copy.audit_and_fsck("city/genesis.json", copy.data)
         finally:

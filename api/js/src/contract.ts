@@ -1042,11 +1042,6 @@ export interface Ledger {
     time: Time;
     /** A decision that is not in force yet */
     next?: { days: Index; from: Time };
-    /**
-     * When this node next deletes history. Absent if it has an archive, or if the retention is
-     * 36,500 days
-     */
-    unarchived_from?: Time;
   };
 }
 
@@ -1827,6 +1822,22 @@ export interface Record {
  * attestation, with what the account received
  */
 export interface RecordCertificate { certificate?: 1; receipts?: Receipt[]; revocations?: Receipt[] }
+
+/**
+ * What an erasure leaves of a record, result or allocation: its leaf hash. Only an allocation
+ * has the amounts
+ */
+export interface ErasedText { erased: Digest; grams?: Amount; points?: Amount }
+
+/** A RecordEntry whose person has had it erased */
+export interface ErasedRecordEntry {
+  index: Index;
+  record: ErasedText;
+  result: ErasedText;
+  later?: string | null;
+  replaces?: RecordLink;
+  replaced_by?: RecordLink;
+}
 
 export interface RecordEntry {
   index: Index;
@@ -5029,7 +5040,7 @@ export interface Routes {
       cursor?: string;
       consistency?: 'linearizable' | 'local';
     };
-    answer: { data: RecordEntry[]; next: string | null };
+    answer: { data: (RecordEntry | ErasedRecordEntry)[]; next: string | null };
   };
   'GET /v1/activities/{batch}/allocations': {
     path: { batch: Id };
@@ -5038,7 +5049,7 @@ export interface Routes {
       cursor?: string;
       consistency?: 'linearizable' | 'local';
     };
-    answer: { data: Allocation[]; next: string | null };
+    answer: { data: (Allocation | ErasedText)[]; next: string | null };
   };
   'POST /v1/activities/{batch}/attest': {
     path: { batch: Id };

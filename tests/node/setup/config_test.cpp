@@ -52,7 +52,8 @@ TEST(Config, NeedsOnlyTheMember) {
 TEST(Config, RetiredKeysOpenAndThoseThatAreOverruledAreNamed) {
     const auto loaded = read_config(
         {.text = "[node]\nmember = \"metro\"\nconfirm_signers = true\n"
-                 "[api]\nwithhold = false\n[metrics]\n# enabled = true\n",
+                 "[api]\nwithhold = false\n[metrics]\n# enabled = true\n"
+                 "[storage]\narchive_batches = true\n",
          .source = "node.toml",
          .environment =
              {"TANJI_ACCESS_LOG_COMPRESS=false",

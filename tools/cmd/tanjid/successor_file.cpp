@@ -501,6 +501,7 @@ Status fill_successor(
         );
     }
     old->state().flush();
+    TRY(copy_folder(from + "/archive", directory.archive()));
     // New nodes take this snapshot.
     const auto snapshot =
         SnapshotFolder(directory.snapshots()).make(old->state(), blocks, 1, [] { return true; });

@@ -16,8 +16,6 @@ constexpr TimeS verdict_patience_s = 86'400;
 // days.
 constexpr TimeS announced_s = TimeS{28} * 86'400;
 // A loss of history is announced this long before its vote is due, and again in the last week.
-constexpr TimeMs history_warning_ms = 90 * ms_per_day;
-constexpr TimeMs history_reminder_ms = 7 * ms_per_day;
 constexpr std::size_t months_listed_max = 50;
 
 using LedgerMembers = std::map<std::string, JsonValue>;
@@ -73,21 +71,6 @@ void add_anchor_gaps(Gateway& gateway, const JsonValue& about, std::vector<Json>
         TodayItem item{gap.since == 0 ? "anchor_missing" : "anchor_late", about.text_in("member")};
         items.push_back(item.add(gap.since / ms_per_s, gap.kind).json());
     }
-}
-
-// Every member is concerned, because it may lose its audits, and can ask for the vote.
-void add_history_loss(Gateway& gateway, const JsonValue& about, std::vector<Json>& items) {
-    const auto loss = tools::find_history_loss(about, clock_ms());
-    if (!loss || loss->vote_before - clock_ms() > history_warning_ms) {
-        return;
-    }
-    const TodayItem item{"history_unarchived", about.text_in("member"), {gateway.member()}};
-    items.push_back(item.json().add("due", loss->from / ms_per_s));
-    const bool is_urgent = loss->vote_before - clock_ms() <= history_reminder_ms;
-    gateway.outbox().queue_chat(
-        is_urgent ? "history reminder" : "history warning",
-        tr("{}: tanji {} --propose", loss->warning, tools::keep_history_command)
-    );
 }
 
 void add_horizon_advice(Gateway& gateway, const JsonValue& about, std::vector<Json>& items) {
@@ -176,7 +159,6 @@ Json read_ledger_items(Gateway& gateway, const StopsByMember& stops) {
     add_proposals(gateway, members, items);
     const JsonValue about = gateway.node().read("/v1/ledger");
     add_anchor_gaps(gateway, about, items);
-    add_history_loss(gateway, about, items);
     add_horizon_advice(gateway, about, items);
     return json_object({{"providers", providers}, {"removed", removed}, {"items", items}});
 }

@@ -136,8 +136,8 @@ void warn_of_retention(Plan& plan) {
     }
     if (const auto days = number_of(plan.json, "history_days"); days > 0) {
         plan.warnings.push_back(
-            tr("nodes delete history after {} days, and then an audit needs an archive. "
-               "history_days = 0 keeps it",
+            tr("nodes delete history after {} days, and archive only the log and the hashes of "
+               "rides. history_days = 0 keeps it",
                days)
         );
     }

@@ -425,10 +425,6 @@ private:
     }
 
     void check_retention() {
-        if (const auto loss = find_history_loss(ledger_, now_)) {
-            note("history_unarchived", loss->warning, false);
-            ask_governors(keep_history_command);
-        }
         const std::vector<JsonValue> schemes = remote_.get_list("/v1/schemes");
         if (flag_of(ledger_, "needs_horizon")) {
             const HorizonAdvice advice = advise_horizon(ledger_, schemes);

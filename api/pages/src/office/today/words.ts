@@ -363,31 +363,6 @@ const tasks: Record<string, Describe | undefined> = {
       isUrgent: true,
     };
   },
-  history_unarchived: ({ member, due = 0 }, { memberName }, now) => {
-    const voteBefore = due - 30 * 86_400;
-    const [day, voteDay] = [dayName(due * 1000), dayName(voteBefore * 1000)];
-    const vote =
-      now < voteBefore
-        ? say(
-            `也可在 ${voteDay}之前表决保留历史：`,
-            `Or members vote before ${voteDay} to keep it: `,
-          )
-        : say('表决通过 30 天后才能停止删除：', 'A vote stops the deletion only after 30 days: ');
-    return {
-      title: say(
-        `未归档的历史数据将于 ${day}删除`,
-        `History will be deleted without an archive on ${day}`,
-      ),
-      detail:
-        say(
-          `删除后无法恢复，该节点的账目也无法再审计。请${memberName(member)}的运维配置归档。`,
-          `That is final, and ends audits of that node. The IT staff of ${memberName(member)} can set up an archive. `,
-        ) +
-        vote +
-        'tanji rules history --keep-days 36500 --propose',
-      isUrgent: voteBefore - now < 30 * 86_400,
-    };
-  },
   history_unlimited: ({ member, count }, { memberName }) => ({
     title: say(
       '账本已超过 20 GB，请设置历史保留期',
@@ -395,8 +370,8 @@ const tasks: Record<string, Describe | undefined> = {
     ),
     detail:
       say(
-        `不设保留期，${memberName(member)}的节点占用的磁盘和内存会持续增长。请各节点的运维先配置归档，再由成员表决保留 ${count} 天明细：`,
-        `Without one, the node of ${memberName(member)} needs ever more disk and memory. Once IT staff have set up an archive on every node, members vote to keep details for ${count} days: `,
+        `不设保留期，${memberName(member)}的节点占用的磁盘和内存会持续增长。请各节点的运维先配置归档上传，再由成员表决保留 ${count} 天明细：`,
+        `Without one, the node of ${memberName(member)} needs ever more disk and memory. Once IT staff have set up the archive's upload, members vote to keep details for ${count} days: `,
       ) + `tanji rules history --keep-days ${count} --propose`,
   }),
   backup_slow: ({ count }) => ({
