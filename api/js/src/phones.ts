@@ -4,7 +4,7 @@ import type { AccountView, Outcome } from './contract.js';
 import { commandType, keyId, signedBytes } from './hash.js';
 import type { Inside } from './inside.js';
 import { type Envelope, cosign } from './keys.js';
-import { refuse } from './refusal.js';
+import { type Refusal, refuse } from './refusal.js';
 import type { Cosigner, Phone } from './types.js';
 
 const nameLengthMax = 60;
@@ -24,6 +24,13 @@ export function readJoin({ state, textOf, verify }: Inside, text: string) {
   const name = rest.join('.').replace(notInNames, ' ').trim().slice(0, nameLengthMax);
   return isSigned ? { command, salt, keyid: keyId(publicKey), sig, name } : null;
 }
+
+const notRemoved = ({ message, problem }: Refusal): Refusal =>
+  refuse({
+    ...problem,
+    detail: `The account is frozen, but that phone was not removed (${message}). Recover the account to shut it out`,
+    detail_zh: `账户已冻结，但未能移除那部手机（${problem.detail_zh}）。请找回账户，使其失效`,
+  });
 
 export function phoneCalls(inside: Inside) {
   const { state, key, phone, fresh, send, update, textOf } = inside;
@@ -138,10 +145,21 @@ export function phoneCalls(inside: Inside) {
     freeze: (): Promise<Outcome> =>
       send('/v1/commands', 'account.freeze', () => ({ account: state.account, instruction: null })),
 
-    /** A phone was stolen: removes its key after the waiting time, and freezes the account at once. */
+    /**
+     * A phone was stolen: removes its key after the waiting time, and freezes the account at once.
+     * If the removal is refused, it still freezes, and then throws that refusal.
+     */
     async stopPhone(keyid: string): Promise<Outcome> {
-      await calls.removePhone(keyid).catch(() => null); // another change may be under way
-      return calls.freeze();
+      // A frozen account removes no key, so the removal comes first.
+      const failure = await calls.removePhone(keyid).then(
+        () => null,
+        (refusal: Refusal) => refusal,
+      );
+      const frozen = await calls.freeze();
+      if (!failure) return frozen;
+      const { change } = await inside.mine<AccountView>('');
+      if (change?.kind === 'removal' && change.removes.includes(keyid)) return frozen;
+      throw notRemoved(failure);
     },
 
     /** Closes the account after the waiting time. It must be empty; `forfeit` gives up its points at once. */

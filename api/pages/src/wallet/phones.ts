@@ -28,8 +28,7 @@ function Device({ phone, ...shown }: Shown & { phone: Phone }): View {
     name ||
     (isThis ? say('这部手机', 'This phone') : say('其他应用或手机', 'Another app or phone'));
   const act = (work: () => Promise<unknown>) => async (): Promise<string> => {
-    await told(work());
-    refresh();
+    await told(work()).finally(refresh); // `stopPhone` can fail after its freeze
     return '';
   };
   const remove = (): void =>
