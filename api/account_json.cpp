@@ -83,6 +83,10 @@ constexpr auto all_alerts = std::to_array<AccountAlert>({
     {"closing",
      "账户即将关闭。如果不是您本人操作，请马上阻止。",
      "Your account is about to be closed. If that was not you, stop it now."},
+    {"spent",
+     "您的一部手机使用了积分或减排量。如果不是您本人操作，请马上冻结账户。",
+     "One of your phones has used points or reductions. If that was not you, freeze the account "
+     "now."},
     {"closed", "账户已关闭。", "Your account is closed."},
     {"erased",
      "您的历史记录正在删除，余额不受影响。",

@@ -219,12 +219,19 @@ bool is_spending(std::string_view type) {
     return takes_from_holder(type) && type != "account.close";
 }
 
-// What a command does to the keys of an account. Empty for commands that say nothing new.
-std::string_view news_of(std::string_view type, const JsonValue& body) {
+bool lists_keys(const JsonValue& body, std::string_view name) {
+    const JsonValue* keys = body.find(name);
+    return keys != nullptr && keys->array() != nullptr && !keys->array()->empty();
+}
+
+// What a command does to the keys of an account. Empty for commands that say nothing new. Only one
+// that both adds and removes keys has news in line 1.
+std::string_view news_of(std::string_view type, const JsonValue& body, std::uint32_t line) {
+    if (line > 0) {
+        return lists_keys(body, "add") && lists_keys(body, "remove") ? "removal" : "";
+    }
     if (type == "account.rekey") {
-        const JsonValue* added = body.find("add");
-        const bool adds = added != nullptr && added->array() != nullptr && !added->array()->empty();
-        return adds ? "added" : "removal";
+        return lists_keys(body, "add") ? "added" : "removal";
     }
     if (const JsonValue* until = body.find("until"); until != nullptr && until->is_null()) {
         return {};  // a lifted suspension, after which a freeze may go on
@@ -244,6 +251,15 @@ std::string_view news_of(std::string_view type, const JsonValue& body) {
 
 bool changes_keys(std::string_view type) {
     return type.starts_with("account.") && type != "account.open" && type != "account.vouch";
+}
+
+bool had_several_keys(const ledger::View& view, const std::string& account, TimeMs time) {
+    const auto is_valid = [&](const KeyId& id) {
+        const auto key = find_key(view, id);
+        return key && key->valid_at(time);
+    };
+    const auto row = find_account(view, account);
+    return row && std::ranges::count_if(row->keys, is_valid) > 1;
 }
 
 Bytes expiry_at(TimeMs time) {
@@ -321,7 +337,13 @@ Result<bool> NoticeReader::read_leaf(NoticeCursor& position, const ledger::Leaf&
             return false;
         }
     } else if (changes_keys(leaf.type)) {
-        TRY(read_keys(position, leaf));
+        const std::uint32_t lines = leaf.type == "account.rekey" ? 2 : 1;
+        for (; position.line < lines; ++position.line) {
+            if (is_full()) {
+                return false;
+            }
+            TRY(read_keys(position, leaf));
+        }
     }
     return included_.earned && leaf.effects.batch ? read_earnings(position, leaf) : true;
 }
@@ -471,7 +493,8 @@ Amount NoticeReader::settled_by(
     return is_found ? std::clamp<Amount>(line.amount - own.front().balance, 0, line.amount) : 0;
 }
 
-// Tells holders without keys what their custodian signed for them.
+// Tells holders without keys what their custodian signed for them, and those with several phones
+// that one of them has spent something.
 void NoticeReader::notify_of_custodian(
     const NoticeCursor& position, const ledger::Leaf& leaf, const ledger::Line& line
 ) {
@@ -486,6 +509,16 @@ void NoticeReader::notify_of_custodian(
             leaf.time,
             "by_custodian",
             {.zh = news->zh, .en = news->en}
+        );
+    } else if (position.line == 0 &&
+               had_several_keys(view_, line.from_account->text(), leaf.time)) {
+        const AccountAlert& words = account_alerts("spent");
+        notify(
+            fmt::format("{}.0", position.leaf),
+            line.from_account->text(),
+            leaf.time,
+            words.kind,
+            {.zh = std::string(words.zh), .en = std::string(words.en)}
         );
     }
 }
@@ -505,12 +538,13 @@ Status NoticeReader::read_keys(const NoticeCursor& position, const ledger::Leaf&
     const auto command = parse_json(envelope->payload);
     const JsonValue* body = command ? command->find("body") : nullptr;
     const JsonValue* account = body != nullptr ? body->find("account") : nullptr;
-    const std::string_view news = body != nullptr ? news_of(leaf.type, *body) : std::string_view();
+    const std::string_view news =
+        body != nullptr ? news_of(leaf.type, *body, position.line) : std::string_view();
     if (account != nullptr && account->string() != nullptr && !news.empty() &&
         (news != "erased" || included_.erased) && is_custodian_of(*account->string())) {
         const AccountAlert& words = account_alerts(news);
         notify(
-            fmt::format("{}.0", position.leaf),
+            fmt::format("{}.{}", position.leaf, position.line),
             *account->string(),
             leaf.time,
             news,

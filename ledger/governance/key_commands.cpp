@@ -238,6 +238,9 @@ Status AccountRecover::apply(Execution& execution) const {
         for (const PublicKey& key : keys) {
             editor.add(key);
         }
+        if (!older_rules::lets_freezes_expire(execution.rules)) {
+            editor.thaw();
+        }
     } else {
         editor.schedule_replacement(keys, execution.now + waiting_ms(execution));
     }

@@ -4134,7 +4134,7 @@ export interface Warning {
 export interface Notice {
   /** The same on every node. A notice that comes again after a break has the same id */
   id: string;
-  kind: 'added' | 'by_custodian' | 'closing' | 'earned' | 'erased' | 'expiry' | 'frozen' | 'objected' | 'points' | 'recovery' | 'refund' | 'removal' | 'settled' | 'thawed';
+  kind: 'added' | 'by_custodian' | 'closing' | 'earned' | 'erased' | 'expiry' | 'frozen' | 'objected' | 'points' | 'recovery' | 'refund' | 'removal' | 'settled' | 'spent' | 'thawed';
   account: Account;
   time: Time;
   /** For a push message */

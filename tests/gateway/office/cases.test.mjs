@@ -271,7 +271,8 @@ describe('cases', () => {
     await wallet.runJobs('notices', 'reviews');
     await city.advance(86_400 + 60);
     await until(async () => (await wallet.runJobs('notices', 'reviews'), (await left()) === 0));
-    const orphans = `SELECT id FROM messages WHERE case_id NOT IN (SELECT id FROM cases) OR account IN ('${eraser.account}', '${leaver.account}')`;
-    for (const gateway of [wallet, metro, shop]) assert.deepEqual(await gateway.sql(orphans), []);
+    const orphans = `SELECT kind FROM messages WHERE case_id NOT IN (SELECT id FROM cases) OR account IN ('${eraser.account}', '${leaver.account}')`;
+    assert.deepEqual(await wallet.sql(orphans), [{ kind: 'erased' }]);
+    for (const gateway of [metro, shop]) assert.deepEqual(await gateway.sql(orphans), []);
   });
 });

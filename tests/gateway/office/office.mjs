@@ -15,7 +15,7 @@ await setBudget(10_000_000, 100_000_000);
 addGrantSection(wallet);
 await addGrantKey(wallet);
 
-for (const gateway of Object.values(gateways)) {
+export async function addOffice(gateway) {
   for (const instance of gateway.instances) instance.officePort = city.port();
   let turn = 0;
   const next = async () => {
@@ -27,6 +27,8 @@ for (const gateway of Object.values(gateways)) {
   gateway.defaults.office = { origin: gateway.office.url, node: city.url };
   gateway.settings = structuredClone(gateway.defaults);
 }
+
+for (const gateway of Object.values(gateways)) await addOffice(gateway);
 
 export { codeOf };
 export const refusal = ({ status, body }) => `${status} ${body.code}`;

@@ -230,7 +230,7 @@ test('after a successor, lost accounts open again, and known erasures, closures 
   assert.deepEqual(await pointsOf(slow, quick, rider, leaver, shy), [467, 467, 467, 0, 467]);
   for (const me of [slow, quick, rider]) assert.equal((await profile(me)).lifetime_grams, 467);
   assert.deepEqual(await Promise.all(old.map(recordOf)), [undefined, undefined]);
-  assert.deepEqual([(await profile(shy)).months, await messages(shy)], [[], ['request_lost']]);
+  assert.deepEqual([(await profile(shy)).months, await messages(shy)], [[], ['request_lost', 'erased']]);
   assert.deepEqual([await reasons(closer), await messages(closer)], [['closed'], ['request_lost']]);
   await until(() => hooks.of('city', 'notice.erased').some(({ data }) => data.account === later.account));
   assert.match(JSON.stringify(await wallet.recover()), /repeat in their wallets .*freezing/);

@@ -4,6 +4,7 @@
 
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/office/office.h"
+#include "tools/gateway/support/disputes.h"
 #include "tools/gateway/users/users.h"
 
 namespace tanji::gateway {
@@ -171,6 +172,7 @@ Json case_with_context(Gateway& gateway, const Row& row) {
 void add_citizen_cases(Gateway& gateway, FieldReader&) {
     gateway.state<CaseContext>().json = std::bind_front(case_with_context, std::ref(gateway));
     add_peer_cases(gateway);
+    add_disputes(gateway);
     if (!gateway.has("wallet")) {
         return;
     }
@@ -211,6 +213,12 @@ NewCase read_case_subject(FieldReader& in, bool is_forwarded) {
 Row workable_case(Gateway& gateway, Call& call, std::string_view source) {
     Row row = case_in_path(gateway, call);
     need(row.text("source") == source, 409, "other_source", tr("this is another kind of case"));
+    need(
+        row.text("kind") != "recovery_disputed",
+        409,
+        "answer_required",
+        tr("this case closes when the dispute ends")
+    );
     need_open_case(row.is_null("outcome"));
     return row;
 }

@@ -12,8 +12,11 @@ void need_unfrozen(const std::optional<client::AccountView>& account) {
 }
 
 void need_unsuspended(const User& user, const std::optional<client::AccountView>& account) {
+    // A suspension whose end the row has is lifted, or only bridges the renewal of a freeze.
+    const bool is_lost = account && account->suspended_until &&
+                         *account->suspended_until / ms_per_s != user.suspended_until;
     need(
-        !user.is_suspended() && !(account && account->suspended_until),
+        !user.is_suspended() && !is_lost,
         409,
         "account_suspended",
         tr("This account is suspended. To object, contact customer service")

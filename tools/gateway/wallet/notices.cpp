@@ -17,6 +17,7 @@
 #include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/support_codes.h"
 #include "tools/gateway/users/user_table.h"
+#include "tools/gateway/wallet/freeze_renewal.h"
 #include "tools/gateway/wallet/suspensions.h"
 #include "tools/gateway/wallet/wallet.h"
 
@@ -32,6 +33,7 @@ namespace {
 constexpr std::int64_t reviews_a_round = 1'000;
 constexpr TimeS review_pause_seconds = 60;
 constexpr TimeS unreadable_pause_seconds = 6 * 3'600;
+constexpr TimeS ruling_due_seconds = TimeS{3} * 86'400;
 
 const Mark<std::string> notice_cursor_mark{"notices"};
 
@@ -196,6 +198,31 @@ struct NoticePage {
     std::map<std::string, std::optional<Row>> users = {};
 };
 
+// Each of these steps may be a thief's. A removal, recovery or closure needs no message, because
+// the wallet warns of it for as long as the holder can object.
+void tell_holder(Gateway& gateway, const User& user, const JsonValue& notice) {
+    const std::string kind = required_text(notice, "kind");
+    if (kind == "added" || kind == "erased" || kind == "objected" || kind == "settled" ||
+        kind == "spent") {
+        const JsonValue& words = member_of(notice, "text");
+        const Message text(words.text_in("en"), words.text_in("zh"));
+        add_message(gateway, {.kind = kind, .account = user.account, .text = text});
+    }
+}
+
+void note_change_of_keys(Gateway& gateway, const std::string& account, const std::string& kind) {
+    if (kind == "recovery" || kind == "settled" || kind == "thawed") {
+        store_freeze_end(gateway, account, 0);
+    }
+    if (kind == "closing" || kind == "recovery" || kind == "objected" || kind == "settled" ||
+        kind == "frozen" || kind == "thawed") {
+        request_user_review(gateway.db(), account);
+    }
+    if (kind == "closing") {
+        end_links_of(gateway, account);
+    }
+}
+
 void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
     Database& db = gateway.db();
     const std::string account = required_text(notice, "account");
@@ -235,13 +262,9 @@ void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
         page.earnings.flush();
         erase_user(gateway, user, required_number(notice, "time"));
         page.read_users(db, {account});
-    } else if (kind == "closing" || kind == "recovery" || kind == "objected" || kind == "settled" ||
-               kind == "frozen") {
-        request_user_review(db, account);
     }
-    if (kind == "closing") {
-        end_links_of(gateway, user.account);
-    }
+    note_change_of_keys(gateway, account, kind);
+    tell_holder(gateway, user, notice);
     if (gateway.outbox().wants("notice." + kind)) {
         // A ledger that went back uses its leaf indexes again. An expiry's ID has none.
         const std::string event =
@@ -339,9 +362,9 @@ void follow_notices(Gateway& gateway) {
     }
 }
 
-// Only a registrar can settle a dispute, so the operator's staff have to refer it. The case lasts
-// as long as the dispute, and shows them no details of the person. REQUIRES: inside the
-// transaction that then stores `is_disputed`.
+// The case lasts as long as the dispute, and shows staff no details of the person.
+// support/disputes.h refers it to the registrars. REQUIRES: inside the transaction that then
+// stores `is_disputed`.
 void keep_dispute_case(Gateway& gateway, const std::string& account, bool is_disputed) {
     Database& db = gateway.db();
     const std::string topic = "alarm recovery_disputed " + account;
@@ -351,9 +374,14 @@ void keep_dispute_case(Gateway& gateway, const std::string& account, bool is_dis
     }
     const auto row = db.one("SELECT id FROM cases WHERE topic=$1 AND closed IS NULL", {topic});
     if (is_disputed && !row) {
-        open_case(
-            db, {.source = "alarm", .kind = "recovery_disputed", .topic = topic, .account = account}
-        );
+        const NewCase fields{
+            .source = "alarm",
+            .kind = "recovery_disputed",
+            .topic = topic,
+            .account = account,
+            .due = now() + ruling_due_seconds,
+        };
+        open_case(db, fields);
     } else if (!is_disputed && row) {
         close_case(db, row->integer("id"), "done", 0);
     }
@@ -443,6 +471,16 @@ void store_recount(
     }
 }
 
+// When the account changes next without a notice, or 0.
+TimeS next_review_of(TimeS change_at, TimeS freeze_end) {
+    const TimeS review = change_at == 0 ? 0 : std::max(change_at + 1, now() + review_pause_seconds);
+    if (freeze_end == 0) {
+        return review;
+    }
+    const TimeS renewal = next_freeze_renewal(freeze_end);
+    return review == 0 ? renewal : std::min(review, renewal);
+}
+
 // Updates a user from the account on the ledger. With `recounts`, it first carries out any erasure
 // whose notice was missed, replaces the grams by month, and notes a sign-up bonus that is due. If
 // the node does not show the account, the recount stays due.
@@ -458,8 +496,8 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
     const TimeS recovers =
         is_recovered && change->at != ledger::time_never ? change->at / ms_per_s : 0;
     const TimeS closes = view ? view->closed_at.value_or(0) / ms_per_s : 0;
-    const TimeS due = std::max(closes, recovers);
-    TimeS next_review = due == 0 ? 0 : std::max(due + 1, now() + review_pause_seconds);
+    const TimeS freeze_end = view ? renew_freeze(gateway, user, *view) : 0;
+    TimeS next_review = next_review_of(std::max(closes, recovers), freeze_end);
     db.transaction([&] {
         hold_notice_cursor(gateway, cursor);
         if (recounts && view) {
@@ -487,6 +525,7 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
         }
         if (view) {
             adopt_suspension(gateway, *view);
+            store_freeze_end(gateway, user.account, freeze_end);
         }
         if (view && view->state == "closed") {
             delete_user(gateway, user);

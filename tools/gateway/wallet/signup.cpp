@@ -6,6 +6,7 @@
 
 #include "ledger/log/command.h"
 #include "tools/gateway/core/recovery.h"
+#include "tools/gateway/office/cases.h"
 #include "tools/gateway/users/credentials.h"
 #include "tools/gateway/users/freezes.h"
 #include "tools/gateway/users/login_changes.h"
@@ -14,6 +15,7 @@
 #include "tools/gateway/users/user_table.h"
 #include "tools/gateway/wallet/wallet.h"
 
+#include <algorithm>
 #include <vector>
 
 namespace tanji::gateway {
@@ -307,6 +309,34 @@ void freeze_lost(Gateway& gateway, const CosignRequest& request) {
     }
 }
 
+// A thief who has the login too may have begun that recovery, and the freeze ends with it. The
+// gateway's key cannot stop it, so staff get a case.
+void report_other_recovery(
+    Gateway& gateway, const CosignRequest& request, const client::AccountView& view
+) {
+    const std::string key = words_of(request.command.body, "keys")[0];
+    if (!view.change || view.change->kind != "recovery" ||
+        std::ranges::count(view.keys.value(), key, &client::AccountView::Key::public_key) > 0) {
+        return;
+    }
+    const NewCase fields{
+        .source = "alarm",
+        .kind = "recovery_contested",
+        .topic = "alarm recovery_contested " + view.account,
+        .account = view.account,
+        .due = view.change->at / ms_per_s,
+    };
+    gateway.db().transaction([&] {
+        const std::int64_t id = open_case(gateway.db(), fields).id;
+        const Message text = tr(
+            "case {}: a phone was reported lost while another recovery of the account is pending. "
+            "Stop that one in time if it is a thief's",
+            id
+        );
+        gateway.outbox().queue_chat(fmt::format("contested {}", id), Message("⚠ ") + text);
+    });
+}
+
 Submission recovery_submission(Gateway& gateway, const CosignRequest& request) {
     const auto user = user_of_login(gateway, request.session.login);
     need_signable(user && user->account == request.account);
@@ -329,6 +359,9 @@ Submission recovery_submission(Gateway& gateway, const CosignRequest& request) {
     if (request.is_lost) {
         drop_added_logins(gateway, *user);
         freeze_lost(gateway, request);
+        if (view) {
+            report_other_recovery(gateway, request, *view);
+        }
     }
     const auto alongside = [&] {
         limit_recoveries(gateway, "recoveries", request);

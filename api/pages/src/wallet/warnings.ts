@@ -17,6 +17,8 @@ function howItEnds(warning: Warning): string {
   const { kind, until } = warning;
   if (until && canStop(warning))
     return say(`${time(until)} 生效。`, `It takes effect on ${time(until)}.`);
+  if (kind === 'disputed')
+    return say('裁定前，账户保持冻结。', 'Until then, the account is frozen.');
   if (kind !== 'frozen') return '';
   return say(
     '找回账户或经钱包运营方核实后，才会解冻。',
@@ -110,7 +112,9 @@ export function Warnings({ wallet, gateway, overview: { home, me }, refresh }: S
         return '';
       },
     });
-  const warnings = home.warnings.filter(({ kind }) => kind !== 'frozen' || !me?.suspension);
+  // A suspension and a dispute say themselves how their freeze ends.
+  const isExplained = me?.suspension || home.warnings.some(({ kind }) => kind === 'disputed');
+  const warnings = home.warnings.filter(({ kind }) => kind !== 'frozen' || !isExplained);
   return html`<div>
     ${me?.suspension && html`<${SuspensionWarning} gateway=${gateway} ...${me.suspension}>
       <p><a href=${to('wallet', 'help')}>${say('帮助与反馈', 'Help')}</a></p>
@@ -120,6 +124,13 @@ export function Warnings({ wallet, gateway, overview: { home, me }, refresh }: S
       (warning) => html`<div class="alarm" role="alert" data-warning=${warning.kind}>
         <strong>${titleOf(warning.text)}</strong>
         <p>${howItEnds(warning)}</p>
+        ${warning.kind === 'disputed' && html`<p>
+          ${say(
+            '如果账户是您的，请向登记机构出示身份证明和本机的密钥编号：',
+            'If the account is yours, show the registrar your ID and the key of this phone: ',
+          )}
+          <code>${wallet.keyId}</code>
+        </p>`}
         ${canStop(warning) && html`<button
           class=${warning.kind === 'removal' ? 'quiet' : ''}
           onClick=${stop}

@@ -7,6 +7,7 @@ import { type CaseProps, type Purchase, nameOfDay } from './words.js';
 import { AnswerForm } from './goodwill.js';
 import { Action, Form, facts, field, textOf } from '../parts.js';
 import { Rebinding } from '../support/rebinding.js';
+import { rulingSteps } from '../support/ruling.js';
 import { requestKinds } from '../requests.js';
 
 const textField = (label: string, maxlength: number, required = true): View => html`<label
@@ -85,7 +86,7 @@ function forwardButton({ theCase, context, changed }: CaseProps): View {
 
 export const caseButtons = (props: CaseProps): View => html`<div class="row">
   ${forwardButton(props)}
-  ${props.theCase.account && props.context.may('clerk', 'manager') && html`<a
+  ${props.theCase.account && !props.theCase.peer && props.context.may('clerk', 'manager') && html`<a
     class="button small"
     href="#/support/${props.theCase.account}"
   >
@@ -221,6 +222,7 @@ export function nextStep(props: CaseProps): View {
   }
   if (theCase.source !== 'peer') return null;
   const wallet = context.memberName(theCase.peer ?? '');
+  if (theCase.kind === 'recovery_disputed') return rulingSteps(theCase.account ?? '', wallet);
   return html`<section>
     ${theCase.purchase && refundButton(props, theCase.purchase)}
     <${Form} button=${say('回复并办结', 'Reply and close')} act=${sendText(props, 'reply')}>

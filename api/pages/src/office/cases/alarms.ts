@@ -200,8 +200,36 @@ const gatewayAlarms = (): Record<string, Advice> => {
     recovery_disputed: [
       say('账户找回有争议', 'An account’s recovery is disputed'),
       say(
-        '旧手机阻止了找回，须由登记机构裁定。申请人会凭账户编号联系客服；请核实其身份，再按账户页面的说明转交登记机构。争议结束后，工单自动办结。',
-        'The old phone objected, so the registrar must rule. The claimant will call with the account ID: check their identity, and refer the case as the account’s page says. This case closes when the dispute ends.',
+        '旧手机阻止了找回，账户已冻结，登记机构的后台会收到工单。申请人会凭账户编号联系客服；请核实其身份，把证明材料交给登记机构。争议结束后，工单自动办结。',
+        'The old phone objected, so the account is frozen, and the registrar’s office gets a case. The claimant will call with the account ID: check their identity, and give the registrar the evidence. This case closes when the dispute ends.',
+      ),
+    ],
+    recovery_contested: [
+      say('两部手机申请找回同一账户', 'Two phones have asked to recover one account'),
+      say(
+        '先申请的可能是窃贼，工单到期时它就会获得账户。请在此之前，由保管指令密钥的同事按用户页面的命令阻止，再核实持有人身份。',
+        'The first may be a thief’s, and gets the account when this case is due. Before then, have the keeper of the command key stop it with the command on the user’s page, and identify the holder.',
+      ),
+    ],
+    registrar_unreachable: [
+      say('争议账户未能转交登记机构', 'No registrar has heard of a dispute'),
+      say(
+        '请技术人员确认双方的网关都在运行，且已在 peers 中互相列出。在此之前，请把争议工单中的账户人工转交登记机构。',
+        'Have your technician check that both gateways run, and list each other under peers. Meanwhile, send the registrar the accounts of the open disputes yourself.',
+      ),
+    ],
+    ruling_overdue: [
+      say('账户争议的裁定已逾期', 'A ruling on a disputed account is overdue'),
+      say(
+        '裁定前，持有人无法使用账户。请登记机构尽快办理下列工单。',
+        'The holder cannot use the account until the ruling. The registrar must decide the cases named below.',
+      ),
+    ],
+    freeze_not_renewed: [
+      say('账户未能续冻', 'A freeze could not be renewed'),
+      say(
+        '本账本的规则较旧，冻结会到期，网关正在重试续冻。请技术人员查看下列原因，并请治理成员表决启用最新规则。',
+        'Freezes run out under this ledger’s older rules, and the gateway keeps trying to renew this one. Show your technician the cause below, and ask the governors to activate the newest rules.',
       ),
     ],
     suspension_refused: [

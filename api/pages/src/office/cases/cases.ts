@@ -30,16 +30,15 @@ const complaintTitles = (): Record<string, string | undefined> => ({
 });
 
 function titleOfCase({ source, kind }: Case): string {
-  if (source === 'alarm') return alarmAdvice(kind)[0];
+  if (source === 'alarm' || kind === 'recovery_disputed') return alarmAdvice(kind)[0];
   const title = source === 'request' ? requestKinds()[kind]?.title : complaintTitles()[kind];
   return title ?? say('其他问题', 'Something else');
 }
 
 function sourcesOf({ may, about }: OfficeContext): Source[] {
-  const has = (part: string): boolean => about.parts.includes(part);
   const isVisible: Record<Source, boolean> = {
-    citizen: may('clerk', 'manager') && has('wallet'),
-    peer: may('clerk', 'manager') && (has('rides') || has('shop')),
+    citizen: may('clerk', 'manager') && about.parts.includes('wallet'),
+    peer: may('clerk', 'manager'),
     alarm: may('data', 'manager'),
     request: true,
   };

@@ -11,7 +11,6 @@ import {
   type OfficeContext,
   Action,
   Pager,
-  facts,
   table,
   tag,
   whenLoaded,
@@ -19,6 +18,7 @@ import {
 import { Days, type OpenCase, type PersonLink, caseLink, dateName, endingIn } from './days.js';
 import { type PersonGroup, Groups } from './groups.js';
 import { PrivacyRequests } from './privacy.js';
+import { rulingCommands } from './ruling.js';
 import { suspensionButtons, suspensionNote } from './suspension.js';
 
 interface Points {
@@ -166,24 +166,24 @@ function frozenNote(person: Person, { about }: OfficeContext): View {
   </p>`;
 }
 
-function disputeNote({ account }: Person): View {
-  const command = (keys: string): View => html`<code>
-    tanji account settle ${account} ${keys} --evidence FILE --key KEY
-  </code>`;
-  return html`<div class="panel" data-dispute>
-    <h2>${say('请登记机构裁定', 'Ask the registrar for a ruling')}</h2>
-    <p>
-      ${say(
-        '旧手机阻止了找回，等待不会使新手机生效。请核实申请人的身份，把证明材料和下面的命令交给登记机构。',
-        "The old phone objected, so waiting does not activate the new one. Check the claimant's identity, and give the registrar the evidence and these commands.",
-      )}
-    </p>
-    ${facts([
-      [say('判给新手机', 'For the new phone'), command('--new-keys')],
-      [say('判给旧手机', 'For the old phone'), command('--old-keys')],
-    ])}
-  </div>`;
-}
+const disputeNote = ({ account }: Person): View => html`<div class="panel" data-dispute>
+  <h2>${say('等待登记机构裁定', 'The registrar rules on this account')}</h2>
+  <p>
+    ${say(
+      '旧手机阻止了找回，等待不会使新手机生效。请核实申请人的身份，把证明材料交给登记机构。登记机构执行下面的一条命令。',
+      "The old phone objected, so waiting does not activate the new one. Check the claimant's identity, and give the registrar the evidence. It runs one of these commands.",
+    )}
+  </p>
+  ${rulingCommands(account)}
+</div>`;
+
+const recoveryNote = ({ account }: Person): View => html`<p class="note" data-recovery>
+  ${say(
+    '找回生效时，冻结随之结束。如非持有人本人申请，请保管指令密钥的同事阻止：',
+    'A freeze ends with this recovery. Unless the holder began it, have the keeper of the command key stop it: ',
+  )}
+  <code>tanji account object ${account} --key KEY</code>
+</p>`;
 
 function figures(points: Points, hasTitle: boolean): View {
   const { expiring } = points;
@@ -394,6 +394,7 @@ export function PersonDetail({
       ${person.suspension
         ? suspensionNote(person.suspension)
         : person.state === 'frozen' && frozenNote(person, context)}
+      ${person.change === 'recovery' && recoveryNote(person)}
       ${person.change === 'disputed' && disputeNote(person)}
       ${person.details
         ? detailsView(person, person.details, context, pager)

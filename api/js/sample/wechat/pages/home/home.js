@@ -75,7 +75,7 @@ Page({
   },
 
   /** @param {Session} session */
-  paint({ app, gateway }) {
+  paint({ app, gateway, wallet }) {
     this.setData({ pickups: app.pickups().map(pickupView), isInvited: Boolean(wx.getStorageSync('invitation')) });
     const overview = app.last();
     if (!overview) return;
@@ -89,8 +89,16 @@ Page({
     const isSuspended = Boolean(me && me.suspension);
     showSuspension(this, gateway, me);
     const warnings = overview.home.warnings.filter(({ kind }) => kind !== 'frozen' || !isSuspended);
+    const ownKey = say(
+      `如果账户是您的，请向登记机构出示身份证明和本机的密钥编号：${wallet.keyId}`,
+      `If the account is yours, show the registrar your ID and the key of this phone: ${wallet.keyId}`,
+    );
     const shown = {
-      warnings: warnings.map(({ kind, text }) => ({ kind, text: titleOf(text), canObject: !/frozen|closed|disputed/.test(kind) })),
+      warnings: warnings.map(({ kind, text }) => ({
+        kind,
+        text: kind === 'disputed' ? `${titleOf(text)} ${ownKey}` : titleOf(text),
+        canObject: !/frozen|closed|disputed/.test(kind),
+      })),
       totalGrams: overview.totalGrams,
       total: massParts(overview.totalGrams),
       verification: { state: verification.state, text: verificationText(overview) },

@@ -1,0 +1,142 @@
+#include "tools/gateway/support/disputes.h"
+
+#include "tools/gateway/core/alarms.h"
+#include "tools/gateway/core/jobs.h"
+#include "tools/gateway/core/marks.h"
+#include "tools/gateway/core/peers.h"
+#include "tools/gateway/office/cases.h"
+#include "tools/gateway/users/user_table.h"
+
+#include <set>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS dispute_check_s = 60;
+
+// The digest of the day and the list that all registrars have taken.
+const Mark<std::string> referred_mark{"disputes referred"};
+
+// Oldest first. The source is `alarm` at the operator, and `peer` at the registrar.
+std::vector<Row> open_disputes(Database& db, std::string_view source) {
+    return db.all(
+        "SELECT * FROM cases WHERE source = $1 AND closed IS NULL AND kind = 'recovery_disputed' "
+        "ORDER BY id",
+        {source}
+    );
+}
+
+// --- At the operator ---
+
+// A registrar takes only so many cases a day. The others follow as it rules.
+Json dispute_list(const std::vector<Row>& disputes) {
+    std::vector<Json> list;
+    for (const Row& row : disputes) {
+        if (std::ssize(list) < peer_cases_a_day) {
+            list.push_back(json_object({{"account", row.text("account")}}));
+        }
+    }
+    return json_object({{"disputes", list}});
+}
+
+void refer_disputes(Gateway& gateway) {
+    const std::vector<Row> disputes = open_disputes(gateway.db(), "alarm");
+    const Json list = dispute_list(disputes);
+    const std::string digest = gateway.mac({"disputes", std::to_string(today()), list.text()});
+    const auto referred = referred_mark.read(gateway.db());
+    if (referred == digest || (!referred && disputes.empty())) {
+        return;
+    }
+    int registrars = 0;
+    int reached = 0;
+    for (const std::string& peer : gateway.outbox().peers()) {
+        if (peer != gateway.member() && has_role(read_peer(gateway, peer), "registrar")) {
+            ++registrars;
+            reached += gateway.outbox().ask_peer(peer, "disputes", list).ok() ? 1 : 0;
+        }
+    }
+    const bool is_unheard = reached == 0 && !disputes.empty();
+    if (is_unheard) {
+        const Message text = tr(
+            "no registrar's office has the cases of {} disputed accounts: list its gateway under "
+            "`peers`, or send it the accounts yourself",
+            disputes.size()
+        );
+        gateway.alarm("registrar_unreachable", "", text);
+    } else {
+        end_alarm(gateway, "registrar_unreachable");
+    }
+    referred_mark.write(gateway.db(), reached == registrars && !is_unheard ? digest : "");
+}
+
+// --- At the registrar ---
+
+// A case that ends is deleted, because the holder's erasure would not reach it.
+Json take_disputes(Gateway& gateway, const PeerCall& call) {
+    FieldReader in(call.message);
+    std::set<std::string> accounts;
+    for (FieldReader& dispute : in.objects("disputes")) {
+        accounts.insert(dispute.hex("account", 32));
+    }
+    in.finish();
+    Database& db = gateway.db();
+    bool is_taken = true;
+    db.transaction([&] {
+        db.lock("cases");
+        std::set<std::string> fresh = accounts;
+        for (const Row& row : open_disputes(db, "peer")) {
+            if (row.text("peer") == call.from && fresh.erase(row.text("account")) == 0) {
+                delete_peer_case(db, call.from, reference_of_case(row));
+            }
+        }
+        for (const std::string& account : fresh) {
+            const NewCase fields{
+                .source = {}, .kind = "recovery_disputed", .topic = {}, .account = account
+            };
+            is_taken = take_peer_case(gateway, call.from, random_id(), fields);
+        }
+    });
+    need(is_taken, 429, "too_many_cases", tr("a member may send {} cases a day", peer_cases_a_day));
+    return json_object({});
+}
+
+// --- At both ---
+
+void report_overdue_rulings(Gateway& gateway) {
+    for (const char* const source : {"alarm", "peer"}) {
+        for (const Row& row : open_disputes(gateway.db(), source)) {
+            if (const std::int64_t id = row.integer("id"); row.integer("due") < now()) {
+                const Message text =
+                    tr("the registrar's ruling is overdue in case {}, and the account stays frozen "
+                       "until then",
+                       id);
+                gateway.alarm("ruling_overdue", std::to_string(id), text);
+            }
+        }
+    }
+}
+
+void follow_disputes(Gateway& gateway) {
+    recheck_alarms(gateway, {"ruling_overdue"}, [&] { report_overdue_rulings(gateway); });
+    refer_disputes(gateway);
+}
+
+}  // namespace
+
+void add_disputes(Gateway& gateway) {
+    if (gateway.has("office")) {
+        gateway.on_peer("disputes", "operator", std::bind_front(take_disputes, std::ref(gateway)));
+    }
+    if (gateway.has("office") || gateway.has("wallet")) {
+        every(gateway, dispute_check_s, "disputes", follow_disputes);
+    }
+    if (gateway.has("wallet")) {
+        gateway.daily("disputed_users", [&gateway] {
+            for (const Row& row : open_disputes(gateway.db(), "alarm")) {
+                request_user_review(gateway.db(), row.text("account"));
+            }
+        });
+    }
+}
+
+}  // namespace tanji::gateway
