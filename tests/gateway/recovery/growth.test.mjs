@@ -101,12 +101,26 @@ describe('the move to PostgreSQL', { skip: isPostgres || lacks('postgresql') }, 
     assert.equal(status, 'SIGKILL', child.output);
   }
 
-  async function assertSameRows(gateway, url) {
-    const tables = (await gateway.sql("SELECT name FROM sqlite_master WHERE type = 'table'")).map(({ name }) => name);
-    const copies = await psql(url, tables.map((name) => `SELECT COALESCE(array_to_json(array_agg(whole)), '[]') FROM ${name} whole;`).join(''));
-    const sorted = (rows) => rows.filter((row) => row.name !== 'backup.copy' && row.part !== 'checked').map((row) => JSON.stringify(row)).sort();
+  const tablesOf = async (gateway) => (await gateway.sql("SELECT name FROM sqlite_master WHERE type = 'table'")).map(({ name }) => name);
+  const sorted = (rows) => rows.filter((row) => row.name !== 'move.id' && row.part !== 'checked').map((row) => JSON.stringify(row)).sort();
+
+  /** By table. */
+  async function rowsInFile(gateway) {
+    const rows = new Map();
+    for (const name of await tablesOf(gateway)) rows.set(name, sorted(await gateway.sql(`SELECT * FROM ${name}`)));
+    return rows;
+  }
+
+  async function assertSameRows(rows, url) {
+    const copies = await psql(url, [...rows.keys()].map((name) => `SELECT COALESCE(array_to_json(array_agg(whole)), '[]') FROM ${name} whole;`).join(''));
     const lines = copies.replaceAll(':"\\\\x', ':"').split('\n');
-    for (const [n, name] of tables.entries()) assert.deepEqual(sorted(JSON.parse(lines[n])), sorted(await gateway.sql(`SELECT * FROM ${name}`)), name);
+    for (const [n, [name, expected]] of [...rows].entries()) assert.deepEqual(sorted(JSON.parse(lines[n])), expected, name);
+  }
+
+  /** Whether the SQLite file or its log has the rider's account in any byte. */
+  function namesRider(gateway) {
+    const files = ['', '-wal'].map((end) => gateway.database.address + end).filter((file) => fs.existsSync(file));
+    return files.some((file) => fs.readFileSync(file).includes(rider.account));
   }
 
   before(async () => {
@@ -154,17 +168,22 @@ describe('the move to PostgreSQL', { skip: isPostgres || lacks('postgresql') }, 
     assert.match(await metro.tool('check', { status: 2 }), /has not completed, all data is still in \S*gateway\.sqlite/);
     metro.set({ database: undefined });
     await killMove(url, commits, { arrives: true });
-    assert.doesNotMatch(await move(metro, url), /\] rides/);
+    backups.left = await metro.standby();
 
     forgetAlarms();
     for (const gateway of process.env.TANJI_LONG ? gateways : [wallet, metro]) {
       const database = gateway === metro ? url : await emptyDatabase();
-      if (gateway !== metro) {
-        await gateway.stop();
+      await gateway.stop();
+      const rows = await rowsInFile(gateway);
+      if (gateway === metro) {
+        assert.ok(namesRider(metro));
+        assert.doesNotMatch(await move(metro, url), /\] rides/);
+      } else {
         assert.match(await move(gateway, url, 2), /already used/);
         assert.match(await move(gateway, database), /\[\d+\/\d+\] users\n[^]*has moved/);
       }
-      await assertSameRows(gateway, database);
+      await assertSameRows(rows, database);
+      assert.deepEqual([await tablesOf(gateway), namesRider(gateway)], [['marks'], false]);
       await gateway.restart({ database });
       gateway.movedTo = database;
     }
@@ -174,6 +193,26 @@ describe('the move to PostgreSQL', { skip: isPostgres || lacks('postgresql') }, 
     const raised = alarms().filter((line) => !line.includes('was stopped or paused'));
     assert.deepEqual([await rider.points(), (await rider.logIn()).account, raised], [6 * 467, rider.account, []]);
     for (const gateway of gateways) assert.equal(await isInReview(gateway), false);
+  });
+
+  test('the gateway empties a file that its move has left full, and no other', async () => {
+    for (const [file, stays] of [[backups.during, true], [backups.left, false]]) {
+      await metro.kill();
+      metro.database.restore(file);
+      await metro.start();
+      assert.deepEqual(await metro.jobs('moved_file'), []);
+      assert.equal(namesRider(metro), stays);
+    }
+  });
+
+  test('an emptied file moves nowhere else', async () => {
+    const url = await emptyDatabase();
+    await metro.kill();
+    metro.set({ database: undefined });
+    assert.match(await move(metro, url, 2), /is empty, because it has moved/);
+    assert.equal(await isLoaded(url), false);
+    assert.match(await move(metro, metro.movedTo), /has moved/);
+    await metro.restart({ database: metro.movedTo });
   });
 
   test('gives the schema of a gateway that began on PostgreSQL', async () => {
@@ -191,7 +230,7 @@ describe('the move to PostgreSQL', { skip: isPostgres || lacks('postgresql') }, 
     assert.deepEqual(fs.readdirSync(`${folder}/copies`).map((name) => `${folder}/copies/${name}`), [backups.after]);
   });
 
-  for (const source of ['the moved file', 'before', ...(process.env.TANJI_LONG ? ['during', 'after'] : [])]) {
+  for (const source of ['before', ...(process.env.TANJI_LONG ? ['during', 'after'] : [])]) {
     test(`a restore opens a loss review even without gateway.counters, and pays no ride twice: ${source}`, async () => {
       const database = await emptyDatabase();
       await metro.kill();
@@ -199,7 +238,7 @@ describe('the move to PostgreSQL', { skip: isPostgres || lacks('postgresql') }, 
       if (source === 'after') {
         assert.equal(await psql(database, fs.readFileSync(backups.after)), 'restored');
       } else {
-        if (backups[source]) await metro.load(backups[source]);
+        await metro.load(backups[source]);
         metro.set({ database: undefined });
         await move(metro, database);
       }

@@ -491,8 +491,7 @@ void register_move(tools::Group& top, const std::vector<Part>& parts) {
         move_database(gateway.db(), url, [&](const Message& line) { tool.log_info(line); });
         tool.log_info(
             tr("the database has moved. Next: set `database` to that URL, start the gateway, pack "
-               "the secrets again, make a backup, and delete {}",
-               gateway.db().address())
+               "the secrets again, and make a backup")
         );
     });
 }

@@ -1,6 +1,7 @@
 #include "tools/gateway/backup/backups.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/backup/database_move.h"
 #include "tools/gateway/backup/secrets_archive.h"
 #include "tools/gateway/backup/storage.h"
 #include "tools/gateway/core/alarms.h"
@@ -135,6 +136,10 @@ void add_backups(Gateway& gateway, FieldReader&) {
         if (!watch.has_gap) {
             end_alarm(gateway, "backup_due", "gap");
         }
+    });
+    // For a move that was killed after its commit, or that an older release made.
+    gateway.daily("moved_file", [&gateway] {
+        empty_moved_file(gateway.folder() / "gateway.sqlite", gateway.db());
     });
     if (watch.is_external) {
         return;

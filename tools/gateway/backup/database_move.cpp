@@ -48,6 +48,10 @@ public:
         return {first, first + sqlite3_column_bytes(row, column)};
     }
 
+    bool has(std::string_view name) {
+        return !value(fmt::format("SELECT 1 FROM sqlite_master WHERE name = '{}'", name)).empty();
+    }
+
 private:
     void check(int status) const {
         if (status == SQLITE_BUSY) {
@@ -121,7 +125,34 @@ void copy_catalogue(LockedSqlite& file, tools::Postgres& server, const MoveProgr
     });
 }
 
+// The ID tells a move's result from any other database, such as that of a rehearsal.
+bool has_moved_to(LockedSqlite& file, Database& target) {
+    return file.has(move_fence) && Mark<std::string>("move.id").read(target) ==
+                                       file.value("SELECT value FROM marks WHERE name = 'move.id'");
+}
+
+// Keeps only the fence and the move's ID. VACUUM cuts the freed pages off, so overwriting them
+// first would only fill the disk with a log as large as the file.
+void empty_file(LockedSqlite& file) {
+    std::string script = "PRAGMA secure_delete=OFF; BEGIN;";
+    file.for_each(
+        "SELECT name FROM sqlite_master WHERE type = 'table' AND name <> 'marks'"
+        " AND name NOT GLOB 'sqlite_*'",
+        [&](sqlite3_stmt* row) { script += "DROP TABLE " + LockedSqlite::bytes(row, 0) + ";"; }
+    );
+    file.run(script + "DELETE FROM marks WHERE name <> 'move.id'; COMMIT; VACUUM");
+    file.run("PRAGMA wal_checkpoint(TRUNCATE)");
+}
+
 }  // namespace
+
+void empty_moved_file(const std::string& path, Database& target) {
+    if (target.is_postgresql() && std::filesystem::exists(path)) {
+        if (LockedSqlite file(path); has_moved_to(file, target)) {
+            empty_file(file);
+        }
+    }
+}
 
 void move_database(Database& source, const std::string& url, const MoveProgress& report) {
     Database target(url);
@@ -132,13 +163,9 @@ void move_database(Database& source, const std::string& url, const MoveProgress&
     report(tr("checking {}", source.address()));
     check_pages(source);
     LockedSqlite file(source.address());
-    // The ID tells this move's result from any other database, such as that of a rehearsal.
-    if (file.value(fmt::format("SELECT 1 FROM sqlite_master WHERE name = '{}'", move_fence))
-            .empty()) {
+    if (!file.has(move_fence)) {
         file.run(fmt::format(
-            "REPLACE INTO marks (name, value) VALUES ('move.id', '{}'), ('move.time', '{}')",
-            to_hex(random_bytes(16)),
-            now()
+            "REPLACE INTO marks (name, value) VALUES ('move.id', '{}')", to_hex(random_bytes(16))
         ));
     }
     target.check();
@@ -147,6 +174,13 @@ void move_database(Database& source, const std::string& url, const MoveProgress&
     // The server may still be committing for a move that was killed.
     server.run("BEGIN; SET LOCAL statement_timeout = 0; LOCK TABLE schema_steps IN EXCLUSIVE MODE");
     if (!target.has_table("marks")) {
+        if (!file.has("schema_steps")) {
+            tools::fail(
+                "{} is empty, because it has moved to another database. To move again, restore a "
+                "backup",
+                source.address()
+            );
+        }
         copy_catalogue(file, server, report);
         // Every release inserts that mark when it starts, so the fence stops older ones too.
         file.run(fmt::format(
@@ -155,17 +189,16 @@ void move_database(Database& source, const std::string& url, const MoveProgress&
             move_fence,
             member_mark.name()
         ));
-    } else if (Mark<std::string>("move.id").read(target) !=
-               file.value("SELECT value FROM marks WHERE name = 'move.id'")) {
+    } else if (!has_moved_to(file, target)) {
         tools::fail("a gateway has already used the database of --to: create an empty one");
     }
+    // The file may go only once the server has this commit on its disk.
+    server.run(
+        "SELECT set_config('synchronous_commit', 'local', true)"
+        " WHERE current_setting('synchronous_commit') = 'off'"
+    );
     server.run("COMMIT");
-    // The file now falls behind, so another move of it has to count as a restore.
-    file.run(fmt::format(
-        "INSERT INTO marks (name, value) SELECT '{}', value FROM marks WHERE name = 'move.time'"
-        " ON CONFLICT (name) DO UPDATE SET value = excluded.value WHERE marks.value = ''",
-        restored_copy_mark.name()
-    ));
+    empty_file(file);
 }
 
 }  // namespace tanji::gateway

@@ -4,6 +4,7 @@
 //
 // A gateway can start on at most one of the two databases: one transaction loads PostgreSQL, and
 // the file is fenced before that commits. After a crash at any step, the same call completes it.
+// No erasure reaches the file afterwards, so the move's last step empties it.
 
 #pragma once
 
@@ -15,5 +16,8 @@ using MoveProgress = std::function<void(const Message&)>;
 
 // Throws Failure or DatabaseError. REQUIRES: `source` has not connected yet.
 void move_database(Database& source, const std::string& url, const MoveProgress& report);
+
+// That last step alone. Does nothing unless `target` is the result of this file's move.
+void empty_moved_file(const std::string& path, Database& target);
 
 }  // namespace tanji::gateway
