@@ -370,8 +370,9 @@ describe('decisions in the browser', { skip }, () => {
     await office.page.getByRole('heading', { name: /^Account / }).waitFor();
     await press(office, 'Close the account');
     assert.match(await flat(office, 'dialog'), /Points to forfeit 501/);
-    const { state, erasure } = await signRequest('Sign and close');
+    const { state, erasure, closed_at } = await signRequest('Sign and close');
     assert.equal(state, 'closed');
+    assert.ok(erasure.asked_at >= closed_at, 'the erasure comes last');
     await press(office, 'Back');
     await office.page.evaluate("location.hash = '#/decisions'");
     await press(office, 'Erase a closed account');

@@ -143,8 +143,13 @@ describe('withdrawing and leaving', () => {
       assert.equal((await app.overview()).isClosureUnfinished, true);
     }
     await assert.rejects(sdk.openApp({ ...me.wallet, unanswered: () => 1 }, gateway).keepAccount(), /Being sent/);
+    const cut = sdk.openApp({ ...me.wallet, object: () => Promise.reject(new Error('offline')) }, gateway);
+    await assert.rejects(cut.closeAccount(), /offline/);
+    const entries = async () => (await city.advance(0), (await me.wallet.history()).data.length);
+    assert.ok((await entries()) > 0, 'the forfeited points have an entry');
     await app.closeAccount();
     await app.closeAccount();
+    await until(async () => (await entries()) === 0, 'the entry for the forfeited points is erased');
     const { isClosureUnfinished, closesAt, givableGrams } = await app.overview();
     assert.deepEqual([isClosureUnfinished, closesAt > Date.now(), givableGrams, await me.points()], [false, true, 0, 0]);
     await byCommand.wallet.retire((await byCommand.wallet.home()).grams);

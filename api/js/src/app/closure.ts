@@ -29,7 +29,12 @@ export function obstacleOf({ warnings, credits }: Home): Bilingual | null {
 }
 
 export function closureCalls(context: Context, erase: () => Promise<number>) {
-  const { wallet, save } = context;
+  const { wallet, save, stored } = context;
+
+  async function eraseAndClose(): Promise<void> {
+    await erase();
+    await wallet.close({ forfeit: true });
+  }
 
   async function emptyAndClose(home: Home): Promise<void> {
     const obstacle =
@@ -42,15 +47,26 @@ export function closureCalls(context: Context, erase: () => Promise<number>) {
     for (const credit of home.credits.filter(({ held }) => held !== '0')) {
       await wallet.retire(credit.held, { class: credit.class });
     }
-    await erase();
-    await wallet.close({ forfeit: true });
+    if (home.points.length) {
+      // Only a closure forfeits points, and its entry can be erased only once it is cancelled.
+      await eraseAndClose();
+      await wallet.object();
+    }
+    await eraseAndClose();
+  }
+
+  /** The pending closure of an unfinished attempt may be the one that only forfeits. */
+  async function resume(): Promise<void> {
+    await wallet.object();
+    await eraseAndClose();
   }
 
   return {
-    /** Cancels open orders, retires all credits, erases, forfeits all points and closes. If it throws, call it again. */
+    /** Cancels open orders, retires all credits, forfeits all points, erases and closes. If it throws, call it again. */
     async closeAccount(): Promise<void> {
       const home = await wallet.home();
       if (!closesAt(home)) await emptyAndClose(home);
+      else if (stored().isLeaving) await resume();
       await wallet.home();
       await save(() => ({ isLeaving: false }));
     },

@@ -46,16 +46,18 @@ export function Closure({ account, credits }: { account: string; credits: string
       v: 1,
       body: { account, ...credit, ...anonymous, instruction },
     })),
+    // The first erasure holds if the page is left after the closure. The second reaches the forfeited points.
     erasureOf(account, instruction),
     { type: 'account.close', v: 1, body: { account, forfeit: true, instruction } },
+    erasureOf(account, instruction),
   ];
   const words = [
     ...held.map(
       (credit) =>
         `retire --amount ${credit.amount}g --purpose voluntary --class ${credit.class} --account ${account} --commitment ${credit.commitment}`,
     ),
-    `account erase ${account}`,
     `account close ${account} --forfeit`,
+    `account erase ${account}`,
   ];
   const grams = count(held.reduce((sum, { amount }) => sum + Number(amount), 0));
   return html`<${AccountCommand}

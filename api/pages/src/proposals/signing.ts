@@ -121,8 +121,10 @@ export function Signer({ setting, label, offer, done }: SignerProps): View {
     setChosen(null);
     if (file) run(async () => setChosen({ file, key: await ownerOf(file) }));
   };
-  const once = (unsigned: Unsigned, place: number): Command => {
-    const name = JSON.stringify([chosen?.key.keyid, unsigned]);
+  const once = (unsigned: Unsigned, place: number, all: Unsigned[]): Command => {
+    const text = JSON.stringify(unsigned);
+    const equalsBefore = all.slice(0, place).filter((each) => JSON.stringify(each) === text).length;
+    const name = JSON.stringify([chosen?.key.keyid, text, equalsBefore]);
     const kept = composed.get(name);
     const isUsable = kept && (sent.has(kept.id) || kept.not_after > client.now());
     const command = isUsable ? kept : commandOf(setting.ledger, unsigned, place);
