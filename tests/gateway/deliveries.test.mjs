@@ -6,7 +6,8 @@ import { afterEach, describe, test } from 'node:test';
 import { city, fresh, metro, until } from './city.mjs';
 import { report } from './people.mjs';
 import {
-  assertNoTrace, cancelled, csvOf, daysAgo, deliver, havePoints, hears, inbox, issue, localTime, newCard, results, riders, useMap, withKm,
+  assertNoTrace, cancelled, csvOf, daysAgo, deliver, erase, havePoints, hears, inbox, issue, localTime, newCard, results, riders, useMap,
+  withKm,
 } from './providing.mjs';
 
 const dayOf = (ago) => localTime(daysAgo(ago)).slice(0, 10);
@@ -308,5 +309,74 @@ describe('deliveries', () => {
     await take(taps(...rows, tap(ann, '12:30', '<国贸')));
     await issue();
     assert.deepEqual(await traces(), []);
+    await havePoints([ann], 10);
+  });
+
+  test('a withdrawn file takes the points of erased rides too, and its preview counts them', async () => {
+    const all = await riders(4);
+    const [erased, unlinked, supported, other] = all;
+    const rides = all.map((me) => trip(me, 20));
+    const file = await take(csvOf(rides));
+    await issue();
+    await metro.ok('/v1/links/end', { card: unlinked.cards.metro });
+    await erase(erased, unlinked, supported);
+    await take(csvOf([rides[2], trip(other, 10, 12)]));
+    await issue();
+    await havePoints(all, 20, 20, 20, 30);
+    const preview = await previewOf(file.delivery, 'withdraw');
+    assert.deepEqual([preview.rides.revoked, preview.rides.lost, preview.points_taken], [3, 2, `${3 * 934}`]);
+    await decide(file.delivery, 'withdraw', { digest: preview.digest });
+    await issue();
+    await havePoints(all, 0, 0, 20, 10);
+  });
+
+  test('after an erasure, a ride is revoked if it is cancelled, lowered or moved, and otherwise stays', async () => {
+    const changes = {
+      cancelled: [0, (ride) => results(cancelled(ride))],
+      lowered: [0, (ride) => take(csvOf([withKm(ride, 10)]))],
+      moved: [0, (ride) => take(csvOf([{ ...ride, card: newCard() }]))],
+      raised: [20, (ride) => results(withKm(ride, 30))],
+      respelled: [20, (ride) => results({ ...ride, card: `0${ride.card}` })],
+      reinstated: [20, (ride) => results(cancelled(ride), { ...ride, cancelled: false })],
+      stale: [20, (ride, me) => take(csvOf([withKm(ride, 10), trip(me, 10, 15)]))],
+      undone: [20, async (ride) => decide((await take(csvOf([withKm(ride, 10)]))).delivery, 'withdraw')],
+    };
+    const all = await riders(Object.keys(changes).length);
+    const rides = all.map((me) => trip(me, 20));
+    await take(csvOf([withKm(rides[Object.keys(changes).indexOf('stale')], 10)]));
+    await take(csvOf(rides));
+    await issue();
+    await erase(...all);
+    for (const [n, [, change]] of Object.values(changes).entries()) await change(rides[n], all[n]);
+    await issue();
+    await havePoints(all, ...Object.values(changes).map(([km]) => km));
+  });
+
+  test('an erased ride rests on both of its taps', async () => {
+    await useGates();
+    const all = await riders(4);
+    const entryOf = (me, station = '罗湖') => tap(me, '08:00', `>${station}`);
+    const exitOf = (me, station = '老街') => tap(me, '08:50', `<${station}`);
+    const entry = await take(taps(entryOf(all[0])));
+    await take(taps(...all.slice(1).map((me) => entryOf(me)), ...all.map((me) => exitOf(me))));
+    await issue();
+    await erase(...all);
+    await decide(entry.delivery, 'withdraw');
+    await take(taps(entryOf(all[1], '国贸'), exitOf(all[2], '国贸'), entryOf(all[3]), exitOf(all[3])));
+    await issue();
+    await havePoints(all, 0, 0, 0, 20);
+  });
+
+  test('what stays of an erased ride ends with the correction period', async () => {
+    const left = () => metro.sql('SELECT tag FROM erased_records UNION ALL SELECT tag FROM erased_facts');
+    const [ann] = await riders(1);
+    await take(csvOf([trip(ann, 10)]));
+    await issue();
+    await erase(ann);
+    assert.deepEqual(await metro.runJobs('rides_retention'), []);
+    assert.notDeepEqual(await left(), []);
+    await metro.sql('UPDATE ride_batches SET correctable_until = 1');
+    assert.deepEqual(await metro.runJobs('rides_retention'), []);
+    assert.deepEqual(await left(), []);
   });
 });

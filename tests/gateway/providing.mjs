@@ -1,7 +1,7 @@
 // What the tests of a provider's gateway share: riders, files in the inbox, and a verifier who decides by hand.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { chat, city, fresh, metro, sha256, until } from './city.mjs';
+import { chat, city, fresh, metro, sha256, until, wallet } from './city.mjs';
 import { longRideMs, people, report, ride } from './people.mjs';
 
 export const dayMs = 86_400_000;
@@ -61,6 +61,13 @@ export async function issue(gateway = metro) {
   for (const batch of batches) await attest(batch);
   assert.deepEqual(await send(gateway), []);
   return batches;
+}
+
+/** Returns once the provider has erased these people's rides. */
+export async function erase(...all) {
+  for (const me of all) await me.wallet.erase();
+  const erased = `SELECT id FROM links WHERE erased > 0 AND id IN (${all.map((me) => `'${me.links.metro}'`)})`;
+  await until(async () => (await wallet.runJobs('notices'), (await metro.sql(erased)).length === all.length));
 }
 
 export const columns = ['card', 'number', 'start', 'end', 'distance_m'];

@@ -6,7 +6,7 @@ import { afterEach, before, describe, test } from 'node:test';
 import { chat, city, consentText, fresh, lacks, metro, until, wallet } from './city.mjs';
 import { advanceTo, dateOf, decide, pack, publish, today } from './governors.mjs';
 import { freshCard, person } from './people.mjs';
-import { assertNoTrace, deliver, hears, inbox, inboxFiles, issue, send } from './providing.mjs';
+import { assertNoTrace, deliver, erase, hears, inbox, inboxFiles, issue, send } from './providing.mjs';
 
 const busText = '我同意上传此卡的公交乘车记录。\nI agree that bus rides of this card go to the ledger.\n';
 const meterText = '我同意上传此电表每天的用电量。\nI agree that daily readings of this meter go to the ledger.\n';
@@ -263,6 +263,23 @@ describe('scenes', () => {
       await power(readings(me.number, [[first, 21]]));
       await assertCounted(me, byDay.set(first, 21));
       await assertNoTrace([stranger, me.number]);
+    });
+
+    test('loses an erased day if its reading or its baseline is corrected or withdrawn', async () => {
+      const all = await Promise.all([0, 1, 2, 3].map(() => household(9)));
+      const [corrected, rebased, withdrawn, repeated] = all;
+      const first = today() - 9;
+      const byDay = usual(first, 7).set(first + 7, 12);
+      const baseline = await power(readings(withdrawn.number, usual(first, 7)));
+      await power(readings(withdrawn.number, [[first + 7, 12]]), ...[corrected, rebased, repeated].map((me) => readings(me.number, byDay)));
+      await settle();
+      const points = () => Promise.all(all.map((me) => me.points()));
+      assert.deepEqual(await points(), [1061, 1061, 1061, 1061]);
+      await erase(...all);
+      await power(readings(corrected.number, [[first + 7, 14]]), readings(rebased.number, [[first, 1]]), readings(repeated.number, byDay));
+      await metro.ok(`/v1/deliveries/${baseline}/withdraw`, {});
+      await settle();
+      assert.deepEqual(await points(), [0, 0, 0, 1061]);
     });
 
     test('pays a corrected reading, follows a withdrawn file, and keeps its points when the link ends', async () => {

@@ -4,6 +4,7 @@
 #include "tools/gateway/link_table/link_states.h"
 #include "tools/gateway/ride_table/cap_charges.h"
 #include "tools/gateway/ride_table/due_rides.h"
+#include "tools/gateway/ride_table/erased_records.h"
 #include "tools/gateway/ride_table/linked_rides.h"
 #include "tools/gateway/ride_table/lost_rides.h"
 #include "tools/gateway/ride_table/old_rides.h"
@@ -32,6 +33,7 @@ public:
     RideTable() {
         db.upgrade("links", link_schema());
         db.upgrade("rides", ride_schema());
+        create_erased_ride_tables(db);
     }
 
     static std::string values(Amount km) { return km > 0 ? ride_values(ride_of_km(km)) : ""; }

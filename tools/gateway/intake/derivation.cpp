@@ -134,6 +134,20 @@ public:
         }
     }
 
+    // All erased rides count as those of one unknown person.
+    void add_erased(const ErasedRecord& record) {
+        StoredRide ride;
+        ride.scene = record.scene;
+        ride.known.end = record.sent_at;
+        sums_of(ride).first += record.micrograms;
+        digest_ += read_u64(sha256(record.tag).view());
+        ++preview_.revoked;
+        ++preview_.lost;
+        ++preview_.lowered;
+        ++preview_.taken_back;
+        taken_from_.insert(ride.account);
+    }
+
     RideValuer& valuer() { return valuer_; }
 
     Preview finish() {
@@ -405,6 +419,9 @@ Preview preview_deliveries(
     each_assumed_page(gateway, assumed, days, [&](FactPage& page, const auto& accounts) {
         sums.add(page, accounts);
     });
+    for (const ErasedRecord& record : preview_erased_rides(gateway.db(), assumed)) {
+        sums.add_erased(record);
+    }
     return sums.finish();
 }
 

@@ -65,6 +65,16 @@ bool FileIntake::may_be_known(const Fact& fact) {
             known->second = true;
         }
     }
+    // An erased ride has no day, but its deliveries have.
+    constexpr std::string_view erased_sql =
+        "SELECT DISTINCT tag FROM erased_facts WHERE delivery IN"
+        " (SELECT id FROM deliveries WHERE first_day <= $1 AND last_day >= $1)";
+    if (is_new) {
+        for (const Row& ride : gateway_.db().all(erased_sql, {known->first})) {
+            filter_->add(ride.text("tag"));
+            known->second = true;
+        }
+    }
     return known->second && filter_->may_have(fact.tag);
 }
 

@@ -32,10 +32,9 @@ std::string without_card(std::string number, const std::string& card) {
     return number;
 }
 
-// Whether the digest is that of this card in one letter case, or with other leading zeros.
-bool is_respelled_card(
-    Gateway& gateway, std::string card, const std::string& digest, bool is_meter
-) {
+// Whether `is_known` accepts the digest of this card in one letter case, or with other leading
+// zeros.
+bool is_respelled_card(Gateway& gateway, std::string card, bool is_meter, const auto& is_known) {
     constexpr std::size_t zeros_max = 20;
     card.erase(0, card.find_first_not_of('0'));
     std::string upper = card;
@@ -44,7 +43,7 @@ bool is_respelled_card(
     }
     for (const std::string& rest : std::set<std::string>{card, upper, lowercase(card)}) {
         for (std::size_t zeros = 0; zeros <= zeros_max; ++zeros) {
-            if (card_digest(gateway, std::string(zeros, '0') + rest, is_meter) == digest) {
+            if (is_known(card_digest(gateway, std::string(zeros, '0') + rest, is_meter))) {
                 return true;
             }
         }
@@ -96,6 +95,14 @@ bool is_other_ride(const OfferedRow& row, const StoredRide* known) {
            std::ranges::all_of(row.stored->statements, [](const facts::Statement& each) {
                return each.standing == facts::Statement::Standing::waiting;
            });
+}
+
+// An entry, or a day of a meter's baseline, need not have a ride of its own.
+bool may_concern_erased(const OfferedRow& row, const StoredRide* known) {
+    const bool is_part =
+        row.fact.kind == Fact::Kind::entry || row.fact.kind == Fact::Kind::meter_day;
+    return (row.outcome == "not_linked" || row.outcome == "erased") &&
+           (is_part || (known != nullptr && known->state == RideState::erased));
 }
 
 void refuse_row(OfferedRow& row, std::string reason, Message detail) {
@@ -294,13 +301,14 @@ bool RideIntake::store_uncovered(OfferedRow& row, const CardLink* link) {
         return true;
     }
     const bool is_meter = valuer_.rules(fact.scene)->is_of_meters();
+    const auto is_known = [known](const std::string& digest) { return digest == known->card; };
     if (fact.kind == Fact::Kind::cancellation) {
         take_back(row, Fact::Kind::cancellation, fact.tag);
     } else if (known->card == row.digest) {
         fact.account = known->account;
         fact.link = known->link;
         return false;
-    } else if (is_respelled_card(gateway_, row.card, known->card, is_meter)) {
+    } else if (is_respelled_card(gateway_, row.card, is_meter, is_known)) {
         refuse_row(
             row,
             "card_damaged",
@@ -311,6 +319,64 @@ bool RideIntake::store_uncovered(OfferedRow& row, const CardLink* link) {
         take_back(row, Fact::Kind::moved, fact.tag);
     }
     return true;
+}
+
+// Only a whole ride can be valued without the erased facts.
+ErasedFact::Effect RideIntake::effect_on(const CountedPart& part, const OfferedRow& row) {
+    using enum ErasedFact::Effect;
+    const Fact& fact = row.fact;
+    if (page_.repeats_since(fact)) {
+        return invalid;  // it may be an older version, and a revocation cannot be undone
+    }
+    if (fact.kind != Fact::Kind::ride) {
+        return differs;
+    }
+    const auto is_known = [&](const std::string& digest) {
+        return erased_card(gateway_, fact.tag, digest) == part.card;
+    };
+    if (!is_known(row.digest)) {
+        return is_respelled_card(gateway_, row.card, false, is_known) ? invalid : lowers;
+    }
+    const facts::Valuation valuation = valuer_.value({&fact, nullptr, fact.inputs});
+    if (!valuation.reason.empty() || valuation.is_too_fast) {
+        return invalid;
+    }
+    return valuation.micrograms < part.micrograms ? lowers : keeps;
+}
+
+void RideIntake::store_erased(std::span<OfferedRow> rows) {
+    std::vector<OfferedRow*> stating;
+    std::vector<ErasedFact> erased;
+    const auto add = [&](OfferedRow& row, const Fact& fact) {
+        stating.push_back(&row);
+        erased.emplace_back(erased_fact(gateway_, fact, row.digest)).statement = row.statement;
+    };
+    for (OfferedRow& row : rows) {
+        if (may_concern_erased(row, page_.ride(row.fact.tag))) {
+            add(row, row.fact);
+            if (row.reinstates && row.fact.kind == Fact::Kind::ride) {
+                add(row, {.kind = Fact::Kind::reinstatement, .tag = row.fact.tag});
+            }
+        }
+    }
+    const auto counted = counted_parts(gateway_.db(), erased);
+    std::vector<ErasedFact> of_rides;
+    for (std::size_t i = 0; i < erased.size(); ++i) {
+        ErasedFact& fact = erased[i];
+        const auto [first, last] = counted.equal_range(fact.part);
+        for (auto part = first; part != last; ++part) {
+            fact.tag = part->second.tag;
+            fact.effect = effect_on(part->second, *stating[i]);
+            of_rides.push_back(fact);
+        }
+        if (first == last) {
+            of_rides.push_back(fact);
+        }
+        if (fact.effect == ErasedFact::Effect::lowers) {
+            stating[i]->outcome = "erased";
+        }
+    }
+    store_erased_facts(gateway_.db(), of_rides);
 }
 
 void RideIntake::store(std::span<OfferedRow> rows) {
@@ -336,6 +402,7 @@ void RideIntake::store(std::span<OfferedRow> rows) {
             take_back(*candidates[index], Fact::Kind::lowered, tag);
         }
     }
+    store_erased(rows);
 }
 
 Message finish_rows(std::span<const OfferedRow> rows, RefusedRows& refused) {

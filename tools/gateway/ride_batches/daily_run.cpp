@@ -11,6 +11,7 @@
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/ride_batches/capped_rides.h"
 #include "tools/gateway/ride_batches/ride_verdicts.h"
+#include "tools/gateway/ride_data/erased_facts.h"
 #include "tools/gateway/ride_data/reject_counts.h"
 #include "tools/gateway/ride_data/ride_holds.h"
 #include "tools/gateway/ride_table/cap_charges.h"
@@ -679,6 +680,13 @@ void revoke_erased_records(
 
 // A record that is not issued yet waits for its verdict.
 void revoke_erased_rides(Gateway& gateway) {
+    for (bool was_due = true; was_due;) {
+        gateway.need_running();
+        gateway.db().transaction([&] {
+            lock_facts(gateway.db());
+            was_due = review_erased_rides(gateway.db());
+        });
+    }
     for (const std::string& batch : batches_with_due_revocations(gateway.db())) {
         if (gateway.db().one(
                 "SELECT id FROM ride_batches WHERE id = $1 AND state IN ('sending', 'submitted')",
@@ -786,6 +794,10 @@ void delete_old_rides(Gateway& gateway) {
     delete_ride_refusals_before(gateway.db(), day_of(before));
     delete_orphaned_holds(gateway.db(), now() - report_days * tools::day_s);
     delete_file_digests_before(gateway.db(), before);
+    gateway.db().transaction([&] {
+        lock_facts(gateway.db());
+        delete_old_erased_rides(gateway.db());
+    });
     delete_ride_batches_before(gateway.db(), before - report_days * tools::day_s);
 }
 

@@ -2,6 +2,7 @@
 
 #include "ledger/base/text.h"
 #include "tools/gateway/ride_data/due_days.h"
+#include "tools/gateway/ride_data/erased_facts.h"
 
 #include <algorithm>
 #include <ranges>
@@ -136,6 +137,7 @@ void update_delivery(Database& db, const DeliveryRow& delivery, bool marks_due) 
     );
     if (marks_due) {
         mark_days_of_delivery_due(db, delivery.id);
+        mark_erased_facts_due(db, delivery.id);
     }
 }
 
@@ -147,6 +149,7 @@ std::string exchange_deferred_reports(Database& db, facts::DeliveryId id, const 
 
 void discard_delivery(Database& db, facts::DeliveryId id) {
     mark_days_of_delivery_due(db, id);
+    discard_erased_facts(db, id);
     db.run("DELETE FROM delivery_days WHERE delivery = $1", {id});
     db.run("DELETE FROM delivery_counts WHERE delivery = $1", {id});
     db.run("DELETE FROM delivery_lines WHERE delivery = $1", {id});

@@ -542,6 +542,7 @@ void FactPage::save() {
     facts_of(std::move(groups().front()));  // connects the versions
     save_days();
     save_rides();
+    store_erased_facts(db_, erased_);
     rejects_.save(db_);
     for (const auto& [key, change] : tally_) {
         if (change != 0 && exists(key.first)) {

@@ -10,13 +10,15 @@
 //
 // A page deletes the facts that may not stay: those of erased rides, those of ended links that
 // support no sent ride, and rejected ones after their deadline. If such a fact decides its tag, all
-// versions go, because an older one would otherwise count again.
+// versions go, because an older one would otherwise count again. For what stays of an erased ride,
+// see erased_facts.h.
 
 #pragma once
 
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/link_table/card_links.h"
 #include "tools/gateway/ride_data/due_days.h"
+#include "tools/gateway/ride_data/erased_facts.h"
 #include "tools/gateway/ride_data/reject_counts.h"
 #include "tools/gateway/ride_data/ride_holds.h"
 #include "tools/gateway/ride_data/ride_valuer.h"
@@ -187,6 +189,8 @@ private:
 
     // fact_rules.cpp: what happens to facts and rides
     bool has_consent(const facts::Fact& fact) const;
+    bool is_erased(const facts::Fact& fact) const;
+    void keep_statements_of_erased(std::vector<facts::Fact*> facts);
     void purge(const std::vector<facts::Fact*>& facts);
     void inherit(const std::string& tag, StoredRide& stored);
     void prepare(RideValuer& valuer);
@@ -226,6 +230,7 @@ private:
     std::set<std::string> changed_;  // rides
     std::set<std::string> rebased_;  // rides with only another basis or checksum
     std::map<std::string, HoldChange> hold_changes_;
+    std::vector<ErasedFact> erased_;
     Tally tally_;
     RejectCounts rejects_;
 };

@@ -8,6 +8,7 @@
 #include "tools/lib/base/format.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace tanji::gateway {
 namespace {
@@ -34,6 +35,38 @@ bool decides_its_tag(const Fact& fact) {
            std::ranges::count(
                fact.statements, facts::Statement::Standing::current, &facts::Statement::standing
            ) > 0;
+}
+
+// What a derived fact means for its ride, apart from taking it back.
+ErasedFact::Effect effect_of_outcome(const Fact& fact) {
+    using enum ErasedFact::Effect;
+    if (!fact.outcome.empty() && fact.outcome != "usual_unknown") {
+        return fact.outcome == "superseded" ? differs : invalid;
+    }
+    const auto current = std::ranges::count(
+        fact.statements, facts::Statement::Standing::current, &facts::Statement::standing
+    );
+    return current > 0 ? counted : differs;
+}
+
+// The tags of the rides that rest on the fact: its own, that of an entry's exit, and those that
+// have a meter's day in their baseline. `later` has the facts that counted after it, the nearest
+// last.
+std::set<std::string> rides_resting_on(const Fact& fact, std::span<const Fact* const> later) {
+    std::set<std::string> tags{fact.tag};
+    for (const Fact* const other : std::views::reverse(later)) {
+        if (other->link != fact.link || other->scene != fact.scene) {
+            break;
+        }
+        if (fact.kind == Fact::Kind::entry && other->kind == Fact::Kind::exit) {
+            return {other->tag};
+        }
+        if (day_of(other->end) - day_of(fact.end) >= other->days_before()) {
+            break;
+        }
+        tags.insert(other->tag);
+    }
+    return tags;
 }
 
 std::vector<facts::AccountDay> days_with_facts(Database& db, const UserId& account) {
@@ -82,6 +115,41 @@ bool FactPage::has_consent(const Fact& fact) const {
            of_fact->scene_since(fact.scene) <= fact.end + fact.longest_s;
 }
 
+bool FactPage::is_erased(const Fact& fact) const {
+    const CardLink* const of_fact = link(fact.link);
+    const StoredRide* const stored = ride(fact.tag);
+    return (of_fact != nullptr && fact.end < of_fact->kept_since()) ||
+           (stored != nullptr && stored->state == RideState::erased);
+}
+
+// A ride rests on earlier facts, so this goes back in time.
+void FactPage::keep_statements_of_erased(std::vector<Fact*> facts) {
+    std::erase_if(facts, [this](const Fact* fact) { return !is_erased(*fact); });
+    std::ranges::sort(facts, std::greater(), [](const Fact* fact) {
+        return std::pair(std::tie(fact->link, fact->scene, fact->end), fact->tag.empty());
+    });
+    std::vector<const Fact*> later;
+    for (const Fact* const fact : facts) {
+        const CardLink* const of_fact = link(fact->link);
+        ErasedFact erased = erased_fact(gateway_, *fact, of_fact != nullptr ? of_fact->card : "");
+        erased.effect = std::min(erased.effect, effect_of_outcome(*fact));
+        const std::set<std::string> tags = rides_resting_on(*fact, later);
+        if (erased.effect == ErasedFact::Effect::counted && !fact->tag.empty()) {
+            later.push_back(fact);
+        }
+        for (const facts::Statement& statement : fact->statements) {
+            // The erasure itself has dealt with all that was derived.
+            const bool was_live = statement.standing != facts::Statement::Standing::waiting;
+            const bool is_live = delivery(statement.delivery).is_live;
+            erased.is_due = is_live != was_live || (is_live && statement.is_new);
+            erased.statement = statement;
+            for (const std::string& tag : tags) {
+                erased_.emplace_back(erased).tag = tag;
+            }
+        }
+    }
+}
+
 // Deletes a fact. Its rows stay in their deliveries' balances, under `outcome`, or under their
 // present outcomes if that is empty.
 void FactPage::remove(Fact& fact, std::string_view outcome) {
@@ -104,23 +172,20 @@ void FactPage::purge(const std::vector<Fact*>& facts) {
                (is_removal(fact) || stored->derived == stored->checksum());
     };
     std::set<std::pair<std::string, TimeS>> needed_entries;  // by link and time
-    for (const Fact* const fact : facts) {
+    for (Fact* const fact : facts) {
+        std::erase_if(fact->statements, [&](const auto& each) { return !exists(each.delivery); });
         if (fact->kind == Fact::Kind::exit && supports_ride(*fact)) {
             needed_entries.emplace(fact->link, ride(fact->tag)->known.start);
         }
     }
+    keep_statements_of_erased(facts);
     std::map<std::string, std::string_view> removed_tags;
     for (Fact* const fact : facts) {
-        std::erase_if(fact->statements, [&](const auto& each) { return !exists(each.delivery); });
-        const CardLink* const of_fact = link(fact->link);
-        const StoredRide* const stored = ride(fact->tag);
-        const bool is_erased = (of_fact != nullptr && fact->end < of_fact->kept_since()) ||
-                               (stored != nullptr && stored->state == RideState::erased);
         const bool is_needed = fact->kind == Fact::Kind::entry
                                    ? needed_entries.contains({fact->link, fact->end})
                                    : supports_ride(*fact);
-        if (is_erased || (!has_consent(*fact) && !is_needed)) {
-            const std::string_view outcome = is_erased ? "erased" : "link_ended";
+        if (is_erased(*fact) || (!has_consent(*fact) && !is_needed)) {
+            const std::string_view outcome = is_erased(*fact) ? "erased" : "link_ended";
             if (decides_its_tag(*fact)) {
                 removed_tags[fact->tag] = outcome;
             }

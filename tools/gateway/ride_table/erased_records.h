@@ -1,6 +1,6 @@
-// The table `ride_revocations`. If a ride is erased before its cancellation or its lowering has
-// reached the ledger, its record waits here to be revoked: the ledger corrects no erased record. A
-// row has only the record's batch and index, and so names neither the person nor the ride.
+// The records of erased rides. The ledger corrects no erased record, so a cancellation or lowering
+// revokes it. A record is in `erased_records` while the provider can still take its ride back
+// (ride_data/erased_facts.h), and then waits in `ride_revocations`. No row names the person.
 
 #pragma once
 
@@ -12,6 +12,24 @@
 #include <vector>
 
 namespace tanji::gateway {
+
+// Creates `erased_records` and `erased_facts`. They are a part of their own, which the previous
+// release ignores, so that it still starts on this database.
+void create_erased_ride_tables(Database& db);
+
+struct ErasedRecord {
+    std::string tag;
+    std::string batch;
+    std::int64_t index = 0;
+    std::string scene;
+    Amount micrograms = 0;
+    TimeS sent_at = 0;  // of the batch
+};
+// Those of these rides that can still be revoked. A ride has two if a correction was waiting.
+std::vector<ErasedRecord> erased_records(Database& db, std::span<const SqlValues> tags);
+void queue_revocation(Database& db, const ErasedRecord& record);
+// Deletes the records that can no longer be revoked, and returns their tags.
+std::vector<std::string> delete_old_erased_records(Database& db);
 
 // The newest first, as meters need it.
 std::vector<std::string> batches_with_due_revocations(Database& db);

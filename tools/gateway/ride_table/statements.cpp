@@ -72,6 +72,21 @@ void erase_selected_rides(Database& db, std::string_view selection, SqlValues va
             ),
             values
         );
+        db.run(
+            fmt::format(
+                "INSERT INTO erased_records (batch, n, tag, scene, micrograms)"
+                " SELECT {0}batch, {0}n, tag, scene, CASE WHEN capped IS NOT NULL THEN charged"
+                " WHEN wanted = {1} THEN micrograms ELSE {3} END FROM rides {2}"
+                " AND {0}batch IS NOT NULL AND {1} IS NOT NULL AND NOT EXISTS (SELECT 1 FROM"
+                " ride_revocations r WHERE r.batch = rides.{0}batch AND r.n = rides.{0}n)"
+                " ON CONFLICT DO NOTHING",
+                prefix,
+                record,
+                selection,
+                recorded
+            ),
+            values
+        );
     }
     values.emplace_back(now());  // the time of a ride is personal data too
     db.run(
@@ -79,7 +94,7 @@ void erase_selected_rides(Database& db, std::string_view selection, SqlValues va
             "UPDATE rides SET state = 'erased', ended = $3, link = NULL, number = NULL,"
             " micrograms = 0, wanted = NULL, sent = NULL, counted = NULL, batch = NULL, n = NULL,"
             " old_batch = NULL, old_n = NULL, micrograms_before = 0, charged = 0, capped = NULL,"
-            " old_micrograms = NULL, refused = NULL {}",
+            " old_micrograms = NULL, refused = NULL, basis = NULL, derived = NULL {}",
             selection
         ),
         values

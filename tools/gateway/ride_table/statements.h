@@ -36,7 +36,7 @@ std::string for_rides_of_link(
 std::string recheck_caps_sql(std::string_view column, std::string_view source);
 
 // Erases the rides that `selection` finds: a WHERE clause with the two `values`. It first queues
-// the records that these rides still had to take back (erased_records.h).
+// the records that these rides still had to take back, and keeps the others (erased_records.h).
 void erase_selected_rides(Database& db, std::string_view selection, SqlValues values);
 
 // The records that are not erased, by the tags of their rides.

@@ -19,6 +19,7 @@
 #include "tools/gateway/ride_batches/daily_run.h"
 #include "tools/gateway/ride_batches/reconciliation.h"
 #include "tools/gateway/ride_batches/ride_verdicts.h"
+#include "tools/gateway/ride_table/erased_records.h"
 #include "tools/gateway/ride_table/ride_table.h"
 #include "tools/gateway/rides/ending_versions.h"
 #include "tools/gateway/rides/held_rides.h"
@@ -357,6 +358,7 @@ void add_rides(Gateway& gateway, FieldReader& in) {
     const auto methodologies = std::make_shared<std::set<std::string>>();
     gateway.describe("methodologies", [methodologies] { return Json(*methodologies); });
     gateway.on_start([&gateway, &setup, methodologies] {
+        create_erased_ride_tables(gateway.db());
         for (const RideRulesPtr& rules : setup.all_rules(gateway)) {
             methodologies->emplace(slug_of(rules->methodology.ref));
             check_scene(gateway, *rules);
