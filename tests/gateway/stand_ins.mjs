@@ -12,7 +12,7 @@ const outsidePort = port();
 const outside = `http://127.0.0.1:${outsidePort}`;
 const json = (body) => ({ status: 200, body });
 /** Each login has its own phone number. */
-const numberOf = (subject) => `17${`${parseInt(sha256(subject).slice(0, 12), 16)}`.slice(-8)}7`;
+export const numberOf = (subject) => `17${`${parseInt(sha256(subject).slice(0, 12), 16)}`.slice(-8)}7`;
 
 export const hooks = {
   secret: `whsec_${randomBytes(32).toString('base64')}`,
