@@ -117,7 +117,7 @@ import{b as Ht,c as Gt}from"./part-with-parts_synthetic-VERSION.js";import{$a as
     </p>`;let i=(t==null?void 0:t.filter(({kind:l})=>l==="objection"||l==="answer"))??[];if(!i.length)return null;let s=i.filter(ve).length;return c`<section class="declared" data-objections=${s}>
     <h2>${o("异议与答复","Objections and answers")}</h2>
     ${s>0&&e.state==="submitted"&&c`<p class="alarm">
-      ${o("本批次有待处理的异议，自动核查已暂停。核查机构仍可人工出具结论。","An objection is open, so automatic attestation skips this batch. A verifier can still sign a verdict.")}
+      ${o("本批次有待处理的异议。核查机构可以驳回该批次，或等待登记机构答复。","An objection is open. A verifier can reject this batch, or wait for the registrar’s answer.")}
     </p>`}
     <${Hn} rows=${i} />
   </section>`}function Xo(){let{value:e}=be({kind:"low-carbon-place",state:"valid"}),t=e==null?void 0:e.filter(({signers:n})=>n.some(({role:r})=>r==="registrar"));return new Map(t==null?void 0:t.reverse().map(({owner:n,id:r})=>[n,r]))}var Yo=({id:e})=>e?c`<p>
