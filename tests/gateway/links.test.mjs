@@ -90,6 +90,17 @@ describe('links', () => {
     assert.deepEqual((await wang.ask('/links')).body.data, []);
   });
 
+  test("a gateway that is missing from the other's peers raises an alarm, and the ticket stays valid", async () => {
+    for (const [provider, lacking, missing] of [['bike', wallet, 'bike'], ['metro', metro, 'wallet']]) {
+      const ticket = await ticketFor(provider, freshCard());
+      await lacking.restart({ peers: { [missing]: undefined } });
+      assert.equal(refusal(await wang.ask('/links/preview', { ticket })), '409 provider_not_connected');
+      await until(() => wallet.log().includes(`alarm peer_failed: a user cannot link a card of ${provider}: `));
+      await lacking.restart();
+      assert.equal((await wang.ask('/links/preview', { ticket })).status, 200);
+    }
+  });
+
   test('only the holder consents, and only to what the ticket says', async () => {
     const ticket = await ticketFor('metro', freshCard());
     const consent = await li.consent(ticket);

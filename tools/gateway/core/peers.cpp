@@ -82,6 +82,14 @@ JsonValue read_peer(Gateway& gateway, const std::string& peer, bool is_fresh) {
     return member;
 }
 
+bool provides_rides(const JsonValue& member) {
+    return std::ranges::any_of(list_of(member, "roles"), [&](const JsonValue& role) {
+        return std::ranges::any_of(words_of(role, "scope"), [&](const std::string& slug) {
+            return slug != "grant" && has_role(member, "provider", slug);
+        });
+    });
+}
+
 std::map<std::string, std::string> read_successors(Gateway& gateway) {
     std::map<std::string, std::string> successors;
     gateway.node().each("/v1/members", [&](const JsonValue& member) {

@@ -23,6 +23,9 @@ void add_peer_limits(Gateway& gateway, std::uint32_t requests_a_second);
 // such member. Throws if no node answers. REQUIRES: the settings or the database name this peer.
 JsonValue read_peer(Gateway& gateway, const std::string& peer, bool is_fresh = false);
 
+// Whether a member, as the node shows it, is a provider of more than grants.
+bool provides_rides(const JsonValue& member);
+
 // For each removed member, the one that has its accounts now, also through several removals. It
 // asks a trusted node, and throws if none answers.
 std::map<std::string, std::string> read_successors(Gateway& gateway);

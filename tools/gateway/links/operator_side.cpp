@@ -92,18 +92,48 @@ UserLink link_in_path(Gateway& gateway, const User& user, const Call& call) {
     return *std::move(link);
 }
 
+// One of the two gateways lacks the other in `peers`. Only staff can help, so no client retries.
+Problem refuse_unconnected(Gateway& gateway, const std::string& provider) {
+    const Message text =
+        tr("a user cannot link a card of {}: its gateway and this one must name each other in "
+           "`peers`, and restart",
+           provider);
+    gateway.alarm("peer_failed", "missing " + provider, text);
+    return {
+        409,
+        "provider_not_connected",
+        tr("this provider is not connected to your wallet yet. Our staff have been told: try again "
+           "later")
+    };
+}
+
+bool is_ride_provider(Gateway& gateway, const std::string& name) {
+    const Answer member = gateway.agreed().get_member(name);
+    if (!member.ok() && member.status != 404) {
+        throw member.problem();
+    }
+    return provides_rides(member.json);
+}
+
 // What the ticket's provider says about it: hint, text and first_day.
 JsonValue ask_about_ticket(
     Gateway& gateway, const std::string& account, const std::string& ticket
 ) {
     const std::string provider = provider_of_ticket(ticket);
-    if (!gateway.outbox().has_peer(provider)) {
+    if (provider.empty()) {
         throw link_refusal("ticket_unknown");
     }
     if (!may_ask_peer_about(gateway, account)) {
         throw rate_limited();
     }
+    if (!gateway.outbox().has_peer(provider)) {
+        throw is_ride_provider(gateway, provider) ? refuse_unconnected(gateway, provider)
+                                                  : link_refusal("ticket_unknown");
+    }
     Answer details = gateway.outbox().ask_peer(provider, "show", json_object({{"ticket", ticket}}));
+    if (details.code() == "peer_unknown") {
+        throw refuse_unconnected(gateway, provider);
+    }
     FieldReader in(details.json);
     in.text("hint", 16);
     in.document("text", consent_text_bytes_max);

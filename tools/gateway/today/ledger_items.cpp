@@ -2,6 +2,7 @@
 
 #include "ledger/base/text.h"
 #include "tools/gateway/core/alarms.h"
+#include "tools/gateway/core/peers.h"
 #include "tools/lib/client/anchor_gaps.h"
 #include "tools/lib/client/retention.h"
 
@@ -25,14 +26,6 @@ TimeS ledger_seconds(const JsonValue& object, std::string_view name) {
 }
 
 // A member that is a provider only for the methodology `grant` reports no rides.
-bool provides_rides(const JsonValue& member) {
-    return std::ranges::any_of(list_of(member, "roles"), [&](const JsonValue& role) {
-        return std::ranges::any_of(words_of(role, "scope"), [&](const std::string& slug) {
-            return slug != "grant" && has_role(member, "provider", slug);
-        });
-    });
-}
-
 void add_proposals(Gateway& gateway, LedgerMembers& members, std::vector<Json>& items) {
     gateway.node().each("/v1/proposals?state=open", [&](const JsonValue& proposal) {
         const std::string id = proposal.text_in("id");
