@@ -78,7 +78,9 @@ export class Gateway {
   #write(file, settings, at) {
     const officePort = this.instances.find((each) => each.port === at)?.officePort ?? 0;
     const office = settings.office && { office: { listen: `127.0.0.1:${officePort}`, ...settings.office } };
-    const lines = tomlPairs({ listen: `127.0.0.1:${at}`, ...settings, ...office });
+    // The gate files of the tests are Shenzhen Tong's, and a gateway assumes no carrier.
+    const gates = settings.rides?.map === 'metro-gates' && { rides: { operator: 'SZT', ...settings.rides } };
+    const lines = tomlPairs({ listen: `127.0.0.1:${at}`, ...settings, ...office, ...gates });
     fs.writeFileSync(`${this.folder}/${file}`, `${lines.join('\n')}\n`, { mode: 0o600 });
   }
 

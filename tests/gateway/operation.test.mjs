@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { afterEach, describe, test } from 'node:test';
 import { chat, city, fresh, hooks, launch, metro, openId, request, run, shop, until, wallet } from './city.mjs';
-import { freshCard, person, report, ride } from './people.mjs';
+import { freshCard, person, report, ride, settle } from './people.mjs';
 
 const refusal = ({ status, body }) => `${status} ${body.code}`;
 const restock = (options) => shop.post('/v1/offers/coffee', { restock: 1 }, options);
@@ -113,17 +113,38 @@ describe('operation', () => {
     for (const name of ['gateway', 'second']) await city.tanji(`key revoke ${cwd}/${name}.key --reason rotated`, { by: 'metro' });
   });
 
-  test("init's provider must name its own carrier and methodology", async () => {
+  test("a new provider's carrier comes from its name, and never from a map's sample", async () => {
     const cwd = `${city.folder}/${fresh()}`;
-    const state = (line) => fs.appendFileSync(`${cwd}/gateway.toml`, `${line}\n`);
+    const settings = (folder = cwd) => fs.readFileSync(`${folder}/gateway.toml`, 'utf8');
+    const edit = (from, to) => fs.writeFileSync(`${cwd}/gateway.toml`, settings().replace(from, to));
     await gateway(`init --member bike --part rides --out ${cwd}`);
     await city.tanji(`key add ${cwd}/gateway.request.json`, { by: 'bike' });
+    assert.match(settings(), /^operator = "member:bike" /m);
     assert.match(await gateway('check', { cwd, status: 2 }), /must name a methodology/);
-    state('methodology = "bike-demo"\nregion = "440300"');
-    assert.match(await gateway('check', { cwd, status: 2 }), /rides.toml names no carrier: set rides.operator/);
-    state('operator = "BLUE"');
+    edit('[rides]', '[rides]\nmethodology = "bike-demo"\nregion = "440300"');
     await gateway('check', { cwd });
+
+    edit('"rides.toml"', '"metro-gates"');
+    edit(/^operator = /m, '# operator = ');
+    assert.match(await gateway('check', { cwd, status: 2 }), /needs a carrier: write operator = "member:bike"/);
+    edit('# operator = ', 'operator = ');
+    assert.doesNotMatch(await gateway('check', { cwd }), /overrides the map/);
     await city.tanji(`key revoke ${cwd}/gateway.key --reason rotated`, { by: 'bike' });
+  });
+
+  test("a provider that has reported keeps its map's carrier, also with an empty database", async () => {
+    const me = await person();
+    await report('metro', [ride(me.cards.metro, 10_000)]);
+    await settle();
+    const cwd = `${city.folder}/${fresh()}`;
+    await gateway(`init --member metro --part rides --out ${cwd}`);
+    await city.tanji(`key add ${cwd}/gateway.request.json`, { by: 'metro' });
+    const settings = fs.readFileSync(`${cwd}/gateway.toml`, 'utf8').replace('"rides.toml"', '"metro-gates"');
+    fs.writeFileSync(`${cwd}/gateway.toml`, settings);
+    assert.match(await gateway('check', { cwd, status: 2 }), /needs a carrier/, 'init cannot know it');
+    fs.writeFileSync(`${cwd}/gateway.toml`, settings.replace(/^operator = "\?".*/m, ''));
+    await gateway('check', { cwd });
+    await city.tanji(`key revoke ${cwd}/gateway.key --reason rotated`, { by: 'metro' });
   });
 
   test('retired settings still open, and turn no protection off', async () => {

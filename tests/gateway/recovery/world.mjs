@@ -41,7 +41,7 @@ export const distances = `from,to,km\n${stations.slice(1).map((name, n) => `${st
 
 function addGateScene() {
   write('metro/gateway/metro-distances.csv', distances);
-  metro.edit((text) => `${text}\n[[rides.scene]]\nname = "gates"\nmap = "metro-gates"\nmethodology = "metro-shenzhen@2"\nregion = "440300"\n`);
+  metro.edit((text) => `${text}\n[[rides.scene]]\nname = "gates"\nmap = "metro-gates"\noperator = "SZT"\nmethodology = "metro-shenzhen@2"\nregion = "440300"\n`);
 }
 
 /** Founds the city, unless it has been founded. `before` may change settings before the first start. `terms` join the plan. */

@@ -18,6 +18,7 @@
 #include "tools/lib/client/key_request.h"
 #include "tools/lib/client/present_members.h"
 #include "tools/lib/client/suggested_limits.h"
+#include "tools/lib/rides/carrier.h"
 
 #include <csignal>
 #include <ostream>
@@ -117,9 +118,29 @@ JsonValue founding_member(const ledger::Genesis& genesis, const std::string& slu
         return {};
     }
     const Json roles = json_array(member->roles, [](const ledger::RoleGrant& grant) {
-        return json_object({{"role", name_of(grant.role)}, {"scope", grant.scope}});
+        return json_object(
+            {{"role", name_of(grant.role)}, {"scope", grant.scope}, {"rank", name_of(grant.rank)}}
+        );
     });
     return json_of(json_object({{"status", "active"}, {"roles", roles}}));
+}
+
+// Only the provider knows the carrier if it has reported before, or if it is a payer, which reports
+// the rides of other carriers.
+std::string first_carrier(
+    const InitOptions& options, const JsonValue& member, tools::Remote& remote
+) {
+    const bool is_payer = std::ranges::any_of(list_of(member, "roles"), [](const JsonValue& role) {
+        return role.text_in("rank") == "payer";
+    });
+    const auto is_of_rides = [](const JsonValue& batch) { return !flag_of(batch, "grants"); };
+    const bool has_reported =
+        options.genesis.empty() &&
+        std::ranges::any_of(
+            remote.get_list("/v1/activities?provider=" + options.member), is_of_rides
+        );
+    return is_payer || has_reported ? "?"
+                                    : std::string(tools::member_carrier_prefix) + options.member;
 }
 
 void init_gateway(tools::CliContext& tool, const InitOptions& options) {
@@ -202,6 +223,9 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
         }
     };
     fill("{member}", options.member);
+    if (present.is_null() && settings.contains("{carrier}")) {
+        fill("{carrier}", Json(first_carrier(options, member, remote)).text());
+    }
     const tools::DailyGrams grams = genesis ? tools::DailyGrams() : tools::daily_grams_of(remote);
     fill("{grams}", std::to_string(grams.suggested));
     const auto programmes = genesis ? JsonValue::Array() : remote.get_list("/v1/programmes");

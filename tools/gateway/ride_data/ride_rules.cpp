@@ -4,6 +4,7 @@
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/documents.h"
+#include "tools/lib/rides/carrier.h"
 #include "tools/lib/rides/distance.h"
 #include "tools/lib/rides/names.h"
 #include "tools/lib/rides/plausibility.h"
@@ -35,6 +36,44 @@ Mark<std::string> valid_map_mark(const SceneSettings& scene) {
 // The same by scene, under any file name.
 const Mark<std::string> last_map_mark{"rides.last_map"};
 
+// Whether the scene has been in use. The ledger still knows that if the database was lost.
+bool is_established(Gateway& gateway, const SceneSettings& scene, std::string_view methodology) {
+    const auto is_of_scene = [&](const JsonValue& batch) {
+        return slug_of(batch.text_in("methodology")) == slug_of(methodology);
+    };
+    return valid_map_mark(scene).read(gateway.db()) ||
+           std::ranges::any_of(
+               gateway.node().anonymous().get_list("/v1/activities?provider=" + gateway.member()),
+               is_of_scene
+           );
+}
+
+// The carrier that replaces the map's, or empty. A built-in map names that of its sample, which a
+// new provider must not inherit. But State Grid's meters and T/CEC 102's orders are numbered
+// nationwide, and count once only if every provider uses the map's.
+std::string carrier_of(
+    Gateway& gateway, const SceneSettings& scene, const std::string& in_map, std::string_view ref
+) {
+    const bool is_builtin = builtin_map_of(scene) != nullptr;
+    const std::string& stated = scene.operator_name;
+    if (is_builtin && (in_map == "SGCC" || in_map == "CEC") &&
+        (stated.empty() || stated.starts_with(tools::member_carrier_prefix))) {
+        return "";
+    }
+    const std::string& carrier = stated.empty() ? in_map : stated;
+    const bool is_sample = is_builtin && stated.empty() && !in_map.empty();
+    if (carrier == "?" || (is_sample && !is_established(gateway, scene, ref))) {
+        tools::fail(
+            "the scene {} needs a carrier: write operator = \"{}{}\" in its settings. If these "
+            "rides are or were also reported under a carrier's code, write that code instead",
+            scene.name,
+            tools::member_carrier_prefix,
+            gateway.member()
+        );
+    }
+    return stated;
+}
+
 void load_ride_map(
     Gateway& gateway, const SceneSettings& settings, tools::Remote& remote, RideRules& rules
 ) {
@@ -48,15 +87,10 @@ void load_ride_map(
         tools::fail("rides.methodology or {} must name a methodology of the ledger", name);
     }
     const ledger::Methodology& methodology = rules.methodology = load_methodology(&remote, ref);
-    if (settings.operator_name.empty() && about.operator_name == "?") {
-        tools::fail(
-            "{} names no carrier: set rides.operator to a code of your own. Providers with the "
-            "same code lose rides to each other",
-            name
-        );
-    }
     const std::string folder = settings.map.parent_path().string();
-    const tools::MapAnswers answers{.operator_name = settings.operator_name};
+    const tools::MapAnswers answers{
+        .operator_name = carrier_of(gateway, settings, about.operator_name, ref)
+    };
     rules.map = tools::unwrap(name, read_map(rules.map_text, methodology, folder, answers));
     if (methodology.by_interval != rules.is_of_meters() || !rules.map->evidence.empty()) {
         tools::fail(

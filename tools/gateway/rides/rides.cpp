@@ -27,6 +27,7 @@
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/suggested_limits.h"
+#include "tools/lib/rides/carrier.h"
 #include "tools/lib/rides/names.h"
 #include "tools/lib/rides/record_maker.h"
 #include "tools/lib/rides/table_map.h"
@@ -43,6 +44,7 @@ constexpr TimeS verdict_poll_s = 300;
 
 constexpr std::string_view rides_example = R"([rides]
 map = "rides.toml"          # what the columns of your files mean
+operator = {carrier}  # the carrier in ride identifiers. To report another provider's rides too, take its code
 programme = {programme}
 event_keys = "event-keys"   # a folder with the ledger's event keys
 terms = "consent.txt"
@@ -58,7 +60,7 @@ constexpr std::string_view event_keys_note =
 constexpr std::string_view ride_map_example =
     R"(# Replace this with the output of `tanji import --make-map FILE`.
 methodology = {}
-operator = {}  # your carrier's code, which no other provider uses
+operator = {}  # the gateway uses rides.operator of gateway.toml instead
 zone = "{}"  # of times without an offset
 
 [columns]
@@ -312,7 +314,8 @@ void check_scene(Gateway& gateway, const RideRules& rules) {
     const std::string fixed = tools::read_map_title(rules.map_text).value().operator_name;
     const std::string& carrier = rules.map->operator_name;
     if (!fixed.empty() && fixed != "?" && fixed != carrier &&
-        table::NameColumn().read(fixed) != carrier) {
+        table::NameColumn().read(fixed) != carrier &&
+        !carrier.starts_with(tools::member_carrier_prefix)) {
         gateway.warn(
             tr("rides.operator overrides the map's operator {}: run tanji import with "
                "--operator {}, or rides are paid twice",

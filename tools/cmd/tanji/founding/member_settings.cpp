@@ -3,6 +3,7 @@
 #include "tools/cmd/tanji/founding/anchors.h"
 #include "tools/cmd/tanji/founding/costs.h"
 #include "tools/lib/client/suggested_limits.h"
+#include "tools/lib/rides/table_map.h"
 
 #include <fmt/ranges.h>
 
@@ -98,6 +99,14 @@ Values settings_of(const Plan& plan, const PlannedMember& self) {
     };
     for (const auto& [name, value] : self.settings) {
         set(name, value);
+    }
+    if (self.is("provider") && !self.settings.contains("carrier")) {
+        // The plan has chosen the map's carrier, which a gateway does not assume.
+        const BuiltinMap* const map = find_builtin_map(self.settings.at("map"));
+        const std::string carrier = read_map_title(map->text).value().operator_name;
+        if (!carrier.empty()) {
+            set("carrier", carrier);
+        }
     }
     for (const std::string& role : self.roles) {
         values["if_" + role] = "";

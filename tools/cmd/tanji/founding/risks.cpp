@@ -4,6 +4,8 @@
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/retention.h"
 
+#include <set>
+
 namespace tanji::tools::founding {
 namespace {
 
@@ -87,6 +89,24 @@ std::vector<std::string> example_values(const Plan& plan) {
     return found;
 }
 
+// The carriers that several providers of one methodology claim to be. A payer or app rightly has
+// the code of the carrier whose rides it reports.
+std::set<std::string> shared_carriers(const Plan& plan) {
+    std::set<std::pair<std::string, std::string>> claimed;
+    std::set<std::string> shared;
+    for (const PlannedMember& member : plan.members) {
+        const Values& settings = member.settings;
+        if (member.is("provider") && settings.contains("carrier") &&
+            settings.at("rank") == "operator") {
+            const std::string carrier = lowercase(settings.at("carrier"));
+            if (!claimed.emplace(carrier, slug_of(settings.at("methodology"))).second) {
+                shared.insert(settings.at("carrier"));
+            }
+        }
+    }
+    return shared;
+}
+
 // A signed plan that states no rules was approved without these risks, so there they only warn.
 void check_newer_risks(Plan& plan) {
     const auto add = [&](const char* name, const Message& risk) {
@@ -98,6 +118,12 @@ void check_newer_risks(Plan& plan) {
     };
     for (const std::string& name : example_values(plan)) {
         add("example-name", tr("the ledger would keep the example's {} permanently", name));
+    }
+    for (const std::string& carrier : shared_carriers(plan)) {
+        add("shared-carrier",
+            tr("several providers have the carrier {}, so of rides with equal numbers only one "
+               "would earn points",
+               carrier));
     }
     if (plan.node_urls().size() == 3) {
         add("few-voters",
