@@ -133,6 +133,9 @@ has 'gateway.secret is read as raw bytes'
 has 'token.secret is read as raw bytes'
 [ "$(token_mark 'SELECT value')" = "$mark" ]
 
+# From here on, the provider imports without its gateway.
+said 0 key revoke $gateway/gateway.key --reason rotated --key metro/member/metro.key --yes
+
 # import STATUS CARD SALT OPTION…: a new ride of that card.
 day=$(date -d '2 days ago' +%F)
 event_key=$(find $gateway/event-keys -name "*${day%%-*}*")

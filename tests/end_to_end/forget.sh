@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A rider's account is erased. `tanji account forget` removes it from the provider's files, and a later import or
-# correction of the same rides neither fails nor sends them again.
+# A rider's account is erased. The next import removes it from the provider's files, and a later import or correction of
+# the same rides neither fails nor sends them again. `tanji account forget` removes an account without an import.
 #
 #     tests/end_to_end/forget.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
@@ -41,7 +41,7 @@ files_with() {
     python3 - "$1" <<'PYTHON'
 import pathlib, sys
 forms = sys.argv[1].encode(), bytes.fromhex(sys.argv[1])
-for place in "data", ".local/state/tanji/waiting":
+for place in "data", ".local/state/tanji":
     for path in sorted(pathlib.Path(place).rglob("*")):
         if path.is_file() and any(form in path.read_bytes() for form in forms):
             print(path)
@@ -69,32 +69,46 @@ has 'a.csv.tanji/rows.csv' && has 'b.csv.tanji/rows.csv' && has '\.container$'
 said 3 show sample "$batch" --key "$verifier" --token-file certco.token
 has 'a record of it was erased'
 
-# An erased ride under another number is not new. The ledger erases within a few blocks.
+# A preview already skips the erased ride, and removes nothing. The ledger erases within a few blocks.
 sed '2s/,\([0-9]*-[0-9]*\),/,other-\1,/' data/a.csv >data/renumbered.csv
-is_gone() {
+is_skipped() {
     tanji import data/renumbered.csv --corrects data/a.csv --methodology metro-shenzhen@1 --region 440300 \
         "${keys[@]}" --dry-run >said 2>&1 </dev/null || true
-    grep -q ' 0 are new, 1 are gone' said
+    grep -q '1 rows are skipped, because their people have had that time erased' said
 }
-await is_gone
-rm -r data/renumbered.csv*
+await is_skipped
+files_with "$gone" >said
+has 'a.csv.tanji/rows.csv'
 
-said 2 account forget "$gone"
-has 'nothing was removed'
-said 2 account forget "$gone" nowhere --yes
-said 0 account forget "$gone" --yes
-has '^removed: 2 listed rows, 0 waiting records, '
+# The import of other people's rides removes the account, and only that one.
+rides 3 102 125 >data/c.csv
+import data/c.csv
+has '^1 people have had their history erased' && has '^counted +24$'
 files_with "$gone" >said
 lacks .
 files_with "$stays" >said
 has 'a.csv.tanji/rows.csv' && has 'b.csv.tanji/rows.csv'
-said 0 account forget "$gone" --yes --json
-has '^\{"rows":0,"waiting":0,"files":0\}$'
+accept
 
-# The corrected file still has the erased ride, with another distance. Only that of card 102 is replaced.
-sed '2,3s/7\.5$/8.5/' data/a.csv >data/a2.csv
+# The corrected file still has the erased ride, with another number and distance. Only that of card 102 is replaced.
+sed '2,3s/7\.5$/8.5/' data/renumbered.csv >data/a2.csv
 import data/a2.csv --corrects data/a.csv
 has '1 records will be replaced' && has '^counted +1$'
+lacks 'people have had their history'
 files_with "$gone" >said
 lacks .
+
+# A later ride of that card counts.
+import data/e.csv
+has '^counted +25$'
+
+said 2 account forget "$stays"
+has 'nothing was removed'
+said 2 account forget "$stays" nowhere --yes
+said 0 account forget "$stays" --yes
+has '^removed: 5 listed rows, 0 waiting records, '
+files_with "$stays" >said
+lacks .
+said 0 account forget "$stays" --yes --json
+has '^\{"rows":0,"waiting":0,"files":0\}$'
 echo "forget: ok"

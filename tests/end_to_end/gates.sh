@@ -165,18 +165,21 @@ import 8 d.csv --cards cards.csv
 has '^counted +1$' && has '^1 +rejected: ride_overlaps .*line 5:'
 accept
 
-# An erased ride is recognised until the account is forgotten. No card is ever stored.
-said 0 account erase "$ann" --instruction cards.csv --yes
-import 8 b.csv
-has ride_overlaps
+# The next import forgets an erased account, and its rides stay out of later files. No card is ever stored.
 kept() { find . -name gate-rows -exec cat {} +; }
 kept >said
 lacks CARD
 kept | od -An -v -tx1 | tr -d ' \n' >said
 has "$ann"
-said 0 account forget "$ann" --yes
+said 0 account erase "$ann" --instruction cards.csv --yes
+gates again.csv 4 ann+06:00 ann+08:00 ann-08:31 zoe+09:00 zoe-09:30
+is_erased() { tanji import again.csv "${options[@]}" --dry-run >said 2>&1 || grep -q 'have had that time erased' said; }
+await is_erased
+import 8 again.csv
+has '1 rows are skipped' && has '^counted +1$'
 kept | od -An -v -tx1 | tr -d ' \n' >said
 lacks "${ann:0:16}"
+accept
 
 jq -c '.owner = "metro" | .schemes = ["city-ph"]' "$packs/green-points.json" >points.json
 said 0 publish programme points.json --also-key $verifier --yes

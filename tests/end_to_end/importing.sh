@@ -123,6 +123,19 @@ has '^tanji: there is no file csv$'
 XDG_STATE_HOME=$work/elsewhere/state said 0 import "${again[@]}"
 has '^conflict +2$' && has '^counted +1$'
 
+# Options that override the map would give sent rides other tags. They are refused also where the earlier import cannot
+# be compared by its people and times: on another machine, with other accounts, and in another zone.
+mkdir far && cp two.csv far
+sent=(far/two.csv --map number.toml --methodology metro-shenzhen@1 --yes)
+printf 'card,account\n880011220,%s\n' "$(tanji account of 880011221)" >moved.csv
+XDG_STATE_HOME=$work/elsewhere/empty said 2 import "${sent[@]}" --operator TRAM
+has '^tanji: map_overridden: batch .* use --operator BUS'
+said 2 import "${sent[@]}" --operator TRAM --cards moved.csv
+has '^tanji: map_overridden: '
+said 2 import "${sent[@]}" --zone Asia/Tokyo
+has '^tanji: map_overridden: .* omit --zone'
+said 0 import "${sent[@]}" --zone Asia/Tokyo --count-anyway --dry-run
+
 # Nobody can report what is too old.
 sed "s/^20[0-9-]*,/$(date -d '70 days ago' +%F),/" two.csv >old.csv
 said 8 import old.csv --map number.toml --methodology metro-shenzhen@1 --yes

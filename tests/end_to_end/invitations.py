@@ -91,6 +91,7 @@ def plans():
         ('"operator"]', '"operator", "provider"], carrier = "X"', "own-registrar"),
         ('["provider"]', '["provider", "verifier"]', "own-verifier"),
         ('["verifier"]', '["provider", "verifier"], carrier = "X"', "cannot attest its own"),
+        ('["merchant"]', '["provider"], carrier = "szmc", port = 8460', "shared-carrier"),
         ('["verifier"]', '["merchant"]', "no member has the role verifier"),
         ('["merchant"]', '["registrar"]', "only one member"),
         ('["merchant"]', '["shop"]', "shop is not a role"),
@@ -272,6 +273,7 @@ def changed_plans():
     for member in ("metro", "city"):
         refused(join(member) + " --file rides.toml", "without `map` in the plan")
     assert "metro-gates" in Path("metro/gateway/gateway.toml").read_text() and not default_map.exists()
+    assert 'operator = "SZT"' in Path("metro/gateway/gateway.toml").read_text(), "a gateway assumes no carrier"
 
     plan("node =", 'oidc_issuer = "http://127.0.0.1:8420", oidc_client = "app", node =')
     found("assemble")
@@ -376,8 +378,8 @@ def import_beside_the_gateway():
              "--methodology metro-shenzhen@2 "
              f"--key metro/member/metro.key --open-accounts --node http://127.0.0.1:{PORTS['8400']}")
     said = subprocess.run(words.split() + keys, capture_output=True, text=True).stderr
-    assert "gateway's inbox instead" in said and "with --operator-key" in said, said
-    assert get("ledger")["size"] == size, "no rejection is logged"
+    assert "gateway_silent: the gateway of metro does not answer" in said, said
+    assert get("ledger")["size"] == size, "nothing is sent"
 
 
 def after_the_launch():

@@ -45,6 +45,7 @@ class Ride:
     tens_of_km: int  # of its last valid row; 0 if the row was removed
     is_garbled: bool = False
     is_false: bool = False  # the registrar has revoked it
+    is_erased: bool = False  # no correction changes it, and the importer forgets its row
     was_removed: bool = False  # since it was issued, so that a correction may rightly have revoked it
     issued: int = 0
     batch: str = ""
@@ -264,8 +265,10 @@ class Story:
 
     def erase(self):
         if self.accounts:
-            account = self.accounts[self.dice.choice(sorted(self.accounts))]
-            self.tanji("account", "erase", account, "--instruction", "11" * 32, *self.key("wallet"))
+            card = self.dice.choice(sorted(self.accounts))
+            self.tanji("account", "erase", self.accounts[card], "--instruction", "11" * 32, *self.key("wallet"))
+            for ride in self.by_start.values():
+                ride.is_erased = ride.is_erased or ride.card == card
 
     def spend(self):
         """Some people spend all but a few of their points."""
@@ -308,7 +311,7 @@ class Story:
                 for ride in own:
                     valid = 0 if ride.is_false else ride.tens_of_km
                     # A removed row counts until the person's new row of that file is sent.
-                    is_named = ride.named or (not valid and any(each.named for each in own))
+                    is_named = ride.named or ride.is_erased or (not valid and any(each.named for each in own))
                     values = {valid, ride.issued, 0 if ride.was_removed else valid} if is_named else {valid}
                     possible = {each + value for each in possible for value in values}
                     told += [ride] if valid != ride.issued else []

@@ -303,6 +303,10 @@ def an_import_takes_the_capped_version():
     Path("old.toml").write_text(Path("metro/gateway/rides.toml").read_text().replace("shenzhen@2", "shenzhen@1"))
     older = words.replace("metro/gateway/rides.toml", "old.toml")
     tanji(older, "metro-shenzhen@1, which this ledger has withdrawn", status=2)
+    tanji("key revoke metro/gateway/gateway.key --reason rotated --key metro/member/metro.key --yes")  # no gateway
+    size = get("ledger")["size"]
+    tanji(words.partition(" --operator-key")[0], "with --operator-key", status=1)
+    assert get("ledger")["size"] == size, "no rejection is logged"
     tanji(older + " --methodology metro-shenzhen@2")
     assert [each["scheme"] for each in get("activities")["data"]] == ["sz-ph"]
 

@@ -253,7 +253,7 @@ def correct_december(city: City, rides: list[Ride]) -> None:
         ride.metres += city.dice.randrange(3_000, 9_000)
     second = [ride.grams() for ride in five]
     (rejected,), said = correct("december-2.csv")
-    assert "5 records will be replaced" in said and "revoked" not in said and "1 records were erased" in said, said
+    assert "5 records will be replaced" in said and "revoked" not in said and "1 rows are skipped" in said, said
     assert re.search(r"of these replacements +5\n", said), said
     assert correct("december-2.csv")[0] == [], "a second run sends nothing"
     expect(first)

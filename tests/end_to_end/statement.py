@@ -106,6 +106,8 @@ class Year(City):
         self.tanji("found", "launch", *self.folder.glob("*.approval.json"))
         self.tanji("trust", "add", next(self.folder.glob("city/**/genesis.json")))
         self.tanji("role", "grant", "grid", "provider:office-electricity:operator", by=GOVERNORS)
+        for provider in ("metro", "grid"):  # they import without a gateway
+            self.tanji("key", "revoke", f"{provider}/gateway/gateway.key", "--reason", "rotated", "--yes", by=provider)
         self.save("salt.hex", self.dice.randbytes(32).hex())
         self.visit(YEAR, 1, 11)
         return said

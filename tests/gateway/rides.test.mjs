@@ -190,7 +190,7 @@ describe('rides', () => {
     fs.writeFileSync(salt, fresh() + fresh(), { mode: 0o600 });
     const keys = fs.readdirSync(city.eventKeys).flatMap((name) => ['--event-key', `${city.eventKeys}/${name}`]);
     const options = ['--map', `${metro.folder}/map.toml`, '--account-salt', salt, '--open-accounts', '--no-programme'];
-    await city.tanji(['import', file, ...options, ...keys], { by: 'metro' });
+    await city.tanji(['import', file, '--gateway', 'none', ...options, ...keys], { by: 'metro' });
     await attest((await waitingBatches())[0]);
 
     const leaves = await city.leaves();

@@ -258,24 +258,29 @@ describe('uploads', () => {
     assert.ok(!fs.existsSync(parts));
   });
 
-  test('a plain import refuses beside a gateway of its methodology, and otherwise warns', async () => {
+  test('a plain import refuses unless the gateway answers that it reports other activities', async () => {
     const file = saved(csvOf([ride(newCard(), 10_000)]));
     const salt = `${cwd}/salt.hex`;
     fs.writeFileSync(salt, fresh() + fresh(), { mode: 0o600 });
     const keys = fs.readdirSync(city.eventKeys).map((name) => `--event-key=${city.eventKeys}/${name}`);
     const words = ['import', file, '--map', `${metro.folder}/map.toml`, '--account-salt', salt, ...keys, '--key', city.keyFile('metro')];
-    const plain = (state) => run(tanji, words, { cwd, status: 2, env: { ...city.env, ...(state && { XDG_STATE_HOME: state }) } });
-    const [goesOn, stops] = [/has a service key.*add --yes/s, /gateway_strict: .* --via http/];
+    const plain = (state, ...more) =>
+      run(tanji, [...words, ...more], { cwd, status: 2, env: { ...city.env, ...(state && { XDG_STATE_HOME: state }) } });
+    const [goesOn, stops, silent] = [/nothing was sent: add --yes/, /gateway_strict: .* --via http/, /gateway_silent: .* does not answer at http/];
     await via(file, ['--dry-run'], 8);
     assert.match(await plain(), stops, 'the gateway that --via used');
 
-    assert.match(await plain(`${cwd}/state`), goesOn, 'no address is known');
+    const state = `${cwd}/state`;
+    assert.match(await plain(state), /gateway_silent: .* --gateway URL/, 'no address is known');
+    assert.match(await plain(state, '--gateway', metro.url), stops);
+    assert.match(await plain(state, '--gateway', 'none'), goesOn);
     const members = { metro: { port: Number(new URL(metro.url).port) - 10 } };
     fs.writeFileSync(`${cwd}/founding.json`, JSON.stringify({ body: { ledger: city.ledger, plan: { members } } }));
-    assert.match(await plain(`${cwd}/state`), stops, "the founding plan's gateway");
+    assert.match(await plain(state), stops, "the founding plan's gateway");
     metro.front.intercept = async (_, forward) => ({ status: 200, body: { ...(await forward()).body, methodologies: ['bike-demo'] } });
     assert.match(await plain(), goesOn);
     metro.front.down = true;
-    assert.match(await plain(), goesOn);
+    assert.match(await plain(), silent);
+    assert.match(await plain(state, '--gateway', 'none'), silent, 'a known gateway cannot be denied');
   });
 });

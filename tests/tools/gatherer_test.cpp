@@ -52,7 +52,11 @@ struct BatchLedger {
             reply.body = R"({"outcome":"applied"})";
         } else if (request.method == "POST") {
             take(request.body, request.target.contains("dry_run=true"), reply);
-        } else if (request.target != "/v1/ledger") {
+        } else if (request.target.starts_with("/v1/keys/")) {
+            reply.body = R"({"owner":"metro"})";
+        } else if (request.target == "/v1/ledger") {
+            reply.body = R"({"ledger":")" + std::string(64, 'a') + R"(","rules":7})";
+        } else {
             const auto batch = states.find(request.target.substr(request.target.rfind('/') + 1));
             reply.status = batch == states.end() ? 404 : 200;
             reply.body = batch == states.end() ? "{}" : R"({"state":")" + batch->second + "\"}";

@@ -302,7 +302,6 @@ TEST_F(ImportTest, AReadyMapGivesItsRegionAndOperatorToNoOtherCity) {
     options.factors = packs + "factors-wuhan.json";
     EXPECT_EQ(exit_of(options), Exit::usage);
     EXPECT_EQ(message, "metro-gates: say who runs this service: --operator NAME");
-    EXPECT_THAT(err.str(), HasSubstr("keep it with --operator SZT"));
     options.operator_name = "WHRT";
     exit_of(options);
     EXPECT_THAT(err.str(), HasSubstr("methodology metro-wuhan@1, region 420100"));

@@ -42,6 +42,9 @@ protected:
         if (request.target == "/v1/ledger") {
             return {.body = R"({"ledger":")" + std::string(64, 'a') + R"(","rules":6})"};
         }
+        if (request.target.starts_with("/v1/keys/")) {
+            return {.body = R"({"owner":"metro"})"};
+        }
         if (request.method == "GET") {
             const auto found = batches.find(request.target.substr(request.target.rfind('/') + 1));
             return found == batches.end()

@@ -145,7 +145,7 @@ std::map<std::string, TimeS> withdrawals(Remote& remote) {
             ends[text_of(*body, "methodology")] = static_cast<TimeS>(number_of(*body, "from"));
         }
     };
-    for (const JsonValue& each : remote.try_list("/v1/decisions").value_or(JsonValue::Array())) {
+    for (const JsonValue& each : remote.get_list("/v1/decisions")) {
         if (text_of(each, "type") == "methodology.withdraw") {
             const auto leaf =
                 remote.get_json(fmt::format("/v1/leaves/{}", number_of(each, "leaf_index")));
@@ -154,8 +154,7 @@ std::map<std::string, TimeS> withdrawals(Remote& remote) {
             }
         }
     }
-    for (const JsonValue& each :
-         remote.try_list("/v1/proposals?state=executed").value_or(JsonValue::Array())) {
+    for (const JsonValue& each : remote.get_list("/v1/proposals?state=executed")) {
         if (const JsonValue* action = each.find("action")) {
             add(*action);
         }

@@ -50,6 +50,7 @@ void write_note(const fs::path& folder, const ImportMetadata& note) {
     out.member("last", static_cast<std::uint64_t>(std::max<TimeS>(note.last, 0)));
     out.member("cards", note.cards).member("only_cards", note.only_cards);
     out.member("programme", note.programme).member("files", note.files);
+    out.member("zone", note.zone);
     // Without the note, the next import reads the whole list.
     ignore_errors([&] { write_file(folder / note_name, out.close_object().text() + '\n'); });
 }
@@ -740,6 +741,7 @@ std::optional<ImportMetadata> read_note(const fs::path& folder) {
         .cards = text_of(*value, "cards"),
         .only_cards = text_of(*value, "only_cards"),
         .programme = text_of(*value, "programme"),
+        .zone = text_of(*value, "zone"),
         .files = number_of(*value, "files"),
     };
     const JsonValue* const operators = value->find("operators");

@@ -222,6 +222,7 @@ struct ImportMetadata {
     std::string cards = {};  // the files of --cards and --only-cards, which a correction inherits
     std::string only_cards = {};
     std::string programme = {};
+    std::string zone = {};    // of --zone
     std::uint64_t files = 0;  // the most that one run has read
 
     void add(const ImportRules& rules, const ImportedRecord& imported, const SourceRow& source);

@@ -93,7 +93,7 @@ UserId GateHistory::account_for(const std::string& card) const {
 }
 
 void GateHistory::add(const std::string& card, UnpairedRow row) {
-    if (is_wanted(card)) {
+    if (is_wanted(card) && !setup_.erased.covers(account_for(card), row.time)) {
         row.card = digest_of(card);
         row.account = account_for(card);
         row.is_own = is_own_;
@@ -484,13 +484,22 @@ bool has_gate_rows(const fs::path& folder) {
     return fs::is_regular_file(folder / gate_file_name, error);
 }
 
-std::size_t forget_gate_rows(const fs::path& folder, const UserId& account) {
+std::size_t forget_gate_rows(const fs::path& folder, const ErasedUntil& erased) {
     GateFile kept = read_gate_file(folder);
-    const auto is_theirs = [&](const auto& each) {
-        return each.account == account || each.card == read_u64(account.view());
+    std::map<std::uint64_t, TimeS> until;  // by the digest that a card without --cards has
+    for (const auto& [account, time] : erased) {
+        until[read_u64(account.view())] = time;
+    }
+    const auto is_erased = [&](const auto& each, TimeS time) {
+        return is_covered(erased, each.account, time) ||
+               (until.contains(each.card) && time < until.at(each.card));
     };
-    const std::size_t rows = std::erase_if(kept.rows, is_theirs);
-    if (rows + std::erase_if(kept.rides, is_theirs) > 0) {
+    const std::size_t rows =
+        std::erase_if(kept.rows, [&](const UnpairedRow& row) { return is_erased(row, row.time); });
+    const std::size_t rides = std::erase_if(kept.rides, [&](const GateRide& ride) {
+        return is_erased(ride, ride.start);
+    });
+    if (rows + rides > 0) {
         write_file(folder / gate_file_name, encode(kept), true);
     }
     return rows;

@@ -144,6 +144,6 @@ private:
 
 bool has_gate_rows(const std::filesystem::path& folder);
 // Returns how many unpaired rows it removed.
-std::size_t forget_gate_rows(const std::filesystem::path& folder, const UserId& account);
+std::size_t forget_gate_rows(const std::filesystem::path& folder, const ErasedUntil& erased);
 
 }  // namespace tanji::tools

@@ -4,8 +4,7 @@
 
 #include "tools/cmd/tanji/accounts/accounts.h"
 #include "tools/cmd/tanji/command/sending.h"
-#include "tools/cmd/tanji/import/correction.h"
-#include "tools/cmd/tanji/import/gate_history.h"
+#include "tools/cmd/tanji/import/erased_accounts.h"
 #include "tools/cmd/tanji/import/import_options.h"
 #include "tools/cmd/tanji/import/import_run.h"
 #include "tools/cmd/tanji/import/map_dialog.h"
@@ -14,11 +13,7 @@
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
 
-#include <cstdio>
 #include <filesystem>
-#include <memory>
-
-#include <sys/file.h>
 
 namespace tanji::tools {
 
@@ -63,6 +58,11 @@ void add_import_options(Subcommand& command, ImportOptions& options) {
         .or_env("TANJI_API_KEY_FILE");
     command.option("--scene", &options.scene, "with --via; default: each scene whose map fits");
     command.option("--replaces", &options.replaces, "with --via: the delivery that it replaces");
+    command.option(
+        "--gateway",
+        &options.gateway,
+        "URL of your gateway, if it reports other activities; or none"
+    );
     command.option(
         "--page", &options.page, "open a page in the browser that takes the file and asks there"
     );
@@ -189,102 +189,14 @@ void add_import_options(Subcommand& command, ImportOptions& options) {
         .or_env("TANJI_WAITING_FOLDER");
 }
 
-// tanji account forget. Later imports do not send the account's rides again, because the list of
-// sent events has no accounts and stays.
-
 struct ForgetOptions {
     std::string account;
     std::vector<std::string> folders;
     ImportOptions import;  // for its folder of queued records
 };
 
-// The folders of all known imports and those that the user names. Corrections and dry runs are in
-// no list, so this also takes every `*.tanji` beside or inside one of them.
-std::set<fs::path> folders_to_clean(const std::vector<std::string>& named) {
-    std::set<fs::path> folders{fs::current_path()};
-    std::error_code error;
-    for (const std::string& folder : named) {
-        if (!fs::is_directory(folder, error)) {
-            fail(Exit::usage, tr("{} is not a folder", folder));
-        }
-        folders.insert(fs::canonical(folder));
-    }
-    for (const EarlierImport& import : earlier_imports({})) {
-        folders.insert({import.folder, import.folder.parent_path()});
-    }
-    const std::vector<fs::path> homes(folders.begin(), folders.end());
-    for (const fs::path& home : homes) {
-        for (const auto& entry : fs::directory_iterator(home, error)) {
-            if (entry.path().extension() == ".tanji") {
-                folders.insert(entry.path());
-            }
-        }
-    }
-    return folders;
-}
-
-// Returns how many rows it removed. A rows.csv that no import has written is left alone.
-std::size_t forget_listed_rows(const fs::path& folder, const std::string& account) {
-    std::map<CommandId, std::set<std::uint32_t>> records;
-    std::size_t count = 0;
-    read_intact_rows(folder, [&](const ListedRow& row) {
-        count += row.account == account && records[row.batch].insert(row.record).second ? 1U : 0U;
-    });
-    if (count > 0) {
-        drop_rows(folder, records);
-    }
-    return count;
-}
-
-// A signed batch cannot be changed, so every file of a batch that names the account is deleted.
-// Returns how many.
-std::size_t forget_batch_files(const fs::path& folder, const UserId& account) {
-    std::size_t count = 0;
-    for (const std::string& name : file_names(folder)) {
-        const std::string bytes =
-            name.starts_with("batch-") ? read_file(folder / name, SIZE_MAX) : "";
-        fs::path file = folder / name;
-        const bool is_signed = name.ends_with(".container");
-        const bool is_own =
-            is_signed || name.ends_with(".records.ndjson") || name.ends_with(".outcome.json");
-        if (!is_own || !bytes.contains(is_signed ? std::string(account.view()) : account.hex())) {
-            continue;
-        }
-        if (is_signed &&
-            !fs::exists(file.parent_path() / (file.stem().string() + ".outcome.json"))) {
-            fail(
-                Exit::usage,
-                tr("{} has no outcome yet: run its import again, or delete the file", file.string())
-            );
-        }
-        count += fs::remove(file) ? 1U : 0U;
-    }
-    return count;
-}
-
-// Returns how many records it removed from one queue.
-std::size_t drop_queued_records(const fs::path& file, const UserId& account) {
-    const std::unique_ptr<std::FILE, int (*)(std::FILE*)> lock(
-        std::fopen((file.parent_path() / "lock").c_str(), "ae"), std::fclose
-    );
-    RecordQueue list;
-    if (!lock || flock(fileno(lock.get()), LOCK_EX | LOCK_NB) != 0 ||
-        !decode(read_file(file, SIZE_MAX), list)) {
-        fail(Exit::usage, tr("{} is damaged, or an import is using it", file.string()));
-    }
-    const std::size_t count = std::erase_if(list.records, [&](const QueuedRecord& waiting) {
-        const auto record = ledger::read_wire_record(waiting.record);
-        return record && record->account == account;
-    });
-    if (count > 0 && list.records.empty()) {
-        fs::remove(file);
-    } else if (count > 0) {
-        write_file(file, encode(list), true);
-    }
-    return count;
-}
-
-void forget_account(CliContext& tool, const ForgetOptions& options) try {
+// For a machine that imports no more, and for folders that the importer does not know.
+void forget_account(CliContext& tool, const ForgetOptions& options) {
     const auto account = UserId::from_hex(options.account);
     if (!account) {
         fail(Exit::usage, tr("the id of an account has 32 hexadecimal digits"));
@@ -294,23 +206,8 @@ void forget_account(CliContext& tool, const ForgetOptions& options) try {
                          "earn nothing. Remove them?"))) {
         fail(Exit::usage, tr("nothing was removed: answer y, or add -y in a script"));
     }
-    std::size_t waiting = 0;
-    std::error_code error;
-    for (const auto& entry :
-         fs::recursive_directory_iterator(waiting_folder(options.import), error)) {
-        waiting +=
-            entry.path().filename() == "records" ? drop_queued_records(entry.path(), *account) : 0;
-    }
-    std::size_t rows = 0;
-    std::size_t files = 0;
-    for (const fs::path& folder : folders) {
-        const std::size_t before = rows + files;
-        files += forget_batch_files(folder, *account);
-        rows += forget_listed_rows(folder, account->hex()) + forget_gate_rows(folder, *account);
-        forget_listed_rows(folder / "joined", account->hex());
-        // Rejected rows quote cells of the source file, and have no account by which to find them.
-        files += rows + files > before && fs::remove(folder / "rejects.csv") ? 1U : 0U;
-    }
+    const auto [rows, waiting, files] =
+        remove_traces({{*account, time_s_max}}, folders, waiting_folder(options.import));
     tool.print(
         tool.json
             ? Message(fmt::format(R"({{"rows":{},"waiting":{},"files":{}}})", rows, waiting, files))
@@ -319,8 +216,6 @@ void forget_account(CliContext& tool, const ForgetOptions& options) try {
     tool.log_info(
         tr("your source files and card lists are unchanged: remove the person from them yourself")
     );
-} catch (const fs::filesystem_error& error) {
-    fail("{}: {}", error.path1().string(), error.code().message());
 }
 
 }  // namespace

@@ -55,7 +55,8 @@ struct ImportOptions {
     bool demo = false;
     bool make_map = false;
     std::string until = "committed";
-    std::string via;  // the URL of a gateway. The next three are only for it
+    std::string gateway;  // where to ask the provider's gateway what it reports, or `none`
+    std::string via;      // the URL of a gateway. The next three are only for it
     std::string api_key_file;
     std::string scene;
     std::optional<std::uint32_t> replaces;

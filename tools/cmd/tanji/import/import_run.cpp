@@ -84,6 +84,9 @@ public:
         options_.dry_run = options_.dry_run || is_preview_only;
         inherit_card_lists();
         setup_ = set_up(tool_, options_, remote_);
+        if (setup_.key) {
+            setup_.erased.catch_up(tool_, remote_, *setup_.facts, options_, setup_.header.provider);
+        }
         if (setup_.is_published) {
             setup_.rules.latest_end = ledger_now_ms() / 1'000;
         }
@@ -134,6 +137,7 @@ public:
         if (auto name = settle_names(tool_, options_, setup_, found_)) {
             return name;
         }
+        stop_if_sent_otherwise(remote_, options_, setup_, note_);
         if (is_correction()) {
             earlier_->stop_if_stale();
         }
@@ -338,9 +342,9 @@ private:
         return start_of_day(setup_.methodology->by_interval ? new_year : limit + 1, zone);
     }
 
-    // Reads the rows, without those of other cards and of closed accounts.
+    // Reads the rows, without those of other cards, of closed accounts and of erased times.
     void read_rows(const RowHandler& handler) {
-        valid_rows_ = unlisted_ = closed_ = rejected_gate_rows_ = 0;
+        valid_rows_ = unlisted_ = closed_ = erased_ = rejected_gate_rows_ = 0;
         std::uint64_t rejected = 0;
         std::uint64_t duplicates = 0;
         gates_.restart();
@@ -370,7 +374,13 @@ private:
         const auto take = [&](const ImportedRecord& record, const SourceRow& source) {
             const bool is_listed =
                 options_.only_cards.empty() || setup_.rules.cards.contains(source.subject);
-            if (is_listed && !sender_->is_closed(record.record.account)) {
+            const bool is_erased =
+                is_listed && setup_.erased.covers(record.record.account, record.record.start);
+            if (is_erased) {
+                ++erased_;
+                warnings_->name_row(options_.files[record.row.file], record.row.line, "erased");
+            }
+            if (is_listed && !is_erased && !sender_->is_closed(record.record.account)) {
                 const auto verdict =
                     gates_.has_rows() ? gates_.check(record, source) : GateHistory::Verdict{};
                 if (verdict.overlap) {
@@ -411,8 +421,15 @@ private:
                 options_.only_cards
             );
         }
-        if (closed_ > 0) {
-            warnings_->add("{} rows are skipped, because their accounts are closed", closed_);
+        if (const std::uint64_t closed = closed_ - erased_; closed > 0) {
+            warnings_->add("{} rows are skipped, because their accounts are closed", closed);
+        }
+        if (erased_ > 0) {
+            warnings_->add(
+                "{} rows are skipped, because their people have had that time erased: remove them "
+                "from your files",
+                erased_
+            );
         }
         if (const std::uint64_t removed = gates_.removed_rows(); removed > 0) {
             warnings_->add(
@@ -471,6 +488,7 @@ private:
     void compare_names() {
         note_.provider = setup_.header.provider;
         note_.programme = options_.programme;
+        note_.zone = options_.zone;
         note_.files = options_.files.size();
         note_.kind = setup_.methodology->kind;
         renamed_ = compare_with_earlier_files(
@@ -675,7 +693,8 @@ private:
     std::uint64_t rejected_ = 0;
     std::uint64_t valid_rows_ = 0;
     std::uint64_t unlisted_ = 0;  // rows that are skipped
-    std::uint64_t closed_ = 0;
+    std::uint64_t closed_ = 0;    // with the next
+    std::uint64_t erased_ = 0;
     std::uint64_t rejected_gate_rows_ = 0;  // whose card is known
     std::uint64_t stuck_ = 0;               // records that could not move to a closed account
     std::uint64_t reused_ = 0;  // rows that differ from an earlier one with their number

@@ -2,6 +2,7 @@
 
 #include "ledger/base/archive.h"
 #include "ledger/base/crypto.h"
+#include "tools/cmd/tanji/activities/activity.h"
 #include "tools/cmd/tanji/import/map_dialog.h"
 #include "tools/cmd/tanji/import/queued_records.h"
 #include "tools/cmd/tanji/import/secrets.h"
@@ -11,6 +12,7 @@
 #include "tools/lib/rides/zone.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace tanji::tools {
 
@@ -130,6 +132,20 @@ Message advice(const RenamedRecords& found, const TableMap& map, bool on_page) {
         "--count-anyway",
         shell_quote(found.before)
     );
+}
+
+// Whether the batch was sent from here, with the same times and either the same tags or accounts.
+// A note can name a card list that its import ignored.
+bool is_comparable(const std::string& batch, const ImportSetup& setup, const ImportMetadata& now) {
+    const auto derives_accounts = [](const ImportMetadata& note) {
+        return note.cards.empty() && note.only_cards.empty();
+    };
+    return std::ranges::any_of(folders_of_batch(batch), [&](const fs::path& folder) {
+        const auto then = read_note(folder);
+        return then && (!setup.overrides.zone || then->zone == now.zone) &&
+               (std::ranges::count(then->operators, setup.map->operator_name) > 0 ||
+                (derives_accounts(*then) && derives_accounts(now)));
+    });
 }
 
 }  // namespace
@@ -356,6 +372,49 @@ std::optional<std::string> settle_names(
         tool.log_info(tr("{} names the operator {} from now on", setup.map_name, *name));
     }
     return name;
+}
+
+void stop_if_sent_otherwise(
+    Remote& remote,
+    const ImportOptions& options,
+    const ImportSetup& setup,
+    const ImportMetadata& note
+) {
+    const MapOverrides& overrides = setup.overrides;
+    if ((overrides.operator_name.empty() && !overrides.zone) || !setup.key || note.last == 0 ||
+        options.count_anyway || !options.corrects.empty()) {
+        return;
+    }
+    const TimeS shift = setup.rules.shift_days * day_s;
+    const TimeS margin = overrides.zone ? day_s : 0;
+    const TimeS first = note.first + shift - margin;
+    const TimeS last = note.last + shift + margin;
+    for (const JsonValue& batch : remote.get_list(
+             fmt::format("/v1/activities?provider={}&from={}", note.provider, first * ms_per_s)
+         )) {
+        const std::string id = batch.text_in("id");
+        const std::string state = batch.text_in("state");
+        if ((state != "submitted" && state != "issued") ||
+            slug_of(batch.text_in("methodology")) != slug_of(setup.methodology->ref) ||
+            is_comparable(id, setup, note)) {
+            continue;
+        }
+        const JsonValue facts = remote.get_json("/v1/activities/" + id);
+        if (std::cmp_less_equal(number_of(header_of(facts), "period_start"), last) &&
+            std::cmp_greater(number_of(header_of(facts), "period_end"), first)) {
+            const Message remedy =
+                overrides.zone ? tr("omit --zone")
+                               : tr("use --operator {}", shell_quote(overrides.operator_name));
+            fail(
+                Exit::usage,
+                tr("batch {} has rides of these days, which would count again if it was sent as "
+                   "the map says. In that case, {}. Otherwise add --count-anyway",
+                   id,
+                   remedy),
+                "map_overridden"
+            );
+        }
+    }
 }
 
 std::optional<std::string> prompt_about_names(

@@ -125,6 +125,15 @@ std::optional<std::string> settle_names(
     const RenamedRecords& found
 );
 
+// Fails if the options override the map, and the provider has a batch of the same days that the
+// join could not compare with these rows, which `note` describes.
+void stop_if_sent_otherwise(
+    Remote& remote,
+    const ImportOptions& options,
+    const ImportSetup& setup,
+    const ImportMetadata& note
+);
+
 // Prompts and warnings about such records.
 
 // The reason of the error that prompt_about_names() throws.

@@ -73,7 +73,8 @@ std::string Revocations::refusal_of(const CommandId& batch, Records records) {
 
 Standing Revocations::state_of(const CommandId& batch) {
     const auto facts = remote_.try_json("/v1/activities/" + batch.hex());
-    const std::string state = facts ? text_of(*facts, "state") : "";
+    const bool is_unknown = !facts && facts.error().cause == Exit::not_found;
+    const std::string state = is_unknown ? "" : text_of(unwrap(facts), "state");
     return state == "submitted"                       ? Standing::waiting
            : state == "revoked"                       ? Standing::revoked
            : state == "rejected" || state == "lapsed" ? Standing::gone
@@ -92,10 +93,13 @@ Standing Revocations::standing_of(const CommandId& batch) {
     return standings_[batch];
 }
 
-// Another Remote, because the caller's may send the token of another member.
+// Another Remote, because the caller's may send the token of another member. Without the key's
+// grant, the answer would name no erased record.
 JsonValue Revocations::read_own(const CommandId& batch) {
     Remote own(tool_);
-    return own.get_json("/v1/activities/" + batch.hex(), member_credential(tool_, remote_));
+    const Fields grant =
+        tool_.key_file.empty() ? Fields() : access_of_member(tool_, remote_).fields;
+    return own.get_json("/v1/activities/" + batch.hex(), grant);
 }
 
 void Revocations::read_records(const CommandId& batch) {

@@ -245,9 +245,7 @@ std::string region_of(
 
 // A ready map describes a format, which providers elsewhere can have too. So its region holds only
 // with its own methodology, and its operator only in that region.
-void drop_foreign_place(
-    const CliContext& tool, MapTitle& about, const ImportOptions& options, const ImportSetup& setup
-) {
+void drop_foreign_place(MapTitle& about, const ImportOptions& options, const ImportSetup& setup) {
     const std::string home = about.region;
     if (home.empty() || options.demo) {
         return;
@@ -260,11 +258,6 @@ void drop_foreign_place(
     if (!about.operator_name.empty() && options.operator_name.empty() &&
         !region_covers(home, region)) {
         about.open.emplace_back("operator");
-        tool.log_info(
-            tr("the map's operator {0} runs elsewhere. But if you have imported under that name, "
-               "keep it with --operator {0}, or rides count again",
-               about.operator_name)
-        );
     }
 }
 
@@ -283,6 +276,18 @@ void prompt_rest(
     ask("operator", options.operator_name, std::ranges::count(about.open, "operator") > 0);
     ask("zone", options.zone, std::ranges::count(about.open, "zone") > 0);
     ask("region", options.region, about.region.empty() && setup.methodology->regions.size() > 1);
+}
+
+MapOverrides overrides_of(
+    const ImportOptions& options, const MapTitle& about, const ChosenMap& map
+) {
+    const bool renames = !options.operator_name.empty() && about.operator_name != "?" &&
+                         about.operator_name != options.operator_name;
+    return {
+        .operator_name = renames ? about.operator_name : "",
+        .zone = !options.zone.empty() && std::ranges::count(about.open, "zone") == 0 &&
+                !map.text.contains('"' + options.zone + '"'),
+    };
 }
 
 TableMapPtr read_rides(const ImportOptions& options, ChosenMap map, const ImportSetup& setup) {
@@ -317,9 +322,7 @@ std::string methodology_for_map(
                !older_rules::lacks_grants(load_genesis(remote).rules);
     };
     if (found && is_ref(named) &&
-        std::ranges::any_of(
-            remote.try_list("/v1/methodologies").value_or(JsonValue::Array()), is_withdrawn
-        )) {
+        std::ranges::any_of(remote.get_list("/v1/methodologies"), is_withdrawn)) {
         fail("the map names {}, which this ledger has withdrawn. Choose with --methodology", named);
     }
     if (found || found.error().cause != Exit::not_found || !is_ref(named)) {
@@ -348,7 +351,11 @@ void inherit_methodology(Remote& remote, const MapTitle& about, ImportOptions& o
     std::set<std::string> methodologies;
     std::set<std::string> regions;
     for (const CommandId& batch : batches) {
-        if (const auto facts = remote.try_json("/v1/activities/" + batch.hex())) {
+        const auto facts = remote.try_json("/v1/activities/" + batch.hex());
+        if (!facts && facts.error().cause == Exit::unavailable && !options.dry_run) {
+            throw Failure(facts.error());
+        }
+        if (facts) {
             methodologies.insert(text_of(*facts, "methodology"));
             regions.insert(text_of(header_of(*facts), "region"));
         }
@@ -395,7 +402,7 @@ std::vector<ledger::Programme> load_dated_terms(
 // A dry run does not always know the scheme and the provider.
 std::vector<ledger::Programme> programmes_for(Remote& remote, const ledger::BatchHeader& header) {
     std::vector<ledger::Programme> found;
-    for (const auto& listed : remote.try_list("/v1/programmes").value_or(JsonValue::Array())) {
+    for (const auto& listed : remote.get_list("/v1/programmes")) {
         const auto admits = [&](std::string_view list, const std::string& name) {
             const std::vector<std::string> names = words_of(listed, list);
             return name.empty() || names.empty() || std::ranges::count(names, name) > 0;
@@ -538,7 +545,7 @@ ImportSetup set_up(CliContext& tool, ImportOptions& options, Remote& remote) {
         set_up_provider(tool, options, remote, setup);
     }
     if (is_ready_map) {
-        drop_foreign_place(tool, about, options, setup);
+        drop_foreign_place(about, options, setup);
     }
     prompt_rest(tool, about, setup, options);
     setup.rules.region = region_of(options, about, *setup.methodology);
@@ -565,6 +572,7 @@ ImportSetup set_up(CliContext& tool, ImportOptions& options, Remote& remote) {
         }
         setup.rules.cards = std::move(listed);
     }
+    setup.overrides = overrides_of(options, about, map);
     setup.map_name = map.name;
     setup.map = read_rides(options, std::move(map), setup);
     return setup;

@@ -10,6 +10,7 @@
 #include "ledger/carbon/methodology/methodology.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/governance/genesis.h"
+#include "tools/cmd/tanji/import/erased_accounts.h"
 #include "tools/cmd/tanji/import/import_options.h"
 #include "tools/lib/client/compose.h"
 #include "tools/lib/rides/record_maker.h"
@@ -23,11 +24,18 @@
 
 namespace tanji::tools {
 
+// What the options replace in the map. Both can change the tags.
+struct MapOverrides {
+    std::string operator_name;  // the map's, if --operator names another
+    bool zone = false;
+};
+
 struct ImportSetup {
     std::unique_ptr<ledger::Methodology> methodology;
     std::unique_ptr<ledger::FactorSet> factors;
     ImportRules rules;  // refers to both
     TableMapPtr map;
+    MapOverrides overrides;
     std::string map_name;      // of its file, or of a built-in map
     bool is_published = true;  // the methodology is one of the node, which can also be asked
 
@@ -38,6 +46,7 @@ struct ImportSetup {
     std::optional<SigningKey> operator_key;     // only if accounts are to be opened
     ledger::BatchHeader header;                 // without what follows from the records
     std::vector<ledger::Programme> programmes;  // that can reward these batches
+    ErasedAccounts erased;
 
     // The programme of the header. Null if there is none, or if it is not among these.
     const ledger::Programme* programme() const;

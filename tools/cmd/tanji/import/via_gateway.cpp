@@ -13,6 +13,8 @@
 #include <set>
 #include <thread>
 
+#include <fmt/ranges.h>
+
 namespace tanji::tools {
 
 namespace fs = std::filesystem;
@@ -266,6 +268,28 @@ private:
     std::uint64_t rejected_ = 0;
 };
 
+std::set<std::string> known_gateways(
+    const CliContext& tool, const Hash& ledger, const std::string& provider
+) {
+    std::set<std::string> urls{try_read_file(gateway_note(ledger.hex(), provider)).value_or("")};
+    for (const fs::path& folder : {fs::path(tool.key_file).parent_path(), fs::path()}) {
+        const auto file = parse_json(try_read_file(folder / "founding.json").value_or(""));
+        const JsonValue founding = member_or_null(file.value_or(JsonValue()), "body");
+        const JsonValue own =
+            member_or_null(member_or_null(member_or_null(founding, "plan"), "members"), provider);
+        if (founding.text_in("ledger") == ledger.hex() && !own.is_null()) {
+            const std::string url = own.text_in("url");
+            const std::uint64_t port = number_of(own, "port");
+            urls.insert(
+                url.empty() ? fmt::format("http://127.0.0.1:{}", port == 0 ? 8470 : port + 10)
+                            : url + (url.ends_with('/') ? "gateway" : "/gateway")
+            );
+        }
+    }
+    urls.erase("");
+    return urls;
+}
+
 }  // namespace
 
 void import_via_gateway(const CliContext& tool, const ImportOptions& options) {
@@ -302,29 +326,22 @@ void stop_beside_gateway(
     const CliContext& tool,
     const Hash& ledger,
     const std::string& provider,
-    std::string_view methodology
+    std::string_view methodology,
+    const std::string& named
 ) {
-    std::set<std::string> urls{try_read_file(gateway_note(ledger.hex(), provider)).value_or("")};
-    for (const fs::path& folder : {fs::path(tool.key_file).parent_path(), fs::path()}) {
-        const auto file = parse_json(try_read_file(folder / "founding.json").value_or(""));
-        const JsonValue founding = member_or_null(file.value_or(JsonValue()), "body");
-        const JsonValue own =
-            member_or_null(member_or_null(member_or_null(founding, "plan"), "members"), provider);
-        if (founding.text_in("ledger") == ledger.hex() && !own.is_null()) {
-            const std::string url = own.text_in("url");
-            const std::uint64_t port = number_of(own, "port");
-            urls.insert(
-                url.empty() ? fmt::format("http://127.0.0.1:{}", port == 0 ? 8470 : port + 10)
-                            : url + (url.ends_with('/') ? "gateway" : "/gateway")
-            );
-        }
+    std::set<std::string> urls = known_gateways(tool, ledger, provider);
+    if (!named.empty() && named != "none") {
+        urls.insert(named);
     }
+    bool is_settled = urls.empty() && named == "none";
     for (const std::string& url : urls) {
         const auto about =
             try_call([&] { return GatewayCalls(url, "", 0).ask("GET", "v1/gateway"); });
-        if (about && about->text_in("ledger") == ledger.hex() &&
-            about->text_in("member") == provider &&
-            std::ranges::count(words_of(*about, "methodologies"), slug_of(methodology)) > 0) {
+        if (!about || about->text_in("ledger") != ledger.hex() ||
+            about->text_in("member") != provider) {
+            continue;
+        }
+        if (std::ranges::count(words_of(*about, "methodologies"), slug_of(methodology)) > 0) {
             fail(
                 Exit::usage,
                 tr("the gateway of {} reports {}, and only it knows who has consented: send the "
@@ -335,6 +352,23 @@ void stop_beside_gateway(
                 "gateway_strict"
             );
         }
+        is_settled = true;
+    }
+    if (!is_settled) {
+        fail(
+            Exit::usage,
+            urls.empty()
+                ? tr("{} has a service key for reporting, and a gateway with it may know who has "
+                     "consented. Name it with --gateway URL, or add --gateway none if there is "
+                     "none",
+                     provider)
+                : tr("the gateway of {} does not answer at {}, and only it knows who has "
+                     "consented. "
+                     "Start it, name its address with --gateway URL, or revoke its key",
+                     provider,
+                     fmt::to_string(fmt::join(urls, ", "))),
+            "gateway_silent"
+        );
     }
 }
 

@@ -11,14 +11,16 @@ namespace tanji::tools {
 
 void import_via_gateway(const CliContext& tool, const ImportOptions& options);
 
-// Fails if the provider's gateway answers that it reports this methodology. The
-// ledger has no addresses of gateways, so this asks the one of the founding plan beside --key or in
-// the present folder, and the one that --via used last.
+// Fails unless the provider's gateway answers that it does not report this methodology. The ledger
+// has no addresses of gateways, so this asks the one of the founding plan beside --key or in the
+// present folder, the one that --via used last, and `named`. Without any address, `named` can be
+// `none`. REQUIRES: the provider has a service key for reporting.
 void stop_beside_gateway(
     const CliContext& tool,
     const Hash& ledger,
     const std::string& provider,
-    std::string_view methodology
+    std::string_view methodology,
+    const std::string& named
 );
 
 }  // namespace tanji::tools

@@ -5,6 +5,7 @@
 #include "tools/cmd/tanji/import/queued_records.h"
 #include "tools/cmd/tanji/import/via_gateway.h"
 #include "tools/cmd/tanji/remote/credentials.h"
+#include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/present_members.h"
 
@@ -25,12 +26,18 @@ bool needs_draw_key(Remote& remote) {
            });
 }
 
-bool reports_through_gateway(Remote& remote, const std::string& provider) {
-    const auto member = try_call([&] { return read_member(fetch_member(remote, provider)); });
-    return member && std::ranges::any_of(member->keys, [](const ledger::KeyRow& key) {
-               return key.valid_at(ledger_now_ms()) &&
-                      std::ranges::count(key.types, "activity.submit") > 0;
-           });
+// Whether a service key may report, other than one that serves only this importer. REQUIRES: the
+// setup has a key.
+bool may_have_gateway(const CliContext& tool, Remote& remote, const ImportSetup& setup) {
+    const auto member = read_member(fetch_member(remote, setup.header.provider));
+    const auto is_importers = [&](const ledger::KeyRow& key) {
+        return key_id(key.key) == setup.key->id() &&
+               !fs::exists(fs::path(tool.key_file).replace_filename("gateway.toml"));
+    };
+    return std::ranges::any_of(member.keys, [&](const ledger::KeyRow& key) {
+        return key.valid_at(ledger_now_ms()) &&
+               std::ranges::count(key.types, "activity.submit") > 0 && !is_importers(key);
+    });
 }
 
 // Venues cannot link a meter, so no gateway reports for them. Only its custodian may read an
@@ -87,17 +94,12 @@ void ImportWarnings::look_around(
     if (provider.empty()) {
         return;
     }
-    const bool has_gateway = !options.demo && reports_through_gateway(remote, provider) &&
-                             !is_for_venues(remote, options, setup);
-    // Only the importer can correct what it has sent.
-    if (has_gateway && options.corrects.empty()) {
-        stop_beside_gateway(tool_, setup.facts->ledger, provider, setup.methodology->ref);
-    }
-    if (has_gateway && !setup.methodology->by_interval) {
-        add("{} has a service key for reporting. If its gateway serves these cards, put the file "
-            "into the gateway's inbox instead: an import ignores its card links, consents and "
-            "rides, and can pay the wrong account or pay twice",
-            provider);
+    // Only the importer can correct what it has sent, and a preview without a key sends nothing.
+    if (setup.key && !options.demo && options.corrects.empty() &&
+        may_have_gateway(tool_, remote, setup) && !is_for_venues(remote, options, setup)) {
+        stop_beside_gateway(
+            tool_, setup.facts->ledger, provider, setup.methodology->ref, options.gateway
+        );
     }
     find_rejected(remote, provider, ledger, list);
     for (const RecordQueue& other : load_queues(
