@@ -4,6 +4,7 @@
 #include "tests/model/orders.h"
 #include "tests/model/people.h"
 #include "tests/model/target.h"
+#include "tests/model/town.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -21,7 +22,8 @@
 //    registrar decides so. Nothing leaves a frozen account.
 // 2. The owner loses a key that he still has, but could not object to it during the whole waiting
 //    time.
-// 3. An account stays locked. Without new commands, every valid key can spend again after 30 days.
+// 3. An account stays locked. Without new commands, every valid key of an account that is not
+//    frozen can spend after 30 days.
 //    As soon as the custodian and the registrar are honest, the owner gets the account back within
 //    one waiting time, and for himself alone.
 //
@@ -31,7 +33,6 @@ namespace tanji::model {
 namespace {
 
 constexpr std::uint64_t lives_of_a_child = 100;
-constexpr Amount price = 10;
 
 std::uint64_t number_from(const char* name, std::uint64_t otherwise) {
     const char* given = std::getenv(name);
@@ -39,86 +40,6 @@ std::uint64_t number_from(const char* name, std::uint64_t otherwise) {
 }
 
 // --- the place where the lives begin ---
-
-void must_be_ok(Target& target, const std::vector<Act>& acts) {
-    for (const std::string& code : target.apply(acts.front().at, acts)) {
-        if (code != "ok") {
-            std::fprintf(stderr, "before the first life: %s\n", code.c_str());
-            std::abort();
-        }
-    }
-}
-
-std::vector<std::string> all_members() {
-    std::vector<std::string> names;
-    for (const CityMember& member : city_members()) {
-        names.push_back(member.name);
-    }
-    return names;
-}
-
-// Two accounts with 500 points each, and tea for them. Changes of keys wait for `days`.
-Target make_town(std::int64_t days) {
-    Target target;
-    const TimeMs at = city_founded + 1'000;
-    int number = 0;
-    const auto act = [&](std::vector<std::string> signers, Body body) {
-        Act made;
-        made.at = at;
-        made.name = fmt::format("town {}", ++number);
-        made.not_after = at + 1'000;
-        made.signers = std::move(signers);
-        made.body = std::move(body);
-        return made;
-    };
-    for (const CityScheme& scheme : city_schemes()) {
-        must_be_ok(
-            target,
-            {act(
-                all_members(),
-                PublishScheme{
-                    .scheme = scheme.name,
-                    .credits = scheme.credits,
-                    .reserve_ppm = scheme.reserve_ppm,
-                    .correction_days = scheme.correction_days,
-                    .obligation_days = scheme.obligation_days,
-                    .registrar = People::registrar,
-                    .recovery_days = days,
-                }
-            )}
-        );
-    }
-    ProgrammeTerms points;
-    points.slug = "city";
-    points.owner = "rideco";
-    points.schemes = {"ant"};
-    points.validity_days = 3'620;
-    must_be_ok(target, {act(all_members(), PublishProgramme{points})});
-    OfferTerms terms;
-    terms.price = price;
-    terms.opens_at = at;
-    terms.closes_at = at + 3'000 * day_ms;
-    terms.quantity_max = 100;
-    const Act batch =
-        act({"szmetro"},
-            Submit{
-                .provider = "szmetro",
-                .method = "coin",
-                .programme = "city",
-                .start = at / 1'000 - 600,
-                .end = at / 1'000 - 60,
-                .events = {{"e1", "u1", 100}, {"e2", "card", 100}},
-            });
-    must_be_ok(
-        target,
-        {act({"rideco", "u1"}, Open{.account = "u1"}),
-         act({"rideco"}, Open{.account = "card", .keyless = true}),
-         act({"mall"}, PublishOffer{.offer = "mall.tea", .programme = "city", .terms = terms}),
-         batch,
-         act({"verico"}, Attest{.batch = batch.name, .verdict = "accept"})}
-    );
-    return target;
-}
 
 struct Town {
     TimeMs wait = 0;
@@ -284,7 +205,7 @@ private:
         KeyHistory later = history_;
         const TimeMs free = now_ + 30 * day_ms;
         later.advance(free);
-        if (later.is_closed()) {
+        if (later.is_closed() || later.is_frozen()) {
             return;
         }
         Reserve tea = people_.tea(1);

@@ -116,9 +116,19 @@ struct Row {
             act.verdict,
             ranges_text(act.except),
             version_of(act) == 3
-                ? "by " + act.method
+                ? "by " + act.method + " " + act.level
                 : fmt::format("version {} sampled {}", version_of(act), act.sampled),
             act.draw.empty() ? "" : " draw " + act.draw
+        );
+    }
+    std::string operator()(const Declare& act) const {
+        return fmt::format(
+            "{} of {} about leaf {}{}{}",
+            act.answers ? "answer" : "objection",
+            act.owner,
+            act.about,
+            act.replaces.empty() ? "" : " replaces " + act.replaces,
+            act.withdrawn ? " withdrawn" : ""
         );
     }
     std::string operator()(const Revoke& act) const {
@@ -307,6 +317,9 @@ std::string row_of(const Act& act) {
 }
 
 std::string time_text(TimeMs time) {
+    if (time == no_end) {
+        return "never";
+    }
     const std::int64_t day = day_at(time, 480);
     const YearMonth date = month_of_day(day);
     const TimeMs rest = time - start_of(day, 480);

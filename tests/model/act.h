@@ -140,10 +140,21 @@ struct Attest {
     };  // from rules 3 on, a draw key or `none`; empty: the verifier's first one
     int version = 0;             // 0: the newest that the city's first rules know
     std::string method = "all";  // version 3
+    std::string level = "reasonable";
     bool operator==(const Attest&) const = default;
 };
 std::uint64_t version_of(const Attest& body);
 bool is_by_program(const Attest& body);
+// A declaration about a batch: an objection, its withdrawal, or a registrar's answer.
+struct Declare {
+    static constexpr std::string_view type = "declaration.file";
+    std::string owner;
+    std::uint64_t about = 0;  // the leaf of the submission
+    bool answers = false;
+    std::string replaces = {};  // empty: none
+    bool withdrawn = false;
+    bool operator==(const Declare&) const = default;
+};
 struct Revoke {
     std::string batch;
     std::optional<Ranges> records;
@@ -303,6 +314,7 @@ using Body = std::variant<
     ReviewScheme,
     Rename,
     PublishMethod,
+    Declare,
     ActivateRules>;
 
 struct Act {

@@ -31,6 +31,9 @@ std::string text_of(const Object& act) {
 }
 
 std::string text_of(const Settle& act) {
+    if (act.version == 2) {
+        return fmt::format("settle {} for [{}]", act.account, fmt::join(act.staying, " "));
+    }
     return fmt::format("settle {} {}", act.account, act.recover ? "new keys" : "old keys");
 }
 

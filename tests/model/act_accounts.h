@@ -30,7 +30,9 @@ struct Object {
 struct Settle {
     static constexpr std::string_view type = "account.settle";
     std::string account;
-    bool recover = false;
+    bool recover = false;  // version 1
+    int version = 1;
+    std::vector<std::string> staying = {};  // version 2
     bool operator==(const Settle&) const = default;
 };
 struct Freeze {

@@ -17,6 +17,14 @@ void write_public_keys(
     out.close_array();
 }
 
+void write_key_ids(JsonWriter& out, std::string_view name, const std::vector<std::string>& keys) {
+    out.name(name).open_array();
+    for (const std::string& key : keys) {
+        out.string(key_of(key).id().hex());
+    }
+    out.close_array();
+}
+
 void write_evidence(JsonWriter& out) {
     out.member("evidence", hash_named("evidence").hex());
 }
@@ -26,11 +34,7 @@ void write_evidence(JsonWriter& out) {
 void write_fields(JsonWriter& out, const Rekey& body) {
     out.member("account", account_text(body.account));
     write_public_keys(out, "add", body.add);
-    out.name("remove").open_array();
-    for (const std::string& key : body.remove) {
-        out.string(key_of(key).id().hex());
-    }
-    out.close_array();
+    write_key_ids(out, "remove", body.remove);
     put_instruction(out, body.instructed);
 }
 
@@ -45,7 +49,12 @@ void write_fields(JsonWriter& out, const Object& body) {
 }
 
 void write_fields(JsonWriter& out, const Settle& body) {
-    out.member("account", account_text(body.account)).member("recover", body.recover);
+    out.member("account", account_text(body.account));
+    if (body.version == 2) {
+        write_key_ids(out, "keys", body.staying);
+    } else {
+        out.member("recover", body.recover);
+    }
     write_evidence(out);
 }
 

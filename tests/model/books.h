@@ -129,6 +129,11 @@ struct BatchState {
     Share with_grams(const std::string& account, Share share, Amount left) const;
 };
 
+struct DeclarationState {
+    Declare filed;
+    bool has_ended = false;
+};
+
 // What the verdict of a correction does to the old batch.
 struct Replacement {
     BatchState old;  // its replaced records are marked, and its shares are still whole
@@ -345,6 +350,7 @@ struct Books {
 
     std::optional<ObservedState> observed;
     std::map<std::string, InventoryState> inventories;
+    std::map<std::string, DeclarationState> declarations;
 
     std::map<std::string, LimitRole> limits;  // of custodians
     std::vector<Outflow> outflows;            // of the last day with any
@@ -390,6 +396,8 @@ struct Books {
     // Whether they or their acquirers are the same.
     bool are_tied(const std::string& one, const std::string& other) const;
     bool is_suspended(const std::string& member) const;
+    // The member itself, or after its removal the one that took over from it.
+    std::string heir_of(std::string member) const;
     // Members that can decide now.
     std::set<std::string> governors() const;
     // How many of them an action needs.

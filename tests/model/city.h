@@ -33,6 +33,9 @@ inline bool reaches_rules_5() {
 inline bool reaches_rules_6() {
     return city_rules >= 6 || (city_upgrades && city_last_rules >= 6);
 }
+inline bool reaches_rules_7() {
+    return city_rules >= 7 || (city_upgrades && city_last_rules >= 7);
+}
 
 // The city begins with these rules and this crowd until the end of the test. It upgrades if
 // `last_rules` are later ones.

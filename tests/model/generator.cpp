@@ -332,6 +332,9 @@ Generator::Draft Generator::draft_any() {
     if (flavour_ == Flavour::backlog && books().rules >= 5 && books().sweep_room == 0) {
         return draft_overdraft();  // meets lots that the sweep has left
     }
+    if (reaches_rules_7() && books().rules >= 6 && chance(20)) {
+        return draft_under_rules_7();
+    }
     // Before the step, the ledger has to refuse these.
     if (reaches_rules_6() && chance(books().rules >= 6 ? 8 : 1)) {
         return draft_suspension();

@@ -115,6 +115,14 @@ private:
     Draft draft_venue_sale();
     Draft draft_sponsor_step();
 
+    Draft draft_under_rules_7();
+    Draft draft_theft();
+    std::string choose_victim();
+    Draft draft_ruling(const std::string& account);
+    Draft draft_objection();
+    Draft draft_shop_step();
+    Draft draft_shop_sale(const std::string& shop);
+
     Draft draft_party();
     Draft as_decision(const Action& action);
     Draft draft_decision();

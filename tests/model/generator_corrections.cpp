@@ -180,6 +180,9 @@ Generator::Draft Generator::with_method(Attest body, const std::string& verifier
         is_known ? books().schemes.at(city_method(found->second.method).scheme).reviewers : 1;
     body.version = chance(6) ? static_cast<int>(between(1, 3)) : is_older ? 1 : 3;
     body.method = chance(reviewers == 0 ? 60 : 4) ? "program" : chance(50) ? "sample" : "all";
+    if (reaches_rules_7() && chance(body.method == "program" ? 75 : 10)) {
+        body.level = "limited";
+    }
     if (is_known && body.version == 3 && body.verdict == "reject" && body.method != "sample" &&
         chance(60)) {
         body.except = choose_ranges(found->second);

@@ -5,12 +5,20 @@
 #include <algorithm>
 
 namespace tanji::model {
-namespace {
 
-constexpr TimeMs dispute_ms = 30 * day_ms;
-constexpr TimeMs freeze_ms = 30 * day_ms;
+TimeMs KeyHistory::timeout() const {
+    return has_timeouts_ ? now_ + 30 * day_ms : no_end;
+}
 
-}  // namespace
+void KeyHistory::begin_rules_7() {
+    has_timeouts_ = false;
+    if (is_disputed()) {
+        change_->due = no_end;
+    }
+    if (is_disputed() || (is_frozen() && !is_recovering())) {
+        frozen_until_ = no_end;
+    }
+}
 
 bool KeyHistory::will_end(const std::string& key) const {
     if (!change_ || change_->kind == Change::Kind::dispute || !keys_.contains(key)) {
@@ -70,16 +78,15 @@ void KeyHistory::begin(Change::Kind kind, const std::vector<std::string>& keys, 
 }
 
 void KeyHistory::dispute() {
-    if (change_ && change_->kind == Change::Kind::recovery) {
+    if (is_recovering()) {
         change_->kind = Change::Kind::dispute;
-        change_->due = now_ + dispute_ms;
-        frozen_until_ = is_frozen() ? change_->due : 0;
+        change_->due = timeout();
+        frozen_until_ = is_frozen() || !has_timeouts_ ? change_->due : 0;
     }
 }
 
 void KeyHistory::object(bool by_custodian) {
-    const bool recovers =
-        change_->kind == Change::Kind::recovery || change_->kind == Change::Kind::dispute;
+    const bool recovers = is_recovering() || is_disputed();
     if (recovers && !by_custodian) {
         dispute();
         return;
@@ -88,6 +95,28 @@ void KeyHistory::object(bool by_custodian) {
         forget_coming();
     }
     change_.reset();
+    if (is_frozen() && !has_timeouts_) {
+        frozen_until_ = no_end;
+    }
+}
+
+void KeyHistory::settle(const Settle& ruling) {
+    if (ruling.version == 2) {
+        keys_ = Keys(ruling.staying.begin(), ruling.staying.end());
+    } else if (ruling.recover) {
+        keys_ = change_->keys;
+    }
+    forget_coming();
+    known_.insert(keys_.begin(), keys_.end());
+    change_.reset();
+    frozen_until_ = 0;
+}
+
+void KeyHistory::freeze() {
+    if (is_leaving() && !has_timeouts_) {
+        change_.reset();
+    }
+    frozen_until_ = is_recovering() || is_disputed() ? change_->due : timeout();
 }
 
 void KeyHistory::apply(const Act& act, TimeMs wait, bool by_custodian) {
@@ -99,28 +128,20 @@ void KeyHistory::apply(const Act& act, TimeMs wait, bool by_custodian) {
         known_.insert(rekey->add.begin(), rekey->add.end());
     } else if (const auto* recover = std::get_if<Recover>(&act.body)) {
         begin(Change::Kind::recovery, recover->keys, wait);
-        if (is_frozen() && !keys_.empty()) {
+        if (is_frozen() && (!keys_.empty() || !has_timeouts_)) {
             frozen_until_ = change_->due;
         }
     } else if (std::holds_alternative<CloseAccount>(act.body)) {
         begin(Change::Kind::closing, {}, wait);
     } else if (std::holds_alternative<Object>(act.body)) {
         object(by_custodian);
-    } else if (const auto* settle = std::get_if<Settle>(&act.body)) {
-        if (settle->recover) {
-            keys_ = change_->keys;
-        } else {
-            forget_coming();
-        }
-        change_.reset();
-        frozen_until_ = 0;
-    } else if (const auto* freeze = std::get_if<Freeze>(&act.body);
-               freeze != nullptr && freeze->version == 2) {
-        suspended_until_ = freeze->until;
-    } else if (freeze != nullptr) {
-        const bool decides = change_ && (change_->kind == Change::Kind::recovery ||
-                                         change_->kind == Change::Kind::dispute);
-        frozen_until_ = decides ? change_->due : now_ + freeze_ms;
+    } else if (const auto* ruling = std::get_if<Settle>(&act.body)) {
+        settle(*ruling);
+    } else if (const auto* order = std::get_if<Freeze>(&act.body);
+               order != nullptr && order->version == 2) {
+        suspended_until_ = order->until;
+    } else if (order != nullptr) {
+        freeze();
     } else if (std::holds_alternative<Thaw>(act.body)) {
         frozen_until_ = 0;
     }

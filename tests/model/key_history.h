@@ -1,6 +1,7 @@
 #pragma once
 
 #include "tests/model/act.h"
+#include "tests/model/city.h"
 
 #include <map>
 #include <optional>
@@ -15,7 +16,10 @@ class KeyHistory {
 public:
     using Keys = std::set<std::string>;
 
-    explicit KeyHistory(Keys keys = {}) : keys_(keys), known_(std::move(keys)) {}
+    explicit KeyHistory(Keys keys = {}, std::uint64_t rules = city_rules)
+        : keys_(keys),
+          known_(std::move(keys)),
+          has_timeouts_(rules < 7) {}
 
     struct Change {
         enum class Kind { removal, closing, recovery, dispute } kind = Kind::removal;
@@ -33,6 +37,8 @@ public:
     void forget_keys() { known_.clear(); }
     // A registrar has to decide the recovery. Does nothing if none is under way.
     void dispute();
+    // Freezes and disputes no longer end by themselves, also those that are in force.
+    void begin_rules_7();
 
     // The keys that may sign now.
     const Keys& keys() const { return keys_; }
@@ -42,6 +48,7 @@ public:
     bool knows(const std::string& key) const { return known_.contains(key); }
     bool never_had_any() const { return known_.empty(); }
     const std::optional<Change>& change() const { return change_; }
+    bool is_disputed() const { return change_ && change_->kind == Change::Kind::dispute; }
     bool is_closed() const { return closed_; }
     // Closed, or about to be.
     bool is_leaving() const {
@@ -57,11 +64,17 @@ public:
 private:
     void begin(Change::Kind kind, const std::vector<std::string>& keys, TimeMs wait);
     void object(bool by_custodian);
+    void settle(const Settle& ruling);
+    void freeze();
+    // When a freeze or a dispute that begins now ends by itself.
+    TimeMs timeout() const;
+    bool is_recovering() const { return change_ && change_->kind == Change::Kind::recovery; }
     void forget_coming();
     void note_new(TimeMs since);
 
     Keys keys_;
     Keys known_;
+    bool has_timeouts_;
     std::map<std::string, TimeMs> since_;
     TimeMs now_ = 0;
     TimeMs frozen_until_ = 0;

@@ -42,6 +42,9 @@ bool malformed(const Body& body) {
     if (const auto* rekey = std::get_if<Rekey>(&body)) {
         return (rekey->add.empty() && rekey->remove.empty()) || rekey->remove.size() > 3;
     }
+    if (const auto* settle = std::get_if<Settle>(&body)) {
+        return settle->version == 2 && (settle->staying.empty() || settle->staying.size() > 3);
+    }
     if (const auto* scheme = std::get_if<PublishScheme>(&body)) {
         return scheme->grants && scheme->version == 1;
     }
@@ -67,6 +70,10 @@ bool needs_rules_5(const Act& act) {
 
 bool needs_rules_6(const Act& act) {
     return type_of(act) == "account.freeze" && version_of(act) == 2;
+}
+
+bool needs_rules_7(const Act& act) {
+    return type_of(act) == "account.settle" && version_of(act) == 2;
 }
 
 }  // namespace
@@ -99,7 +106,8 @@ void Model::reach(const std::string& what, bool is_reached) {
 
 std::string Model::apply(const Act& act) {
     if (malformed(act.body) || (books_.rules < 4 && needs_rules_4(act)) ||
-        (books_.rules < 5 && needs_rules_5(act)) || (books_.rules < 6 && needs_rules_6(act))) {
+        (books_.rules < 5 && needs_rules_5(act)) || (books_.rules < 6 && needs_rules_6(act)) ||
+        (books_.rules < 7 && needs_rules_7(act))) {
         return "command_malformed";
     }
     if (const auto known = books_.commands.find(act.name); known != books_.commands.end()) {
@@ -143,6 +151,8 @@ std::string Model::run(const Act& act) {
                 return submit(act, each);
             } else if constexpr (std::is_same_v<Kind, Attest>) {
                 return attest(signers, each);
+            } else if constexpr (std::is_same_v<Kind, Declare>) {
+                return declare(act, each);
             } else if constexpr (std::is_same_v<Kind, AddDrawKey>) {
                 return add_draw_key(signers, each);
             } else if constexpr (std::is_same_v<Kind, PublishMethod>) {
@@ -217,7 +227,7 @@ std::string Model::open(const Signers& signers, const Open& act) {
     books_.accounts[act.account] = {
         .venue = act.venue,
         .custodian = custodian,
-        .keys = KeyHistory(keys),
+        .keys = KeyHistory(keys, books_.rules),
         .opened = books_.now,
     };
     books_.accounts[act.account].keys.advance(books_.now);

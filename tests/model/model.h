@@ -67,6 +67,9 @@ private:
     std::string publish(const Signers& signers, const PublishProgramme& act);
     std::string submit(const Act& act, const Submit& body);
     std::string attest(const Signers& signers, const Attest& act);
+    std::string declare(const Act& act, const Declare& body);
+    std::string check_ending(const Declare& body) const;
+    bool is_objected_to(const BatchState& batch) const;
     std::string add_draw_key(const Signers& signers, const AddDrawKey& act);
     std::string check_period(const Submit& body) const;
     void count_records(BatchState& batch) const;
@@ -190,6 +193,8 @@ private:
 
     std::string change_account(const Act& act, const std::string& name);
     std::string check_account_change(const Act& act, const std::string& name) const;
+    void note_guard_cases(const Act& act, const KeyHistory& keys);
+    void end_holds_of(const std::string& account);
     bool can_give_up(const LotKey& lot) const;
     void give_up(
         const std::string& programme, const std::string& account, std::map<LotKey, Lot>& lots
@@ -220,7 +225,8 @@ private:
     std::string member_of(const std::string& signer) const;
     bool rests(const std::string& member) const;
     bool signed_by(const Signers& signers, const std::string& member) const;
-    bool settles_by(const Signers& signers, std::string member) const;
+    bool acquirer_signed(const Signers& signers, const std::string& shop) const;
+    bool settles_by(const Signers& signers, const std::string& member) const;
     bool merchant_signed(const Signers& signers, const std::string& member) const;
     // The key of a till that signs alone, and so has a limit for refunds.
     MemberKey* limited_till(const Signers& signers, const std::string& member);

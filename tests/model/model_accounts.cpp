@@ -51,6 +51,10 @@ std::string Model::change_account(const Act& act, const std::string& name) {
         std::holds_alternative<Rekey>(act.body) || std::holds_alternative<Recover>(act.body);
     account.needs_vouching |= books_.rules >= 4 && brings_keys && account.keys.keys().empty();
     const bool at_once = mistake_ == Mistake::removal_at_once;
+    note_guard_cases(act, account.keys);
+    if (books_.rules >= 7 && std::holds_alternative<Settle>(act.body)) {
+        end_holds_of(name);
+    }
     const bool was_suspended = account.keys.is_suspended();
     account.keys.apply(
         act, at_once ? 0 : waiting_time(), signed_by(act.signers, account.custodian)
@@ -60,6 +64,41 @@ std::string Model::change_account(const Act& act, const std::string& name) {
         was_suspended
     );
     return "ok";
+}
+
+// `keys` are as before the act.
+void Model::note_guard_cases(const Act& act, const KeyHistory& keys) {
+    const auto& change = keys.change();
+    if (std::holds_alternative<Thaw>(act.body)) {
+        reach("endless_freeze_thawed", keys.frozen_until() == no_end);
+    } else if (std::holds_alternative<Object>(act.body) && change->kind == Change::Kind::recovery) {
+        const std::string& custodian =
+            books_.accounts.at(std::get<Object>(act.body).account).custodian;
+        const bool cancels = signed_by(act.signers, custodian);
+        reach("cancelled_recovery_leaves_freeze", cancels && keys.is_frozen());
+        reach("dispute_freezes", !cancels && !keys.is_frozen());
+    } else if (std::holds_alternative<Recover>(act.body)) {
+        reach("first_key_ends_freeze", keys.is_frozen() && keys.keys().empty());
+    } else if (const auto* freeze = std::get_if<Freeze>(&act.body)) {
+        reach("freeze_meets_closure", freeze->version == 1 && keys.is_leaving());
+    } else if (const auto* settle = std::get_if<Settle>(&act.body)) {
+        const auto kept = std::ranges::count_if(settle->staying, [&](const std::string& key) {
+            return keys.keys().contains(key);
+        });
+        reach("ruling_keeps_some_old_keys", kept > 0 && kept < std::ssize(keys.keys()));
+    }
+}
+
+// Nobody can tell which of the disputed keys made a reservation.
+void Model::end_holds_of(const std::string& account) {
+    for (const std::string& name : books_.holds) {
+        RedemptionState& hold = books_.redemptions.at(name);
+        if (hold.account == account && books_.now < hold.hold_until) {
+            hold.hold_until = books_.now;
+            books_.touched_redemptions.insert(name);
+            reach("ruling_ends_hold");
+        }
+    }
 }
 
 // From rules 3 on, what has expired is no longer theirs to give up.
@@ -196,8 +235,16 @@ std::string Model::check_settle(const Act& act, const Settle& body) const {
     if (registrar == account.custodian) {
         return "settler_not_independent";
     }
-    const auto& change = account.keys.change();
-    return change && change->kind == Change::Kind::dispute ? "ok" : "change_unknown";
+    const KeyHistory& keys = account.keys;
+    if (!keys.is_disputed()) {
+        return "change_unknown";
+    }
+    const bool names_others = std::ranges::any_of(body.staying, [&](const std::string& key) {
+        return !keys.keys().contains(key) && !keys.change()->keys.contains(key);
+    });
+    const bool is_ambiguous =
+        books_.rules >= 7 && body.version == 1 && !body.recover && keys.keys().size() > 1;
+    return names_others || is_ambiguous ? "key_not_found" : "ok";
 }
 
 std::string Model::check_freeze(const Act& act, const Freeze& body) const {
@@ -233,6 +280,9 @@ std::string Model::check_thaw(const Act& act, const Thaw& body) const {
     if (!signed_by(act.signers, account.custodian) &&
         !books_.has_role(member_of(act.signers.front()), "registrar")) {
         return "signatures_insufficient";
+    }
+    if (books_.rules >= 7 && account.keys.is_disputed()) {
+        return "change_open";
     }
     return account.keys.is_closed() ? "account_closed" : "ok";
 }

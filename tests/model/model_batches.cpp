@@ -332,6 +332,12 @@ std::string Model::check_attester(const Signers& signers, const BatchState* batc
 std::string Model::attest(const Signers& signers, const Attest& act) {
     const auto found = books_.batches.find(act.batch);
     const BatchState* known = found == books_.batches.end() ? nullptr : &found->second;
+    if (books_.rules >= 7 && known != nullptr && is_objected_to(*known)) {
+        reach("objection_meets_" + act.verdict);
+        if (act.verdict != "reject") {
+            return "attestation_too_early";
+        }
+    }
     if (std::string attester = check_attester(signers, known); attester != "ok") {
         reach("grant_needs_its_provider", known != nullptr && known->is_grant);
         return attester;
@@ -355,6 +361,9 @@ std::string Model::attest(const Signers& signers, const Attest& act) {
     }
     if (std::string method = check_method(signers, batch, act); method != "ok") {
         reach("grant_" + method, batch.is_grant);
+        const bool needs_nobody =
+            books_.schemes.at(city_method(batch.method).scheme).reviewers == 0;
+        reach("program_claims_too_much", needs_nobody && method == "review_required");
         return method;
     }
     std::string draw = check_draw(batch, act, verifier);

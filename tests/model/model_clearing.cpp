@@ -169,13 +169,9 @@ bool Model::book_rows(
 }
 
 // After a member was removed, the one that took over from it signs.
-bool Model::settles_by(const Signers& signers, std::string member) const {
-    for (const MemberState* state = &books_.members.at(member);
-         state->removed && !state->successor.empty();
-         state = &books_.members.at(member)) {
-        member = state->successor;
-    }
-    return signed_by(signers, member);
+bool Model::settles_by(const Signers& signers, const std::string& member) const {
+    const std::string heir = books_.heir_of(member);
+    return signed_by(signers, heir) || acquirer_signed(signers, heir);
 }
 
 std::string Model::counter(const Act& act, const CloseMonth& body) {

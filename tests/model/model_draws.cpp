@@ -69,7 +69,8 @@ std::string Model::check_draw(
 std::string Model::check_method(const Signers& signers, const BatchState& batch, const Attest& act)
     const {
     const std::int64_t reviewers = books_.schemes.at(city_method(batch.method).scheme).reviewers;
-    if (is_by_program(act) && reviewers != 0) {
+    const bool claims_too_much = books_.rules >= 7 && act.level == "reasonable";
+    if (is_by_program(act) && (reviewers != 0 || claims_too_much)) {
         return "review_required";
     }
     const auto people = std::ranges::count_if(signers, [&](const std::string& signer) {

@@ -205,6 +205,14 @@ std::string Model::reserve(const Act& act, const Reserve& body) {
     redemption.parts = take(body.account, offer.programme, body.points);
     redemption.reserved = now;
     redemption.hold_until = now + body.hold_s * 1'000;
+    if (const auto user = books_.accounts.find(body.account);
+        books_.rules >= 7 && user != books_.accounts.end()) {
+        const auto& change = user->second.keys.change();
+        if (change && change->due < redemption.hold_until) {
+            redemption.hold_until = change->due;
+            reach("hold_ends_with_change");
+        }
+    }
     redemption.refund_days = terms.refund_days;
     redemption.name = act.name;
     redemption.pickup = offer.pickup;

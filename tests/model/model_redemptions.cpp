@@ -97,7 +97,9 @@ std::string Model::confirm(const Signers& signers, const Confirm& act) {
         return "redemption_unknown";
     }
     RedemptionState& redemption = found->second;
-    if (!merchant_signed(signers, books_.offers.at(redemption.offer).merchant)) {
+    const std::string& merchant = books_.offers.at(redemption.offer).merchant;
+    if (!merchant_signed(signers, merchant)) {
+        reach("removed_shop_cannot_sell", acquirer_signed(signers, merchant));
         return "signatures_insufficient";
     }
     const bool reserved = redemption.state == "reserved";
@@ -130,7 +132,7 @@ std::string Model::confirm(const Signers& signers, const Confirm& act) {
     redemption.confirmed = act.points;
     redemption.confirmed_at = books_.now;
     redemption.micro = micro;
-    redemption.sold_by = merchant_key(signers, books_.offers.at(redemption.offer).merchant);
+    redemption.sold_by = merchant_key(signers, merchant);
     redemption.voucher = act.voucher;
     if (!act.voucher.empty()) {
         books_.vouchers[act.voucher] = act.redemption;
@@ -174,7 +176,7 @@ std::string Model::refund(const Signers& signers, const Refund& act) {
     }
     RedemptionState& redemption = found->second;
     const std::string& merchant = books_.offers.at(redemption.offer).merchant;
-    if (!merchant_signed(signers, merchant)) {
+    if (!merchant_signed(signers, merchant) && !acquirer_signed(signers, merchant)) {
         return "signatures_insufficient";
     }
     if (redemption.state != "confirmed" && redemption.state != "partly_refunded") {
@@ -224,6 +226,7 @@ std::string Model::refund(const Signers& signers, const Refund& act) {
     redemption.limit_given_back = complete;
     redemption.stock_given_back = complete && act.version == 1 && act.returns;
     redemption.units_returned += act.units;
+    reach("removed_shop_refunds", !is_present(merchant));
     reach("units_after_partial_refund", !complete && act.units > 0);
     books_.touched_redemptions.insert(act.redemption);
     return "ok";

@@ -20,7 +20,7 @@ std::string Model::merchant_key(const Signers& signers, const std::string& membe
     for (const std::string& signer : signers) {
         const auto key = books_.member_keys.find(signer);
         const bool own = key != books_.member_keys.end() && key->second.owner == member;
-        if (merchant_signed({signer}, member)) {
+        if (merchant_signed({signer}, member) || acquirer_signed({signer}, member)) {
             if (own) {
                 return signer;
             }
@@ -69,10 +69,10 @@ std::string Model::counter(const Act& act, const ReportUnpaid& body) {
         return "redemption_unknown";
     }
     const std::string& merchant = books_.offers.at(found->second.offer).merchant;
-    const std::string key = merchant_key(act.signers, merchant);
-    if (key.empty()) {
+    if (!merchant_signed(act.signers, merchant)) {
         return "signatures_insufficient";
     }
+    const std::string key = merchant_key(act.signers, merchant);
     if (body.at > books_.now) {
         return "time_invalid";
     }
@@ -97,10 +97,11 @@ std::string Model::counter(const Act& act, const UseVoucher& body) {
         return "voucher_unknown";
     }
     RedemptionState& redemption = books_.redemptions.at(found->second);
-    const std::string key = merchant_key(act.signers, books_.offers.at(redemption.offer).merchant);
-    if (key.empty()) {
+    const std::string& merchant = books_.offers.at(redemption.offer).merchant;
+    if (!merchant_signed(act.signers, merchant)) {
         return "signatures_insufficient";
     }
+    const std::string key = merchant_key(act.signers, merchant);
     if (redemption.state == "refunded") {
         return "redemption_state";
     }

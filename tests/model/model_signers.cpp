@@ -114,6 +114,13 @@ bool Books::is_suspended(const std::string& member) const {
     });
 }
 
+std::string Books::heir_of(std::string member) const {
+    while (members.at(member).removed && !members.at(member).successor.empty()) {
+        member = members.at(member).successor;
+    }
+    return member;
+}
+
 bool Books::is_valid(const std::string& key) const {
     const auto found = member_keys.find(key);
     if (found != member_keys.end()) {
@@ -221,16 +228,24 @@ std::string Model::member_of(const std::string& signer) const {
                : "";
 }
 
-bool Model::signed_by(const Signers& signers, const std::string& member) const {
-    const auto found = books_.members.find(member);
-    // Nobody signs for a shop that is suspended.
-    const std::string acquirer = found != books_.members.end() && found->second.suspended_by.empty()
-                                     ? found->second.acquirer
-                                     : "";
+// Nobody signs for a shop that is suspended.
+bool Model::acquirer_signed(const Signers& signers, const std::string& shop) const {
+    const auto found = books_.members.find(shop);
+    if (found == books_.members.end() || found->second.acquirer.empty() ||
+        !found->second.suspended_by.empty()) {
+        return false;
+    }
     return std::ranges::any_of(signers, [&](const std::string& signer) {
-        const std::string by = member_of(signer);
-        return !by.empty() && (by == member || by == acquirer);
+        return member_of(signer) == found->second.acquirer;
     });
+}
+
+bool Model::signed_by(const Signers& signers, const std::string& member) const {
+    const bool by_itself = std::ranges::any_of(signers, [&](const std::string& signer) {
+        return !member.empty() && member_of(signer) == member;
+    });
+    const bool can_trade = books_.rules < 7 || is_present(member);
+    return by_itself || (can_trade && acquirer_signed(signers, member));
 }
 
 MemberKey* Model::limited_till(const Signers& signers, const std::string& member) {

@@ -16,7 +16,7 @@
 
 // Random commands against a model that was written from the docs alone. Every result, balance
 // and lot must match. TANJI_MODEL_SEED plays one seed again, TANJI_MODEL_RULES under other rules,
-// TANJI_MODEL_CROWD with so many people behind a public sum, and TANJI_MODEL_UPGRADE=4 to 6 with
+// TANJI_MODEL_CROWD with so many people behind a public sum, and TANJI_MODEL_UPGRADE=4 to 7 with
 // the steps from these rules to those. TANJI_MODEL_COMMANDS continues until that many commands were
 // played (tests/model/run).
 namespace tanji::model {
@@ -281,6 +281,32 @@ TEST(UpgradeFromRules4To6, ModelAndLedgerAgreeAboutEverything) {
         1'500,
         "other_sponsor_spared lapsed_before_other_sponsors suspension_lifted",
         {"account.freeze command_malformed"}
+    );
+}
+
+TEST(Rules7, ModelAndLedgerAgreeAboutEverything) {
+    const Under rules(7, 3);
+    Target();
+    play_until_reached(
+        18'000,
+        3'000,
+        "endless_freeze_thawed cancelled_recovery_leaves_freeze dispute_freezes "
+        "freeze_meets_closure ruling_keeps_some_old_keys ruling_ends_hold hold_ends_with_change "
+        "objection_meets_accept objection_meets_accept_except objection_meets_reject "
+        "objection_answered objection_withdrawn program_claims_too_much attested_by_program "
+        "removed_shop_refunds removed_shop_cannot_sell first_key_ends_freeze",
+        {"account.thaw change_open", "account.settle key_not_found"}
+    );
+}
+
+TEST(UpgradeFromRules6, ModelAndLedgerAgreeAboutEverything) {
+    const Under rules(6, 1, 7);
+    Target();
+    play_until_reached(
+        19'000,
+        1'500,
+        "freeze_loses_its_end dispute_loses_its_end",
+        {"account.settle command_malformed"}
     );
 }
 

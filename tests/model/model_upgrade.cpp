@@ -20,6 +20,17 @@ std::string Model::activate(const Signers& signers, const ActivateRules& act) {
     books_.rules_votes.insert(voters.begin(), voters.end());
     books_.rules_change |=
         books_.rules_votes.size() >= books_.needed(books_.thresholds.at("rules"));
+    if (books_.rules_change && act.rules == 7) {  // the vote has a block of its own
+        for (auto& [name, account] : books_.accounts) {
+            KeyHistory& keys = account.keys;
+            const TimeMs before = keys.frozen_until();
+            keys.begin_rules_7();
+            reach(
+                keys.is_disputed() ? "dispute_loses_its_end" : "freeze_loses_its_end",
+                keys.frozen_until() != before
+            );
+        }
+    }
     return "ok";
 }
 

@@ -135,7 +135,7 @@ void put_sample(JsonWriter& out, const Attest& body, const std::string& signer, 
         const Bytes text = ledger::draw_text(chain, id_named(body.batch), batch.records_root);
         out.member("draw", ledger::test::draw_key_named(key).prove(text).hex());
     }
-    out.member("level", "reasonable").member("statement", "for tests");
+    out.member("level", body.level).member("statement", "for tests");
     out.member("report", hash_named("report").hex());
 }
 
@@ -200,8 +200,24 @@ struct Bodies {
             put_sample(out, body, act.signers.front(), chain);
             return;
         }
-        out.member("level", "reasonable").member("sampled", body.sampled);
+        out.member("level", body.level).member("sampled", body.sampled);
         out.member("report", hash_named("report").hex()).name("reason").null();
+    }
+    void operator()(const Declare& body) const {
+        out.member("owner", body.owner).member("kind", body.answers ? "answer" : "objection");
+        out.member("subject", "rides").member("title", "Rides").member("from", "2026-01-01");
+        for (const char* name :
+             {"note", "digest", "media_type", "until", "definition", "instruction"}) {
+            out.name(name).null();
+        }
+        out.name("figures").open_array().close_array().name("signers").open_array();
+        if (body.answers) {
+            out.open_object().member("member", body.owner).member("role", "registrar");
+            out.close_object();
+        }
+        out.close_array().member("about", body.about).name("replaces");
+        body.replaces.empty() ? out.null() : out.string(id_named(body.replaces).hex());
+        out.member("withdrawn", body.withdrawn);
     }
     void operator()(const Revoke& body) const {
         out.member("batch", id_named(body.batch).hex());

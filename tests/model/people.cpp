@@ -13,10 +13,6 @@ constexpr TimeMs hour_ms = 3'600'000;
 
 using Change = KeyHistory::Change;
 
-bool is_dispute(const std::optional<Change>& change) {
-    return change && change->kind == Change::Kind::dispute;
-}
-
 }  // namespace
 
 People::People(std::uint64_t seed, const KeyHistory& history)
@@ -68,6 +64,7 @@ TimeMs People::next_time(TimeMs now) {
     if (history_.is_frozen()) {
         edges.push_back(history_.frozen_until());
     }
+    std::erase(edges, no_end);
     if (!edges.empty() && chance(35)) {
         const auto edge = edges[pick(edges.size())] + static_cast<TimeMs>(pick(3)) - 1;
         return std::max(now, edge);
@@ -246,14 +243,22 @@ Act People::error_of_custodian(TimeMs now) {
 std::vector<Act> People::next_of_registrar(TimeMs now) {
     const bool decides =
         registrar_care_ == Care::early || (registrar_care_ == Care::late && chance(20));
-    if (!decides || !is_dispute(history_.change())) {
+    if (!decides || !history_.is_disputed()) {
         return {};
     }
-    return {
-        act(now,
-            {registrar},
-            Settle{.account = account_, .recover = only_owner_has(history_.change()->keys)})
-    };
+    return {ruling(now)};
+}
+
+// For the new keys if they are the owner's. Otherwise the old ones stay, as the registrar cannot
+// tell a copied key from its original.
+Act People::ruling(TimeMs now) {
+    const KeyHistory::Keys& coming = history_.change()->keys;
+    const KeyHistory::Keys& staying = only_owner_has(coming) ? coming : history_.keys();
+    return act(
+        now,
+        {registrar},
+        Settle{.account = account_, .version = 2, .staying = {staying.begin(), staying.end()}}
+    );
 }
 
 std::vector<Act> People::next_of_merchant(TimeMs now) {
@@ -279,8 +284,8 @@ void People::learn(const Act& act, const std::string& outcome) {
 std::vector<Act> People::next_honest_acts(TimeMs now) {
     const auto& change = history_.change();
     const bool for_owner = change && only_owner_has(change->keys);
-    if (is_dispute(change)) {
-        return {act(now, {registrar}, Settle{.account = account_, .recover = for_owner})};
+    if (history_.is_disputed()) {
+        return {ruling(now)};
     }
     if (change && change->kind == Change::Kind::recovery) {
         return for_owner ? std::vector<Act>()

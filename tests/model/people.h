@@ -55,6 +55,7 @@ private:
     std::vector<Act> next_of_custodian(TimeMs now);
     Act error_of_custodian(TimeMs now);
     std::vector<Act> next_of_registrar(TimeMs now);
+    Act ruling(TimeMs now);
     std::vector<Act> next_of_merchant(TimeMs now);
     bool only_owner_has(const KeyHistory::Keys& keys) const;
 
