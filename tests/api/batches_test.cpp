@@ -164,6 +164,25 @@ TEST_F(Batches, ListsAreFilteredAndPaged) {
     );
 }
 
+TEST_F(Batches, ABatchShowsItsStateAndVerifier) {
+    const std::string path = "/v1/activities/" + id_of(10);
+    const Response submitted = upload_lines(first_batch());
+    EXPECT_EQ(at(get(path), "state"), R"("submitted")");
+    EXPECT_EQ(at(get(path), "class"), "\"" + std::string(bike_class) + "\"");
+    EXPECT_EQ(at(get(path), "leaves"), "[" + at(submitted, "leaf_index") + "]");
+    EXPECT_EQ(at(attest(first_batch(), 20), "result/state"), R"("issued")");
+    EXPECT_EQ(at(get(path), "state"), R"("issued")");
+    EXPECT_EQ(at(get(path), "verifier"), R"("verico")");
+    const auto revoke = node_.command(
+        "activity.revoke",
+        id_of(21),
+        R"({"batch":")" + id_of(10) +
+            R"(","records":null,"reason":"other","free":false,"evidence":null})"
+    );
+    ASSERT_EQ(desk_.post(path + "/revoke", revoke).status, 200);
+    EXPECT_EQ(at(get(path), "state"), R"("revoked")");
+}
+
 // Rules 1 publish exact amounts.
 class BatchesUnderRules1 : public Batches {
 protected:

@@ -89,7 +89,7 @@ protected:
 
     const std::string two_tokens_ = std::string(4'096, ' ');
     std::size_t commands_ = 0;
-    SmallNode node_{3};
+    SmallNode node_;
     Desk desk_{node_, {.ip = {.burst = 6, .per_second = 1}, .member = {}}};
 };
 

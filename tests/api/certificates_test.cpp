@@ -241,20 +241,14 @@ TEST_F(Certificates, TheProofOfARevokedRecordContainsTheRevocation) {
     EXPECT_EQ(refused.error().pointer, "/revocations/0");
 }
 
-// Rules 1 publish exact amounts, and take the first version of a verdict.
-class CertificatesUnderRules1 : public Certificates {
-protected:
-    CertificatesUnderRules1() : Certificates(1) {}
-};
-
-TEST_F(CertificatesUnderRules1, AnExcludedRecordHasNoRevocation) {
+TEST_F(Certificates, AnExcludedRecordHasNoRevocation) {
     const Batch batch = this->batch(
         12, {{'7', alice, 500, yesterday - 86'400}, {'8', alice, 600, yesterday - 80'000}}
     );
     ASSERT_EQ(upload_lines(batch).status, 201);
-    std::string body = attest_body(batch.id, 2);
+    std::string body = proven_verdict(batch);
     body.replace(body.find(R"("accept","except":[])"), 20, R"("accept_except","except":[[0,0]])");
-    const auto command = node_.command_by(node_.verifier(), "activity.attest", id_of(42), body);
+    const auto command = node_.command_by(node_.verifier(), "activity.attest", id_of(42), body, 3);
     ASSERT_EQ(desk_.post("/v1/activities/" + batch.id + "/attest", command).status, 200);
     const auto verdict = [&](const std::string& n) {
         const auto certificate = ledger::read_certificate(
@@ -273,6 +267,12 @@ TEST_F(Certificates, RetirementListReportsOmissions) {
     EXPECT_EQ(at(list, "data"), "[]");
     EXPECT_EQ(at(list, "omitted"), R"(["user"])");
 }
+
+// Rules 1 publish exact amounts.
+class CertificatesUnderRules1 : public Certificates {
+protected:
+    CertificatesUnderRules1() : Certificates(1) {}
+};
 
 TEST_F(CertificatesUnderRules1, ABatchShowsWhatRevocationsTookBack) {
     const std::string path = "/v1/activities/" + id_of(10);

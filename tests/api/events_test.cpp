@@ -117,6 +117,15 @@ TEST_F(Events, PublicEventsNameNeitherAccountNorOffer) {
     EXPECT_EQ(at(reserved, "events/0/public/offer"), "");
 }
 
+TEST_F(Mall, PublicEventsNameNeitherAccountNorOffer) {
+    ASSERT_EQ(reserve(30).status, 201);
+    EXPECT_EQ(get("/v1/events?limit=500").body.find(alice), std::string::npos);
+    const Response reserved = get("/v1/events?types=redemption.reserve");
+    EXPECT_EQ(at(reserved, "events/0/type"), R"("redemption.reserve")");
+    EXPECT_EQ(reserved.body.find(coffee), std::string::npos);
+    EXPECT_EQ(at(reserved, "events/0/lines"), "");
+}
+
 TEST_F(MallUnderRules1, PublicEventsDoNotNameAccounts) {
     ASSERT_EQ(reserve(30).status, 201);
     const Response all = get("/v1/events?limit=500");

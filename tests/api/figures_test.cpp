@@ -1,4 +1,4 @@
-// Under rules 4, public answers come from published figures, and exact amounts need a credential.
+// Public answers come from published figures, and exact amounts need a credential.
 // tests/end_to_end/strangers.py compares all routes of two ledgers that differ in such amounts.
 #include "ledger/governance/membership_decide.h"
 #include "ledger/governance/new_key.h"
@@ -13,7 +13,7 @@ namespace {
 // Three people are enough for a figure. A kilometre saves 95.3 g.
 class FigureRoutes : public City {
 protected:
-    FigureRoutes() : City(4, 3) {
+    FigureRoutes() : City(newest_rules, 3) {
         const Response programme = desk_.post(
             "/v1/programmes", node_.command("programme.publish", id_of(61), programme_body(1, 0))
         );

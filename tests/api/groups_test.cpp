@@ -19,7 +19,9 @@ using ::testing::HasSubstr;
 
 class Groups : public ::testing::Test {
 protected:
-    explicit Groups(std::uint64_t rules = 3, const Rates& rates = {.ip = {}, .member = {}})
+    explicit Groups(
+        std::uint64_t rules = newest_rules, const Rates& rates = {.ip = {}, .member = {}}
+    )
         : node_(rules),
           desk_(node_, rates) {}
 
@@ -197,7 +199,8 @@ class GroupsWithLimits : public Groups {
 protected:
     GroupsWithLimits()
         : Groups(
-              3, {.ip = {.burst = 3, .per_second = 1}, .member = {.burst = 5, .per_second = 2}}
+              newest_rules,
+              {.ip = {.burst = 3, .per_second = 1}, .member = {.burst = 5, .per_second = 2}}
           ) {}
 };
 

@@ -6,7 +6,7 @@ namespace {
 
 using Offers = Mall;
 
-TEST_F(MallUnderRules1, AProgrammeVersionNeverChangesAndItsSlugIsTheNewestOne) {
+TEST_F(Mall, AProgrammeVersionNeverChangesAndItsSlugIsTheNewestOne) {
     const Response first = get("/v1/programmes/sz-green@1");
     ASSERT_EQ(first.status, 200) << first.body;
     EXPECT_EQ(*first.field("Cache-Control"), "public, max-age=600");
@@ -22,12 +22,12 @@ TEST_F(MallUnderRules1, AProgrammeVersionNeverChangesAndItsSlugIsTheNewestOne) {
     EXPECT_EQ(get("/v1/programmes/sz-green@1").body, first.body);
     const Response newest = get("/v1/programmes/sz-green");
     EXPECT_EQ(at(newest, "ref"), R"("sz-green@2")");
-    EXPECT_EQ(at(newest, "supply/awarded"), R"("465")");
+    EXPECT_EQ(at(get("/v1/programmes/sz-green", token_), "supply/awarded"), R"("465")");
     EXPECT_EQ(at(newest, "supply/conserved"), "true");
     EXPECT_EQ(*newest.field("Cache-Control"), "no-cache");
     EXPECT_EQ(get("/v1/programmes/sz-green@3").status, 404);
     EXPECT_EQ(count(get("/v1/programmes")), 1U);
-    EXPECT_EQ(at(get("/v1/summary"), "points/0/awarded"), R"("465")");
+    EXPECT_EQ(at(get("/v1/summary"), "points/0/awarded"), "null");
     EXPECT_EQ(at(get("/v1/summary"), "points/0/conserved"), "true");
 }
 

@@ -57,7 +57,7 @@ protected:
     PartialReads() : BusyCity(GetParam(), people - 2, 3) {}
 
     void upgrade() {
-        for (std::uint64_t rules = GetParam() + 1; rules <= 4; ++rules) {
+        for (std::uint64_t rules = GetParam() + 1; rules <= newest_rules; ++rules) {
             apply("rules.activate", fmt::format(R"({{"rules":{},"block":null}})", rules));
         }
     }
@@ -238,11 +238,11 @@ TEST_P(PartialReads, EqualTheWholeListsWhileTheyArePruned) {
     EXPECT_EQ(seen, (std::set<std::string>{"some lines", "some allocations", "nothing"}));
 }
 
-INSTANTIATE_TEST_SUITE_P(Rules, PartialReads, ::testing::Values(2U, 4U));
+INSTANTIATE_TEST_SUITE_P(Rules, PartialReads, ::testing::Values(2U, newest_rules));
 
 class ManyOrders : public BusyCity {
 protected:
-    ManyOrders() : BusyCity(4, 1, 1) {}
+    ManyOrders() : BusyCity(newest_rules, 1, 1) {}
 };
 
 // Up to 500 orders come from their index, and more from the history.

@@ -60,14 +60,14 @@ TEST_F(Points, AccountsAndLotsShowWhenPointsComeAndExpire) {
     EXPECT_EQ(at(get("/v1/accounts/" + bob, token_), "points/0/available"), R"("200")");
 }
 
-TEST_F(MallUnderRules1, UnspentPointsExpireAtTheEndOfTheirDay) {
+TEST_F(Mall, UnspentPointsExpireAtTheEndOfTheirDay) {
     for (int week = 0; week < 5; ++week) {
         node_.pass(7 * ms_per_day);
         tick(week);
     }
     EXPECT_EQ(available(alice), R"("0")");
     EXPECT_EQ(count(get("/v1/accounts/" + alice + "/lots", token_)), 0U);
-    EXPECT_EQ(at(get("/v1/programmes/sz-green"), "supply/expired"), R"("465")");
+    EXPECT_EQ(at(get("/v1/programmes/sz-green", token_), "supply/expired"), R"("465")");
     const Response history = get("/v1/accounts/" + alice + "/history?unit=sz-green", token_);
     EXPECT_EQ(at(history, "data/0/type"), R"("points.expire")");
     EXPECT_EQ(at(history, "data/0/command"), "null");

@@ -14,7 +14,7 @@ class ReadCaches : public BusyCity {
 protected:
     static constexpr std::size_t bobs = 100;  // his record in the large batch
 
-    ReadCaches() : BusyCity(4, 300, 1) {}
+    ReadCaches() : BusyCity(newest_rules, 300, 1) {}
 
     std::optional<RecordList> list(RecordCache& cache, const ViewPtr& view, int n = 100) {
         const CommandId id = *CommandId::from_hex(id_of(n));

@@ -154,7 +154,7 @@ private:
 class MeasuredCity : public BusyCity {
 public:
     explicit MeasuredCity(std::uint32_t scale)
-        : BusyCity(4, 130 * scale, static_cast<int>(2 * scale)) {
+        : BusyCity(newest_rules, 130 * scale, static_cast<int>(2 * scale)) {
         add_objects();
         node_.certify();
         node_.anchored.push_back({

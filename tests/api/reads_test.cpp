@@ -7,11 +7,7 @@ namespace {
 
 class Disclosures : public City {
 protected:
-    explicit Disclosures(std::uint64_t rules = 3) : City(rules, 1) {
-        if (rules >= 3) {
-            add_draw_key();
-        }
-    }
+    using City::City;
 
     Response read(const std::string& path, const std::string& token, const std::string& purpose) {
         return get(path, token, {{"tanji-purpose", purpose}});

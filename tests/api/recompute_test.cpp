@@ -21,13 +21,7 @@ protected:
     }
 };
 
-// Under rules 1 a header has the sums to compare with.
-class RecomputeUnderRules1 : public Recompute {
-protected:
-    RecomputeUnderRules1() : Recompute(1) {}
-};
-
-TEST_F(RecomputeUnderRules1, ABatchGivesTheIssuedAmounts) {
+TEST_F(Recompute, ABatchGivesTheIssuedAmounts) {
     ASSERT_EQ(attest(first_batch(), 20).status, 200);
     ASSERT_EQ(attest(second_batch(), 22).status, 200);
     for (const Batch& batch : {first_batch(), second_batch()}) {
@@ -58,9 +52,22 @@ TEST_F(RecomputeUnderRules1, ABatchGivesTheIssuedAmounts) {
             }
             EXPECT_EQ(at(account, "grams"), grams) << batch.id << " " << at(account, "account");
         }
+    }
+}
+
+// Under rules 1 a header has the sums to compare with.
+class RecomputeUnderRules1 : public Recompute {
+protected:
+    RecomputeUnderRules1() : Recompute(1) {}
+};
+
+TEST_F(RecomputeUnderRules1, ABatchGivesItsPublicSums) {
+    for (const Batch& batch : {first_batch(), second_batch()}) {
+        const Response made = recompute(R"({"batch":")" + batch.id + R"("})");
+        ASSERT_EQ(made.status, 200) << made.body;
         const Response shown = get("/v1/activities/" + batch.id);
-        EXPECT_EQ(at(value, "reduction_ug"), at(shown, "header/reduction_ug"));
-        EXPECT_EQ(at(value, "counted_ug"), at(shown, "counted_ug"));
+        EXPECT_EQ(at(made, "reduction_ug"), at(shown, "header/reduction_ug"));
+        EXPECT_EQ(at(made, "counted_ug"), at(shown, "counted_ug"));
     }
 }
 

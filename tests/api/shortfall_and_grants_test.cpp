@@ -13,7 +13,7 @@ namespace tanji::api {
 namespace {
 
 // A kilometre earns 95 points, and metro may grant points.
-class RulesFiveRoutes : public Mall {
+class ShortfallsAndGrants : public Mall {
 protected:
     struct Bonus {
         std::string account;
@@ -21,7 +21,7 @@ protected:
         std::uint16_t reason = 0;  // 0 is `welcome`, 3 `goodwill`
     };
 
-    RulesFiveRoutes() : Mall(5) {
+    ShortfallsAndGrants() : Mall(newest_rules) {
         header_version_ = 2;
         apply(
             "scheme.publish",
@@ -157,7 +157,7 @@ private:
     std::uint32_t records_ = 200;
 };
 
-TEST_F(RulesFiveRoutes, HomeHasAShortfallOnlyUntilItIsSettled) {
+TEST_F(ShortfallsAndGrants, HomeHasAShortfallOnlyUntilItIsSettled) {
     overspend();
     EXPECT_EQ(at(own("/home"), "points/0/available"), R"("0")");
     EXPECT_EQ(at(own("/home"), "points/0/shortfall"), R"("50")");
@@ -168,7 +168,7 @@ TEST_F(RulesFiveRoutes, HomeHasAShortfallOnlyUntilItIsSettled) {
     EXPECT_EQ(at(own("/home"), "points/0/shortfall"), "");
 }
 
-TEST_F(RulesFiveRoutes, ANoticeSaysHowManyPointsSettledAShortfall) {
+TEST_F(ShortfallsAndGrants, ANoticeSaysHowManyPointsSettledAShortfall) {
     overspend();
     const std::string since = notices_from_now();
     give(20, {{alice, 20}});
@@ -186,7 +186,7 @@ TEST_F(RulesFiveRoutes, ANoticeSaysHowManyPointsSettledAShortfall) {
     EXPECT_EQ(at(told, "notices/2/settled"), "");
 }
 
-TEST_F(RulesFiveRoutes, AShopGetsTheSameRepliesForACustomerWithAShortfall) {
+TEST_F(ShortfallsAndGrants, AShopGetsTheSameRepliesForACustomerWithAShortfall) {
     ride(10, {{'1', alice, 2000}, {'2', bob, 2000}});
     for (const auto& [n, customer] : {std::pair(30, alice), std::pair(40, bob)}) {
         ASSERT_EQ(reserve(n, 1, customer).status, 201);
@@ -211,7 +211,7 @@ TEST_F(RulesFiveRoutes, AShopGetsTheSameRepliesForACustomerWithAShortfall) {
     EXPECT_EQ(get("/v1/accounts/" + alice, mall_token_).status, 403);
 }
 
-TEST_F(RulesFiveRoutes, GrantsAreNoRidesAndNoSavings) {
+TEST_F(ShortfallsAndGrants, GrantsAreNoRidesAndNoSavings) {
     const std::string since = notices_from_now();
     submit_grants(20, {{alice, 999'999}, {alice, 999'999}});  // as micrograms, more than a gram
     EXPECT_EQ(at(own("/home"), "waiting"), "[]");
@@ -233,7 +233,7 @@ TEST_F(RulesFiveRoutes, GrantsAreNoRidesAndNoSavings) {
     EXPECT_EQ(at(told, "notices/0/kind"), R"("points")");
 }
 
-TEST_F(RulesFiveRoutes, TheHistoryNamesTheGrantorAndTellsOnlyTheHolderTheReason) {
+TEST_F(ShortfallsAndGrants, TheHistoryNamesTheGrantorAndTellsOnlyTheHolderTheReason) {
     give(20, {{alice, 300, 0}, {bob, 7, 1}, {alice, 40, 3}});
     revoke(20, "[[2,2]]");
     revoke(20);
@@ -255,7 +255,7 @@ TEST_F(RulesFiveRoutes, TheHistoryNamesTheGrantorAndTellsOnlyTheHolderTheReason)
     EXPECT_EQ(at(get("/v1/accounts/" + alice + "/history?expand=source", token_), reasons), "[]");
 }
 
-TEST_F(RulesFiveRoutes, AHistoryPageReadsOnlyItsFirstLargeBatchesForReasons) {
+TEST_F(ShortfallsAndGrants, AHistoryPageReadsOnlyItsFirstLargeBatchesForReasons) {
     const auto give_among = [&](int n, std::size_t records) {
         std::vector<Bonus> bonuses(records, {bob, 1});
         bonuses[0] = {alice, n};
@@ -277,7 +277,7 @@ TEST_F(RulesFiveRoutes, AHistoryPageReadsOnlyItsFirstLargeBatchesForReasons) {
     EXPECT_EQ(grant_of(3), R"("120"["welcome"])");
 }
 
-TEST_F(RulesFiveRoutes, ThePublicReadsNoAmountOfABatchOfGrants) {
+TEST_F(ShortfallsAndGrants, ThePublicReadsNoAmountOfABatchOfGrants) {
     give(20, {{alice, 300}, {bob, 40}});
     revoke(20, "[[1,1]]");
     const std::string path = "/v1/activities/" + id_of(20);
@@ -294,7 +294,7 @@ TEST_F(RulesFiveRoutes, ThePublicReadsNoAmountOfABatchOfGrants) {
     EXPECT_EQ(points_revoked(20), R"("40")");
 }
 
-TEST_F(RulesFiveRoutes, AnErasureDoesNotChangeThePointsRevoked) {
+TEST_F(ShortfallsAndGrants, AnErasureDoesNotChangeThePointsRevoked) {
     ride(10, {{'1', alice, 1000}, {'2', alice, 2000}, {'3', bob, 3000}, {'4', bob, 500}});
     give(20, {{alice, 300}, {alice, 5}, {bob, 40}});
     revoke(10, "[[1,2]]");
@@ -306,7 +306,7 @@ TEST_F(RulesFiveRoutes, AnErasureDoesNotChangeThePointsRevoked) {
     EXPECT_EQ(points_revoked(20), R"("300")");
 }
 
-TEST_F(RulesFiveRoutes, AClosingAccountsGrantCountsNeitherAsGivenNorAsRevoked) {
+TEST_F(ShortfallsAndGrants, AClosingAccountsGrantCountsNeitherAsGivenNorAsRevoked) {
     submit_grants(20, {{alice, 300}, {bob, 40}, {bob, 2}});
     const std::string body = R"({"account":")" + alice + R"(","forfeit":true,"instruction":null})";
     apply_by(alice_key_, "account.close", body, 1);
@@ -315,7 +315,7 @@ TEST_F(RulesFiveRoutes, AClosingAccountsGrantCountsNeitherAsGivenNorAsRevoked) {
     EXPECT_EQ(points_revoked(20), R"("40")");
 }
 
-TEST_F(RulesFiveRoutes, RecordsHaveTheRateThatAwardedThem) {
+TEST_F(ShortfallsAndGrants, RecordsHaveTheRateThatAwardedThem) {
     publish_rate(3, 2, R"("2026-11-25")");
     ride(10, {{'1', alice, 1000}});
     publish_rate(4, 3);

@@ -65,6 +65,7 @@ protected:
     static std::string attest_body(const std::string& batch, int sampled);
     // From rules 3 on, the verifier needs a draw key, and looks at all records.
     void add_draw_key();
+    std::string proven_verdict(const Batch& batch);
     Response attest(const Batch& batch, int n);
     void open(const std::string& account, const SigningKey& key, int n);
     // Four rides: three of alice's on one day, of which the third is capped, and one of bob's.
@@ -98,7 +99,6 @@ protected:
 private:
     static std::string pack(const std::string& name);
     void publish();
-    std::string proven_verdict(const Batch& batch);
 };
 
 }  // namespace tanji::api

@@ -10,10 +10,10 @@ namespace tanji::simulation {
 namespace {
 
 constexpr Micros joins_within = 60 * second;
-constexpr int blocks_until_pruned = 20;
+constexpr Index blocks_until_pruned = 20;
 
 Story story_of(std::uint64_t voters) {
-    model::city_rules = 2;  // the scenarios count on the blocks at which snapshots fall
+    model::city_rules = newest_rules;
     model::city_upgrades = false;
     model::city_crowd = 1;
     Story story;
@@ -45,7 +45,9 @@ protected:
     }
     void prune_the_first_block() {
         Member& node = *life_.nodes().front();
-        for (int i = 0; i < blocks_until_pruned; ++i) {
+        // Ends at a snapshot, so that the block of the next election does not bring a new one.
+        const Index pruned_at = node.head().block + blocks_until_pruned;
+        while (node.head().block < pruned_at || node.head().block % story_.snapshot_every != 0) {
             ASSERT_TRUE(life_.ask(node, life_.observation(node.id()), true, joins_within));
         }
         ASSERT_GT(node.disk().first(), 1U);
