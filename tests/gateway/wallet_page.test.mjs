@@ -24,16 +24,38 @@ describe('the wallet page', () => {
     const browser = await openBrowser(['--disable-features=LocalNetworkAccessChecks']);
     context.after(() => browser.close());
 
-    async function openPhone(path, userAgent) {
+    async function openPhone(path, userAgent, login = user) {
       const window = await openPages(browser, city.url, { ...phone, locale: 'en', userAgent });
       const { page } = window;
       const leadTo = (route, url) => route.fulfill({ contentType: 'text/html', body: `<script>location.replace(${JSON.stringify(url)})</script>` });
       // The provider's own forms load a font from the internet, so `authorize` fills them in.
-      await page.route(`${openId.issuer}/**`, async (route) => leadTo(route, await openId.authorize(route.request().url(), user)));
+      await page.route(`${openId.issuer}/**`, async (route) => leadTo(route, await openId.authorize(route.request().url(), login)));
       await page.route(linkingPage, async (route) => leadTo(route, `${redirect}#/wallet/link?ticket=${await ticketFor('metro', card)}`));
       await page.addInitScript('navigator.storage.persist = async () => (globalThis.askedToPersist = true)');
       await page.goto(redirect + path);
       return window;
+    }
+
+    /** The page opens with the site that it remembers, and replaces its session if the node's signers or name differ. */
+    async function signUpWhileTheSiteChanges() {
+      const window = await openPhone('#/wallet', undefined, fresh());
+      const { page } = window;
+      await page.getByRole('link', { name: 'Open a carbon account' }).click();
+      await shows(page, '[data-sign-up]');
+      let beginSignUp;
+      const isSigningUp = new Promise((resolve) => (beginSignUp = resolve));
+      await page.route(`${city.url}/v1`, async (route) => {
+        await isSigningUp;
+        await route.fulfill({ json: { ...(await city.get('/v1')), name: { zh: '新名称', en: 'Renamed' } } });
+      });
+      await page.route(`${wallet.url}/v1/me/cosign`, async (route) => {
+        beginSignUp();
+        await page.waitForFunction("Object.values(localStorage).some((text) => text.includes('Renamed'))");
+        await route.fallback();
+      });
+      await acceptAndSignUp(page);
+      await page.getByRole('link', { name: 'Link', exact: true }).waitFor();
+      await window.context.close();
     }
 
     async function refundAndCorrect(page, trip) {
@@ -142,6 +164,7 @@ describe('the wallet page', () => {
       assert.equal((await storedOn(window.page)).seed, state.seed);
     }
 
+    await signUpWhileTheSiteChanges();
     const first = await openPhone('?error=access_denied&state=1', 'Mozilla/5.0 (iPhone; CPU iPhone OS 14_0 like Mac OS X) Version/14.0 Safari/604.1');
     const { page } = first;
     await shows(page, '[role=alert]', 'cancelled');

@@ -113,6 +113,8 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
       pick=${(all: Screens) => (screen === 'login' ? all.Login : all.Locked)}
       props=${{ ...visit, refresh }}
     />`;
+  // What a return from the login does depends on whether this key still opens the account.
+  if (screen === 'login' && !value && !troubleOf(answer)) return Waiting();
   const overview =
     (verified?.of === value ? verified.overview : value) ??
     app.last() ??

@@ -82,7 +82,7 @@ const name = 'wallet';
 
 /** What the kit stores, as text. Empty while no wallet is open. */
 let own = recallJson<State>(name) ? (recall(name) ?? '') : '';
-let current: { site: Site; session: Promise<Session> } | null = null;
+let current: { site: Site; session: Promise<Session>; wallet?: Wallet } | null = null;
 /** Counts the keys that this window has had. */
 let generation = 0;
 
@@ -168,10 +168,18 @@ async function start(site: Site): Promise<Session> {
   return { site, wallet, gateway, app: openApp(wallet, gateway) };
 }
 
+/** If the site changes during a sign-up, the former session finishes it, and the current one lacks the account. */
+const missesAccount = (wallet?: Wallet): boolean =>
+  wallet?.account() === '' && Boolean((JSON.parse(own || '{}') as State).account);
+
 export function sessionAt(site: Site): Promise<Session> {
-  if (current?.site !== site) {
-    current = { site, session: start(site) };
-    current.session.catch(() => (current = null));
+  if (current?.site !== site || missesAccount(current.wallet)) {
+    const opening: typeof current = { site, session: start(site) };
+    opening.session.then(
+      ({ wallet }) => (opening.wallet = wallet),
+      () => (current = null),
+    );
+    current = opening;
   }
   return current.session;
 }
