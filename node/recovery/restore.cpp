@@ -32,7 +32,6 @@ bool has_whole_body(ByteView block, const Hash& hash) {
     return commands && ledger::body_root(*commands) == header->body_root;
 }
 
-// Does nothing if there is no such folder.
 class Restoring {
 public:
     Restoring(

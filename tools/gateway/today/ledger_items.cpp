@@ -16,7 +16,6 @@ constexpr TimeS verdict_patience_s = 86'400;
 // Older proposals are not announced, because the outbox deduplicates chat messages only for 30
 // days.
 constexpr TimeS announced_s = TimeS{28} * 86'400;
-// A loss of history is announced this long before its vote is due, and again in the last week.
 constexpr std::size_t months_listed_max = 50;
 
 using LedgerMembers = std::map<std::string, JsonValue>;
@@ -25,7 +24,6 @@ TimeS ledger_seconds(const JsonValue& object, std::string_view name) {
     return static_cast<TimeS>(number_of(object, name)) / ms_per_s;
 }
 
-// A member that is a provider only for the methodology `grant` reports no rides.
 void add_proposals(Gateway& gateway, LedgerMembers& members, std::vector<Json>& items) {
     gateway.node().each("/v1/proposals?state=open", [&](const JsonValue& proposal) {
         const std::string id = proposal.text_in("id");
