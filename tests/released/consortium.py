@@ -27,7 +27,8 @@ import urllib.request
 from answers import missing
 from apps import Apps, add_partner, change_voters
 from office import Office
-from programs import STORIES, Release, ask, free_ports, pack, recorded_ports, scratch_folder, signed_by, unpack, until
+from programs import (STORIES, Release, ask, ask_with_retries, free_ports, pack, recorded_ports, scratch_folder,
+                      signed_by, unpack, until)
 from restores import Restores
 from story import start
 
@@ -142,7 +143,9 @@ class Consortium(Release):
 
     def confirm_voters(self):
         """The changelog's step for a stored pin, if a change of voters has no hand-over certificate."""
-        digest = hashlib.sha256(ask(self.url + "/log/policy")[1].encode()).hexdigest()
+        status, policy = ask_with_retries(self.url + "/log/policy")
+        assert status == 200, policy
+        digest = hashlib.sha256(policy.encode()).hexdigest()
         self.run("tanji", "trust", "update", "--confirmed-policy", digest)
 
     def has_postgresql(self):
