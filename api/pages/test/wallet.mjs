@@ -127,7 +127,7 @@ async function stop(young, old) {
   await lookAt(young, 'a frozen account');
   await visit(old.page, 'rewards/shop.coffee');
   await old.page.click('[data-redeem]');
-  await old.page.getByRole('alert').getByText('账户已冻结').waitFor();
+  await old.page.locator('.fault', { hasText: '账户已冻结' }).waitFor();
 }
 
 /** A phone with a key of its own. It keeps the key, because its owner wants that. */
