@@ -317,9 +317,15 @@ private:
         return newest;
     }
 
+    // The rest of a frozen account's home is still shown. A copy, because this is no read.
+    bool hides_rides() const {
+        const auto allowed = may_read_account(Request(request_), view_, account_, "records");
+        return !allowed && allowed.error().code == ErrorCode::account_frozen;
+    }
+
     std::string last_batch(BatchSpans& spans) {
         const std::set<LeafIndex> issues = issues_of_newest_month();
-        if (issues.empty()) {
+        if (issues.empty() || hides_rides()) {
             return "null";
         }
         last_issue_ = *issues.rbegin();

@@ -114,6 +114,11 @@ Status authorize_batch(
     return {};
 }
 
+bool is_frozen(const ledger::View& view, std::string_view account) {
+    const auto guard = find_guard(view, account);
+    return guard && guard->is_frozen(view.head().time);
+}
+
 }  // namespace
 
 Result<std::string> member_of(const Request& request) {
@@ -262,6 +267,9 @@ Result<TimeMs> may_read_account(
                 .what = data_of_scope(scope),
             }
         );
+    } else if (user && scope == "records" && is_frozen(view, account)) {
+        // A thief may have the key, and must not follow the holder's rides.
+        return refuse(ErrorCode::account_frozen, "the account is frozen");
     }
     note(request, {.credential = credential, .object = std::string(account), .is_account = true});
     return until;
