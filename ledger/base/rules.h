@@ -194,6 +194,18 @@ constexpr bool lacks_suspensions(std::uint64_t rules) {
 constexpr bool lets_freezes_expire(std::uint64_t rules) {
     return rules < 7;
 }
+// A pending recovery goes on despite a freeze, and a second recovery is refused.
+constexpr bool lets_first_recovery_win(std::uint64_t rules) {
+    return rules < 7;
+}
+// A recovered key leaves the custodian's limit by waiting, and only account.vouch vouches.
+constexpr bool trusts_recovered_keys(std::uint64_t rules) {
+    return rules < 7;
+}
+// An account cannot erase its history while it waits for its closure.
+constexpr bool refuses_erasure_while_closing(std::uint64_t rules) {
+    return rules < 7;
+}
 // A ruling for the old keys keeps all of them, also that of a stolen phone.
 constexpr bool keeps_all_old_keys(std::uint64_t rules) {
     return rules < 7;
@@ -210,7 +222,7 @@ constexpr bool ignores_objections(std::uint64_t rules) {
 constexpr bool lets_programs_claim_any_level(std::uint64_t rules) {
     return rules < 7;
 }
-// An acquirer signs every command of a removed shop, and not only refunds and clearing.
+// An acquirer signs every command of a removed shop, and not only those that wind it up.
 constexpr bool lets_removed_shops_trade(std::uint64_t rules) {
     return rules < 7;
 }

@@ -1,5 +1,6 @@
 #include "ledger/erasure/erasure.h"
 
+#include "ledger/base/rules.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/erasure/account_rows.h"
 #include "ledger/erasure/erased_history.h"
@@ -98,8 +99,10 @@ Status AccountErase::apply(Execution& execution) const {
     const bool is_closed = guard && guard->is_closed(execution.now);
     TRY(is_closed ? require_closed_holder(execution, *row, instructed)
                   : require_holder(execution, account, instructed));
-    // The thief of a phone must not be able to remove the traces.
-    if (!is_closed && guard && guard->has_change(execution.now)) {
+    // The thief of a phone must not be able to remove the traces of a change of keys.
+    const bool is_closing = guard && guard->change == AccountGuard::Change::closing &&
+                            !older_rules::refuses_erasure_while_closing(execution.rules);
+    if (!is_closed && !is_closing && guard && guard->has_change(execution.now)) {
         return refuse(
             ErrorCode::change_open, "a change of the account's keys ends at {}", guard->change_at
         );
@@ -113,6 +116,10 @@ Status AccountErase::apply(Execution& execution) const {
     save(state, schema::erasure(account.text()), erasure);
     state.put(schema::erased_account(execution.leaf, account.text()), {});
     state.put(schema::due(schema::Due::erase, execution.now, account.user().view()), {});
+    if (is_closing && !is_closed) {
+        // The keys must not wait for the rows that stay for corrections and caps.
+        state.put(schema::due(schema::Due::erase, guard->closed_at, account.user().view()), {});
+    }
     state.erase(schema::lifetime(account.text()));
     // With the old salt, the hashes of erased lines could be tried for every account.
     row->salt = execution.salt;

@@ -105,17 +105,24 @@ Result<std::vector<KeyId>> staying_keys(
         return ruling.staying;
     }
     const AccountGuard& guard = editor.guard();
-    if (ruling.recovers) {
-        return guard.coming;
-    }
-    if (guard.leaving.size() > 1 && !older_rules::keeps_all_old_keys(execution.rules)) {
+    const std::vector<KeyId>& side = ruling.recovers ? guard.coming : guard.leaving;
+    if (side.size() > 1 && !older_rules::keeps_all_old_keys(execution.rules)) {
         return refuse(
             ErrorCode::key_not_found,
-            "one of the {} old keys may be stolen: name the keys that stay",
-            guard.leaving.size()
+            "one of these {} keys may be a thief's: name the keys that stay",
+            side.size()
         );
     }
-    return guard.leaving;
+    return side;
+}
+
+// The new keys of all recoveries in one dispute.
+constexpr std::size_t contested_keys_max = 3 * account_keys_max;
+
+bool vouched_key_signed(const Execution& execution, const AccountRow& row) {
+    return std::ranges::any_of(execution.signers, [&](const Signer& each) {
+        return contains(row.vouched, each.id);
+    });
 }
 
 constexpr std::size_t member_keys_max = 16;
@@ -200,8 +207,13 @@ Status AccountRekey::apply(Execution& execution) const {
     if (all == removed.size()) {
         return refuse(ErrorCode::last_key, "no key would be left");
     }
+    const bool is_vouched = vouched_key_signed(execution, editor.row()) &&
+                            !older_rules::trusts_recovered_keys(execution.rules);
     for (const PublicKey& key : added) {
         editor.add(key);
+        if (is_vouched) {
+            editor.vouch(key_id(key));
+        }
     }
     if (!removed.empty()) {
         editor.schedule_removal(removed, execution.now + waiting_ms(execution));
@@ -230,11 +242,15 @@ Status AccountRecover::apply(Execution& execution) const {
     }
     TRY(require_open(editor.guard(), execution.now));
     const Change change = editor.guard().change;
-    if (change == Change::recovery || change == Change::disputed) {
+    const bool is_second = change == Change::recovery || change == Change::disputed;
+    if (is_second && (older_rules::lets_first_recovery_win(execution.rules) ||
+                      editor.guard().coming.size() + keys.size() > contested_keys_max)) {
         return change_is_open(editor.guard());
     }
     TRY(check_account_keys(execution, keys, keys.size()));
-    if (editor.row().keys.empty()) {  // nobody has a key that could object
+    if (is_second) {  // the first may be a thief's
+        editor.contest(keys);
+    } else if (editor.row().keys.empty()) {  // nobody has a key that could object
         for (const PublicKey& key : keys) {
             editor.add(key);
         }
@@ -352,6 +368,13 @@ Status AccountFreeze::apply(Execution& execution) const {
         );
     }
     TRY(require_open(editor.guard(), execution.now));
+    // The recovery would end the freeze, and a thief may have begun it.
+    if (editor.guard().change == Change::recovery &&
+        !older_rules::lets_first_recovery_win(execution.rules)) {
+        editor.dispute();
+        editor.save();
+        return {};
+    }
     if (editor.guard().is_frozen(execution.now)) {
         return require_usable(execution, account);
     }

@@ -69,7 +69,7 @@ struct AccountObject : PersonalCommand {
     Status apply(Execution& execution) const;
 };
 
-// A registrar decides a recovery to which a key has objected.
+// A registrar decides a disputed recovery.
 struct AccountSettle : PersonalCommand {
     bool recovers = false;       // version 1: the new keys hold, otherwise the old ones
     std::vector<KeyId> staying;  // version 2 names them

@@ -30,7 +30,7 @@ describe('daily limits', () => {
     const shared = async () => [await used(wallet, 'recoveries'), await used(wallet, 'freezes')];
     const before = await shared();
     passDryRuns(wallet);
-    for (const code of [undefined, 'change_open', 'change_open']) assert.equal(await reportLost(owner), code);
+    for (let phones = 0; phones < 3; ++phones) assert.equal(await reportLost(owner), undefined);
     assert.deepEqual(await shared(), before.map((n) => n + 1));
 
     await wallet.sql("UPDATE counters SET n = 100 WHERE name LIKE 'own_recoveries:%' AND n = 3");

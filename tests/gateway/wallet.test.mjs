@@ -537,7 +537,7 @@ describe('wallet', () => {
     const { account, recovery } = await profile(me);
     const at = Math.floor((await accountView(account)).change.at / 1000);
     assert.deepEqual([account, recovery, (await profile(thief)).recovery], [old.account, { at, disputed: false }, { at: null, disputed: true }]);
-    assert.equal((await recover(await loggedIn(robbed.openid), { lost: true })).body.code, 'change_open');
+    assert.equal((await recover(await loggedIn(robbed.openid))).body.code, 'change_open');
     const disputes = await wallet.sql("SELECT account FROM cases WHERE kind = 'recovery_disputed' AND closed IS NULL");
     assert.deepEqual([old, robbed, objector].map(({ account: own }) => JSON.stringify(disputes).includes(own)), [false, false, true]);
 

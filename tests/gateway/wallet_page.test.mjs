@@ -105,18 +105,27 @@ describe('the wallet page', () => {
     const storedOn = (page) => page.evaluate("JSON.parse(localStorage['tanji.wallet'])");
     const accountOn = async (page) => (await storedOn(page)).account;
 
-    /** The old phone objects and wins. The new one learns of it by signing in, and is back at the form. */
+    /** The old phone objects and wins. The new one learns of it by signing in. Once its login is bound again, it is back at the form. */
     async function loseRuling(oldPhone, newPhone) {
+      const account = await accountOn(oldPhone);
+      const [{ login }] = await wallet.sql(`SELECT login FROM users WHERE account = '${account}'`);
+      assert.ok(await newPhone.isChecked('[name=lost]'));
+      await newPhone.uncheck('[name=lost]');
       await newPhone.click('[data-recover-now]');
       await shows(newPhone, '.w-point', 'Ready on');
       await oldPhone.reload();
       await oldPhone.click('[data-warning=recovery] button');
       await oldPhone.click('[data-act=yes]');
       await oldPhone.locator('dialog').waitFor({ state: 'detached' });
-      const ruling = { account: await accountOn(oldPhone), recover: false, evidence: sha256('passport') };
+      const ruling = { account, recover: false, evidence: sha256('passport') };
       await city.apply('account.settle', ruling, city.key('registry'));
       await wallet.runJobs('notices', 'reviews');
       await newPhone.getByRole('button', { name: 'Sign in to check the status' }).click();
+      await shows(newPhone, '[data-login-ended]');
+      await wallet.sql(`UPDATE users SET login = '${login}' WHERE account = '${account}'`);
+      await newPhone.goto(`${redirect}#/wallet`);
+      await newPhone.getByRole('button', { name: 'Sign in to check the status' }).click();
+      await shows(newPhone, '[data-recover-now]');
       await shows(newPhone, '.w-point', 'Your last recovery has failed');
       assert.equal(await newPhone.evaluate("localStorage['tanji.recovery']"), undefined);
     }
@@ -190,6 +199,7 @@ describe('the wallet page', () => {
     await lookAt(second, 'recover');
     await loseRuling(page, second.page);
     await lookAt(second, 'recover-again');
+    await second.page.uncheck('[name=lost]');
     await second.page.click('[data-recover-now]');
     await shows(second.page, '[data-recovery]');
     await second.page.reload();

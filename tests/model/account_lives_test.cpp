@@ -220,7 +220,7 @@ private:
 
     void bring_home() {
         const TimeMs begun = now_;
-        while (good() && !history_.is_closed() && !people_.is_home()) {
+        for (int round = 0; good() && !history_.is_closed() && !people_.is_home(); ++round) {
             const std::vector<Act> acts = people_.next_honest_acts(now_);
             if (acts.empty()) {
                 wait_until(history_.change()->due - 1);
@@ -233,7 +233,8 @@ private:
                 wait_until(now_ + 1);
                 play({});
             }
-            must(now_ <= begun + town_.wait, "the owner did not get the account back");
+            const bool is_in_time = now_ <= begun + town_.wait && round < 100;
+            must(is_in_time, "the owner did not get the account back");
         }
         ++report_.outcomes[history_.is_closed() ? "life closed" : "life home"];
     }

@@ -46,6 +46,17 @@ Generator::Draft Generator::draft_theft() {
     if (keys.is_leaving() || (keys.keys().empty() && !keys.is_frozen())) {
         return freeze;
     }
+    for (const auto& [name, offer] : books().offers) {
+        const OfferTerms& terms = offer.terms;
+        const bool is_outlasted =
+            keys.change() && keys.change()->due < books().now + terms.hold_s_max * 1'000;
+        if (is_outlasted && books().usable(account, offer.programme) >= terms.price && chance(50)) {
+            const Reserve order = {
+                .account = account, .offer = name, .points = terms.price, .hold_s = terms.hold_s_max
+            };
+            return {order, {hand_of(account, false)}};
+        }
+    }
     if (keys.change() && keys.change()->begun / 1'000 % 3 == 0) {  // a third meet no objection
         return keys.is_frozen() ? thaw : draft_spending();
     }

@@ -86,7 +86,7 @@ void KeyHistory::dispute() {
 }
 
 void KeyHistory::object(bool by_custodian) {
-    const bool recovers = is_recovering() || is_disputed();
+    const bool recovers = is_claimed();
     if (recovers && !by_custodian) {
         dispute();
         return;
@@ -100,12 +100,15 @@ void KeyHistory::object(bool by_custodian) {
     }
 }
 
-void KeyHistory::settle(const Settle& ruling) {
+KeyHistory::Keys KeyHistory::kept_by(const Settle& ruling) const {
     if (ruling.version == 2) {
-        keys_ = Keys(ruling.staying.begin(), ruling.staying.end());
-    } else if (ruling.recover) {
-        keys_ = change_->keys;
+        return {ruling.staying.begin(), ruling.staying.end()};
     }
+    return ruling.recover ? change_->keys : keys_;
+}
+
+void KeyHistory::settle(const Settle& ruling) {
+    keys_ = kept_by(ruling);
     forget_coming();
     known_.insert(keys_.begin(), keys_.end());
     change_.reset();
@@ -116,7 +119,10 @@ void KeyHistory::freeze() {
     if (is_leaving() && !has_timeouts_) {
         change_.reset();
     }
-    frozen_until_ = is_recovering() || is_disputed() ? change_->due : timeout();
+    if (!has_timeouts_) {
+        dispute();
+    }
+    frozen_until_ = is_claimed() ? change_->due : timeout();
 }
 
 void KeyHistory::apply(const Act& act, TimeMs wait, bool by_custodian) {
@@ -126,7 +132,12 @@ void KeyHistory::apply(const Act& act, TimeMs wait, bool by_custodian) {
         }
         keys_.insert(rekey->add.begin(), rekey->add.end());
         known_.insert(rekey->add.begin(), rekey->add.end());
-    } else if (const auto* recover = std::get_if<Recover>(&act.body)) {
+    } else if (const auto* recover = std::get_if<Recover>(&act.body);
+               recover != nullptr && is_claimed()) {
+        change_->keys.insert(recover->keys.begin(), recover->keys.end());
+        known_.insert(recover->keys.begin(), recover->keys.end());
+        dispute();
+    } else if (recover != nullptr) {
         begin(Change::Kind::recovery, recover->keys, wait);
         if (is_frozen() && (!keys_.empty() || !has_timeouts_)) {
             frozen_until_ = change_->due;

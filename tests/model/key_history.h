@@ -49,6 +49,11 @@ public:
     bool never_had_any() const { return known_.empty(); }
     const std::optional<Change>& change() const { return change_; }
     bool is_disputed() const { return change_ && change_->kind == Change::Kind::dispute; }
+    bool is_recovering() const { return change_ && change_->kind == Change::Kind::recovery; }
+    // Whether new keys wait for the end of a recovery, or for a ruling.
+    bool is_claimed() const { return is_recovering() || is_disputed(); }
+    // REQUIRES: it is disputed.
+    Keys kept_by(const Settle& ruling) const;
     bool is_closed() const { return closed_; }
     // Closed, or about to be.
     bool is_leaving() const {
@@ -68,7 +73,6 @@ private:
     void freeze();
     // When a freeze or a dispute that begins now ends by itself.
     TimeMs timeout() const;
-    bool is_recovering() const { return change_ && change_->kind == Change::Kind::recovery; }
     void forget_coming();
     void note_new(TimeMs since);
 

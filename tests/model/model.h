@@ -193,6 +193,7 @@ private:
 
     std::string change_account(const Act& act, const std::string& name);
     std::string check_account_change(const Act& act, const std::string& name) const;
+    void note_vouching(const Act& act, AccountState& account);
     void note_guard_cases(const Act& act, const KeyHistory& keys);
     void end_holds_of(const std::string& account);
     bool can_give_up(const LotKey& lot) const;

@@ -9,6 +9,7 @@ namespace tanji::model {
 namespace {
 
 constexpr std::size_t account_keys_max = 3;
+constexpr std::size_t contested_keys_max = 9;
 
 using Change = KeyHistory::Change;
 
@@ -47,9 +48,7 @@ std::string Model::change_account(const Act& act, const std::string& name) {
         erase_past(name);
     }
     AccountState& account = books_.accounts[name];
-    const bool brings_keys =
-        std::holds_alternative<Rekey>(act.body) || std::holds_alternative<Recover>(act.body);
-    account.needs_vouching |= books_.rules >= 4 && brings_keys && account.keys.keys().empty();
+    note_vouching(act, account);
     const bool at_once = mistake_ == Mistake::removal_at_once;
     note_guard_cases(act, account.keys);
     if (books_.rules >= 7 && std::holds_alternative<Settle>(act.body)) {
@@ -66,6 +65,30 @@ std::string Model::change_account(const Act& act, const std::string& name) {
     return "ok";
 }
 
+// `account` is as before the act.
+void Model::note_vouching(const Act& act, AccountState& account) {
+    const auto* rekey = std::get_if<Rekey>(&act.body);
+    const auto* recover = std::get_if<Recover>(&act.body);
+    const bool is_keyless = account.keys.keys().empty();
+    account.needs_vouching |=
+        books_.rules >= 4 && is_keyless && (rekey != nullptr || recover != nullptr);
+    if (books_.rules < 7) {
+        return;
+    }
+    if (recover != nullptr && !account.needs_vouching && !account.keys.is_claimed()) {
+        account.needs_vouching = true;
+        account.vouched = account.keys.keys();
+    }
+    if (!account.needs_vouching) {
+        return;
+    }
+    if (rekey != nullptr && !is_in_custody(account, act.signers)) {
+        account.vouched.insert(rekey->add.begin(), rekey->add.end());
+    } else if (const auto* ruling = std::get_if<Settle>(&act.body)) {
+        account.vouched = account.keys.kept_by(*ruling);
+    }
+}
+
 // `keys` are as before the act.
 void Model::note_guard_cases(const Act& act, const KeyHistory& keys) {
     const auto& change = keys.change();
@@ -79,7 +102,9 @@ void Model::note_guard_cases(const Act& act, const KeyHistory& keys) {
         reach("dispute_freezes", !cancels && !keys.is_frozen());
     } else if (std::holds_alternative<Recover>(act.body)) {
         reach("first_key_ends_freeze", keys.is_frozen() && keys.keys().empty());
+        reach("second_recovery_disputes", keys.is_claimed());
     } else if (const auto* freeze = std::get_if<Freeze>(&act.body)) {
+        reach("freeze_meets_recovery", freeze->version == 1 && keys.is_recovering());
         reach("freeze_meets_closure", freeze->version == 1 && keys.is_leaving());
     } else if (const auto* settle = std::get_if<Settle>(&act.body)) {
         const auto kept = std::ranges::count_if(settle->staying, [&](const std::string& key) {
@@ -204,9 +229,9 @@ std::string Model::check_recover(const Act& act, const Recover& body) const {
     if (account.keys.is_closed()) {
         return "account_closed";
     }
-    const auto& change = account.keys.change();
-    if (change &&
-        (change->kind == Change::Kind::recovery || change->kind == Change::Kind::dispute)) {
+    if (account.keys.is_claimed() &&
+        (books_.rules < 7 ||
+         account.keys.change()->keys.size() + body.keys.size() > contested_keys_max)) {
         return "change_open";
     }
     return check_added(act, body.keys);
@@ -243,7 +268,7 @@ std::string Model::check_settle(const Act& act, const Settle& body) const {
         return !keys.keys().contains(key) && !keys.change()->keys.contains(key);
     });
     const bool is_ambiguous =
-        books_.rules >= 7 && body.version == 1 && !body.recover && keys.keys().size() > 1;
+        books_.rules >= 7 && body.version == 1 && keys.kept_by(body).size() > 1;
     return names_others || is_ambiguous ? "key_not_found" : "ok";
 }
 
@@ -254,6 +279,9 @@ std::string Model::check_freeze(const Act& act, const Freeze& body) const {
         return "signatures_insufficient";
     }
     const KeyHistory& keys = books_.accounts.at(body.account).keys;
+    if (books_.rules >= 7 && keys.is_recovering()) {
+        return "ok";
+    }
     return keys.is_closed() ? "account_closed" : keys.is_frozen() ? "account_frozen" : "ok";
 }
 

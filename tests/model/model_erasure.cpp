@@ -63,9 +63,11 @@ std::string Model::check_erase(const Act& act, const EraseAccount& body) const {
     if (!holder_signed(act.signers, body.account, body.instructed)) {
         return "signatures_insufficient";
     }
-    return check_open(body.account) != "ok" ? "account_frozen"
-           : account.keys.change()          ? "change_open"
-                                            : "ok";
+    if (check_open(body.account) != "ok") {
+        return "account_frozen";
+    }
+    const bool is_last_step = books_.rules >= 7 && account.keys.is_leaving();
+    return account.keys.change() && !is_last_step ? "change_open" : "ok";
 }
 
 // A request counts from the next block on.

@@ -98,7 +98,7 @@ std::string Model::counter(const Act& act, const UseVoucher& body) {
     }
     RedemptionState& redemption = books_.redemptions.at(found->second);
     const std::string& merchant = books_.offers.at(redemption.offer).merchant;
-    if (!merchant_signed(act.signers, merchant)) {
+    if (!merchant_signed(act.signers, merchant) && !acquirer_signed(act.signers, merchant)) {
         return "signatures_insufficient";
     }
     const std::string key = merchant_key(act.signers, merchant);
@@ -139,7 +139,8 @@ std::string Model::counter(const Act& act, const SendVoucher& body) {
         return "redemption_unknown";
     }
     RedemptionState& redemption = found->second;
-    if (!merchant_signed(act.signers, books_.offers.at(redemption.offer).merchant)) {
+    const std::string& merchant = books_.offers.at(redemption.offer).merchant;
+    if (!merchant_signed(act.signers, merchant) && !acquirer_signed(act.signers, merchant)) {
         return "signatures_insufficient";
     }
     if (redemption.voucher.empty()) {

@@ -102,7 +102,7 @@ void play_until_reached(
         missing.insert("case " + std::string(word.begin(), word.end()));
     }
     const std::uint64_t seeds = commands / commands_of_a_seed;
-    for (std::uint64_t i = 0; i < seeds || (!missing.empty() && i < seeds + 10); ++i) {
+    for (std::uint64_t i = 0; i < seeds || (!missing.empty() && i < seeds + 20); ++i) {
         const Report report = play_seeds(seed + i, 1);
         for (const auto& [what, count] : report.outcomes) {
             missing.erase(what);
@@ -294,7 +294,8 @@ TEST(Rules7, ModelAndLedgerAgreeAboutEverything) {
         "freeze_meets_closure ruling_keeps_some_old_keys ruling_ends_hold hold_ends_with_change "
         "objection_meets_accept objection_meets_accept_except objection_meets_reject "
         "objection_answered objection_withdrawn program_claims_too_much attested_by_program "
-        "removed_shop_refunds removed_shop_cannot_sell first_key_ends_freeze",
+        "removed_shop_refunds removed_shop_cannot_sell first_key_ends_freeze "
+        "second_recovery_disputes freeze_meets_recovery",
         {"account.thaw change_open", "account.settle key_not_found"}
     );
 }

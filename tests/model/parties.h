@@ -40,7 +40,7 @@ struct AccountState {
     TimeMs erased = 0;              // when it last asked for an erasure
     std::uint64_t erased_leaf = 0;  // of that request
     bool erasure_due = false;       // in the next block
-    bool needs_vouching = false;    // it got its first key after its opening, under rules 4
+    bool needs_vouching = false;    // a key of it may be the custodian's own
     std::set<std::string> vouched = {};
     bool is_keyless() const { return keys.never_had_any(); }
 };

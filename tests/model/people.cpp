@@ -249,11 +249,13 @@ std::vector<Act> People::next_of_registrar(TimeMs now) {
     return {ruling(now)};
 }
 
-// For the new keys if they are the owner's. Otherwise the old ones stay, as the registrar cannot
+// For a new key if all are the owner's. Otherwise the old ones stay, as the registrar cannot
 // tell a copied key from its original.
 Act People::ruling(TimeMs now) {
     const KeyHistory::Keys& coming = history_.change()->keys;
-    const KeyHistory::Keys& staying = only_owner_has(coming) ? coming : history_.keys();
+    // Each of the owner's recoveries has brought a key, and an account holds only three.
+    const KeyHistory::Keys staying =
+        only_owner_has(coming) ? KeyHistory::Keys{*coming.begin()} : history_.keys();
     return act(
         now,
         {registrar},

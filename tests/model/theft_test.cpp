@@ -5,9 +5,9 @@
 // 2. The holder gets the account back.
 //
 // The registrar may be slow, but rules rightly. The clerk may be slow, cancel any recovery, try to
-// thaw a disputed account, and be fooled into a recovery for the thief. The holder is told of that
-// one, and objects before it is due. TANJI_THEFTS sets the number of thefts, and TANJI_THEFT_SEED
-// the first of them.
+// thaw a disputed account, and be fooled into a recovery for the thief. The report stops one that
+// came before it. Of a later one the holder is told, and reports it or recovers before it is due.
+// TANJI_THEFTS sets the number of thefts, and TANJI_THEFT_SEED the first of them.
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/member.h"
 #include "tests/model/calendar.h"
@@ -199,6 +199,7 @@ private:
             send({own.front()}, Freeze{.account = victim});
         }
         is_reported_ = true;
+        claiming_at_report_ = coming(thief_);
         check_thief();
     }
     void move_anybody() {
@@ -223,13 +224,23 @@ private:
     }
     void pass(TimeMs span) {
         const TimeMs until = now_ + span;
-        if (change() == Change::recovery && !coming(thief_).empty() && guard().change_at <= until) {
+        const Names claiming = coming(thief_);
+        if (change() == Change::recovery && !claiming.empty() && claiming != claiming_at_report_ &&
+            guard().change_at <= until) {
             now_ = guard().change_at - 1;
-            const Names own = valid(holder_);
-            send({own.empty() ? clerk : own.front()}, Object{.account = victim});
+            stop_recovery_of_thief();
         }
         now_ = until;
         check_thief();
+    }
+    void stop_recovery_of_thief() {
+        if (const Names own = valid(holder_); !own.empty()) {
+            send({own.front()}, Object{.account = victim});
+        } else if (pick(2) == 0) {
+            send({clerk}, Freeze{.account = victim, .instructed = true});
+        } else {
+            recover_for("holder", holder_);
+        }
     }
     void move_thief() {
         const Names usable = valid(thief_);
@@ -311,7 +322,8 @@ private:
     int number_ = 0;
     Names holder_;
     Names thief_ = {victim};
-    Names orders_;  // of the thief
+    Names orders_;              // of the thief
+    Names claiming_at_report_;  // the keys of a recovery that the thief had begun
     bool is_reported_ = false;
     std::string broken_;
     std::string story_;

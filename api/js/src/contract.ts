@@ -109,7 +109,7 @@ export interface AccountRekey {
 /** Signed by a registrar that is not the custodian */
 export interface AccountSettle {
   account: Id;
-  /** true: the new keys hold now. false: the old key stays; with several old keys, use version 2 */
+  /** true: the new key holds now. false: the old key stays. With several, use version 2 */
   recover: boolean;
   /** Digest of what was shown. Its signer keeps the papers */
   evidence: Digest;
@@ -140,8 +140,8 @@ export interface AccountView {
     from: Time | null;
     until: Time | null;
     /**
-     * Only if the account got its first key after its opening. Until a registrar vouches for the
-     * key, the custodian's daily limit applies to it
+     * Only after a recovery, or if the account got its first key after its opening. Until a
+     * registrar vouches for the key, the custodian's daily limit applies to it
      */
     vouched?: boolean;
   }[];

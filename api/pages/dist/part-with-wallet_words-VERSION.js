@@ -392,7 +392,7 @@ ${Ps()}`)}/${e}`;return Pt([xt()],fn,0).call(t,{"Content-Type":"application/json
     </p>
     <button onClick=${m}>${S("取消换绑","Cancel the change")}</button>
     ${s}
-  </div>`}function Hp({wallet:e,gateway:t,overview:{home:r,me:o},refresh:s}){let{ask:c,asked:a}=yo(),m=()=>c({title:S("阻止这次变更？","Stop this change?"),text:S("如果是您自己换手机，或者被移除的手机已丢失、被盗，请不要阻止。","Do not stop it if you are changing phones yourself, or if the phone that is removed was lost or stolen."),button:S("不是我，阻止","It was not me: stop it"),act:async()=>(await In(e.object()),s(),"")}),d=(o==null?void 0:o.suspension)||r.warnings.some(({kind:y})=>y==="disputed"),h=r.warnings.filter(({kind:y})=>y!=="frozen"||!d);return M`<div>
+  </div>`}function Hp({wallet:e,gateway:t,overview:{home:r,me:o},refresh:s}){let{ask:c,asked:a}=yo(),m=()=>c({title:S("阻止这次变更？","Stop this change?"),text:S("如果是您自己换手机，或者被移除的手机已丢失、被盗，请不要阻止。阻止找回后，账户会冻结，直至登记机构裁定。","Do not stop it if you are changing phones yourself, or if the phone that is removed was lost or stolen. Stopping a recovery freezes the account until a registrar rules."),button:S("不是我，阻止","It was not me: stop it"),act:async()=>(await In(e.object()),s(),"")}),d=(o==null?void 0:o.suspension)||r.warnings.some(({kind:y})=>y==="disputed"),h=r.warnings.filter(({kind:y})=>y!=="frozen"||!d);return M`<div>
     ${(o==null?void 0:o.suspension)&&M`<${Xc} gateway=${t} ...${o.suspension}>
       <p><a href=${pe("wallet","help")}>${S("帮助与反馈","Help")}</a></p>
     <//>`}

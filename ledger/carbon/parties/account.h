@@ -31,9 +31,9 @@ struct AccountRow {
     Hash owner;                    // commitment, or zero
     Salt salt;  // of the command that opened it; hides the account in the salts of its entries
     LeafIndex leaf = 0;
-    // From rules 4 on: its first key came after its opening, so it may be the custodian's own.
+    // A key may be the custodian's own: the first came after the opening, or a recovery began.
     bool needs_vouching = false;
-    std::vector<KeyId> vouched = {};  // the keys that a registrar has traced to the holder
+    std::vector<KeyId> vouched = {};  // the keys that are known to be the holder's
 
     template <typename Archive>
     void serialize(Archive& archive) {
@@ -60,7 +60,7 @@ struct AccountGuard {
         removal,   // keys leave at `change_at`, barring an objection
         closing,   // all keys leave at `change_at`, barring an objection
         recovery,  // the custodian replaces all keys at `change_at`, barring an objection
-        disputed,  // a key objected, and the account is frozen until a registrar rules
+        disputed,  // a recovery is contested, and the account is frozen until a registrar rules
     };
 
     TimeMs closed_at = 0;     // may be in the future; 0 if the account stays open

@@ -97,6 +97,20 @@ void KeyEditor::add(const PublicKey& key) {
     put(key, execution_.now);
 }
 
+void KeyEditor::bring(const std::vector<PublicKey>& keys, TimeMs from) {
+    for (const PublicKey& key : keys) {
+        guard_.coming.push_back(key_id(key));
+        row_.keys.push_back(key_id(key));
+        put(key, from);
+    }
+}
+
+void KeyEditor::vouch(const KeyId& key) {
+    if (row_.needs_vouching && !contains(row_.vouched, key)) {
+        row_.vouched.push_back(key);
+    }
+}
+
 void KeyEditor::end(const KeyId& key, TimeMs until) {
     auto found = find_key(execution_.state, key);
     assert(found.has_value());
@@ -141,10 +155,11 @@ void KeyEditor::schedule_replacement(const std::vector<PublicKey>& keys, TimeMs 
     schedule_removal(all, at);
     guard_.change = AccountGuard::Change::recovery;
     guard_.closed_at = 0;
-    for (const PublicKey& key : keys) {
-        guard_.coming.push_back(key_id(key));
-        row_.keys.push_back(key_id(key));
-        put(key, at);
+    bring(keys, at);
+    // The new keys may be those of whoever has the custodian's server. The present ones are not.
+    if (!row_.needs_vouching && !older_rules::trusts_recovered_keys(execution_.rules)) {
+        row_.needs_vouching = true;
+        row_.vouched = all;
     }
     if (guard_.is_frozen(execution_.now)) {
         guard_.frozen_until = at;
@@ -194,6 +209,11 @@ void KeyEditor::dispute() {
     }
 }
 
+void KeyEditor::contest(const std::vector<PublicKey>& keys) {
+    bring(keys, time_never);
+    dispute();
+}
+
 void KeyEditor::settle(const std::vector<KeyId>& staying) {
     const auto stays = [&](const KeyId& key) { return contains(staying, key); };
     std::erase_if(guard_.leaving, stays);
@@ -207,6 +227,9 @@ void KeyEditor::settle(const std::vector<KeyId>& staying) {
             auto found = find_key(execution_.state, key);
             found->from = execution_.now;
             ledger::save(execution_.state, schema::key(key), *found);
+        }
+        if (!older_rules::trusts_recovered_keys(execution_.rules)) {
+            vouch(key);
         }
     }
     cancel_pending_change();

@@ -38,8 +38,8 @@ public:
     bool has_change() const { return guard_.change != AccountGuard::Change::none; }
 
     void add(const PublicKey& key);
-    // REQUIRES: the account needs vouching, and has this key.
-    void vouch(const KeyId& key) { row_.vouched.push_back(key); }
+    // Does nothing if the account needs no vouching. REQUIRES: it has this key.
+    void vouch(const KeyId& key);
     // The keys are removed at this time, barring an objection.
     void schedule_removal(const std::vector<KeyId>& keys, TimeMs at);
     // These keys replace all others at this time, barring an objection. Replaces a removal that is
@@ -49,6 +49,8 @@ public:
     void stop();
     // Stops a recovery, and freezes the account, until a registrar rules.
     void dispute();
+    // Disputes the recovery, with further keys that the ruling can choose.
+    void contest(const std::vector<PublicKey>& keys);
     // Ends a dispute and its freeze. Of the old and the new keys, only these stay.
     void settle(const std::vector<KeyId>& staying);
     // Until a recovery, a ruling or a thaw.
@@ -62,6 +64,7 @@ public:
 private:
     void end(const KeyId& key, TimeMs until);
     void put(const PublicKey& key, TimeMs from);
+    void bring(const std::vector<PublicKey>& keys, TimeMs from);
     void cancel_pending_change();
     TimeMs end_of_freeze() const;
     void forget(const std::vector<KeyId>& keys);

@@ -20,8 +20,8 @@ TimeMs opened_at(const Reader& reader, const AccountRow& row) {
 }
 
 // Whether only the custodian stands behind this command. A custodian can add a key of its own to an
-// account without keys, so there only a key that a registrar has vouched for counts. In other
-// accounts, a key that the custodian has brought counts after the waiting time for changes of keys.
+// account without keys, or by a recovery, so there only a vouched key counts. A key that it has
+// brought under older rules counts after the waiting time for changes of keys.
 bool is_in_custody(const Execution& execution, const AccountRow& row) {
     const Reader& reader = execution.state;
     if (row.needs_vouching) {

@@ -22,7 +22,7 @@ Status check_signers(const Execution& execution);
 
 // Whether a valid command key of the member signed, or for a shop one of its acquirer.
 bool signed_by_member(const Execution& execution, std::string_view member);
-// The same for refunds and clearing, which an acquirer also signs for a removed shop.
+// The same for refunds, vouchers and clearing, which an acquirer also signs for a removed shop.
 bool signed_for_settlement(const Execution& execution, std::string_view member);
 
 // The till key of the merchant that signed, if no command key did. Null if there is none.

@@ -123,7 +123,7 @@ Status VoucherUse::apply(Execution& execution) const {
         return refuse(ErrorCode::voucher_unknown, "no voucher {}", voucher.hex());
     }
     const CommandId id = *CommandId::from(*found);
-    TRY_ASSIGN(const auto redemption, redemption_for_merchant(execution, id));
+    TRY_ASSIGN(const auto redemption, redemption_to_honour(execution, id));
     if (!redemption.is_redeemed()) {
         return refuse(
             ErrorCode::redemption_state, "the redemption is {}", name_of(redemption.state)
@@ -175,7 +175,7 @@ VoucherSend VoucherSend::read(JsonReader& body) {
 }
 
 Status VoucherSend::apply(Execution& execution) const {
-    TRY_ASSIGN(const auto found, redemption_for_merchant(execution, redemption));
+    TRY_ASSIGN(const auto found, redemption_to_honour(execution, redemption));
     TRY(require_voucher(found));
     const Bytes asked = schema::voucher_asked(merchant_of(found), redemption);
     if (!execution.state.get(asked)) {

@@ -150,15 +150,6 @@ TimeMs end_of_hold(const Execution& execution, const RedemptionReserve& reserve)
     return guard && guard->has_change(execution.now) ? std::min(asked, guard->change_at) : asked;
 }
 
-// Unlike a sale, a refund is still possible after the shop's removal.
-Result<Redemption> redemption_to_refund(const Execution& execution, const CommandId& id) {
-    auto found = find_redemption(execution.state, id);
-    if (found && signed_for_settlement(execution, merchant_of(*found))) {
-        return std::move(*found);
-    }
-    return redemption_for_merchant(execution, id);
-}
-
 }  // namespace
 
 Programme programme_of(const Reader& reader, std::string_view slug) {
@@ -249,6 +240,14 @@ Result<Redemption> redemption_for_merchant(const Execution& execution, const Com
         return refuse(ErrorCode::signatures_insufficient, "{} did not sign", merchant_of(*found));
     }
     return std::move(*found);
+}
+
+Result<Redemption> redemption_to_honour(const Execution& execution, const CommandId& id) {
+    auto found = find_redemption(execution.state, id);
+    if (found && signed_for_settlement(execution, merchant_of(*found))) {
+        return std::move(*found);
+    }
+    return redemption_for_merchant(execution, id);
 }
 
 std::pair<std::vector<LotPart>, std::vector<LotPart>> split(
@@ -378,7 +377,7 @@ void RedemptionRefund::write_public(JsonWriter& out, const Reader&, const Salt&)
 }
 
 Status RedemptionRefund::apply(Execution& execution) const {
-    TRY_ASSIGN(auto found, redemption_to_refund(execution, redemption));
+    TRY_ASSIGN(auto found, redemption_to_honour(execution, redemption));
     if (!found.is_redeemed()) {
         return refuse(ErrorCode::redemption_state, "the redemption is {}", name_of(found.state));
     }

@@ -28,6 +28,8 @@ Status require_held_now(
     const Execution& execution, const CommandId& id, const Redemption& redemption
 );
 Result<Redemption> redemption_for_merchant(const Execution& execution, const CommandId& id);
+// The same for what a customer has already paid for, which outlasts the shop's removal.
+Result<Redemption> redemption_to_honour(const Execution& execution, const CommandId& id);
 // Splits the parts into the first `points` points and the rest.
 std::pair<std::vector<LotPart>, std::vector<LotPart>> split(
     const std::vector<LotPart>& parts, Amount points

@@ -60,6 +60,7 @@ describe('customer service in the browser', { skip }, () => {
 
     metro.front.down = true;
     await press(clerk, 'Freeze the account');
+    await page.check('[name=login_stolen][value=no]');
     await look(clerk, 'support-freeze');
     await press(clerk, 'Freeze');
     assert.match(await textIn(clerk, '[role=status]'), /^Frozen\. The person logs in on a new phone/);

@@ -80,7 +80,7 @@ describe('a stolen phone', () => {
 
     const bearer = await keyToken(thief);
     const askAsThief = () => wallet.post('/v1/me/support-code', {}, { as: null, bearer });
-    assert.equal((await askAsThief()).status, 200);
+    assert.equal(refusal(await askAsThief()), '409 account_frozen');
     await city.tanji(`account settle ${account} --new-keys --evidence ${evidence}`, { by: 'registry' });
     assert.equal(refusal(await askAsThief()), '401 token_invalid');
     await catchUp();
@@ -114,14 +114,64 @@ describe('a stolen phone', () => {
     await look(office, 'ruling-case');
   });
 
-  test('a report during the recovery of another phone gives staff a case, which is due with that recovery', async () => {
-    const me = await person({ cards: [] });
-    await recover(me, { lost: true });
-    assert.deepEqual(await openCases(wallet, 'alarm', 'recovery_contested'), []);
-    assert.equal((await recover(me, { lost: true })).answer.body.code, 'change_open');
-    const [{ account, due }] = await openCases(wallet, 'alarm', 'recovery_contested');
-    assert.deepEqual([account, due], [me.account, Math.floor((await viewOf(me)).change.at / 1000)]);
-    await alarmed('wallet', /another recovery of the account is pending/);
+  test('a report disputes the recovery that a thief began first, and the registrar can rule for the reporting phone', async () => {
+    const me = await person({ cards: [], points: 1000 });
+    const thief = await recover(me, { lost: true });
+    assert.equal((await recover(me)).answer.body.code, 'change_open');
+    assert.equal((await viewOf(me)).change.kind, 'recovery');
+    const holder = await recover(me, { lost: true });
+    await city.advance(2 * dayS);
+    await catchUp();
+    assert.ok((await openCases(registry, 'peer', 'recovery_disputed')).some(({ account }) => account === me.account));
+    await assert.rejects(thief.buy());
+    await city.tanji(`account settle ${me.account} --keep ${holder.wallet.keyId} --evidence ${evidence}`, { by: 'registry' });
+    await holder.buy();
+    assert.deepEqual((await viewOf(me)).keys.map(({ keyid, vouched }) => [keyid, vouched]), [[holder.wallet.keyId, true]]);
+  });
+
+  test("a clerk's freeze disputes a pending recovery, and ends a stolen login", async () => {
+    const clerk = await staffOf(wallet, 'clerk');
+    const [first, second] = [await person({ cards: [] }), await person({ cards: [] })];
+    await recover(first, { lost: true });
+    await clerk.ok(`/v1/people/${first.account}/freeze`, {});
+    assert.equal((await viewOf(first)).change.kind, 'disputed');
+
+    await clerk.ok(`/v1/people/${second.account}/freeze`, { login_stolen: false });
+    assert.equal((await (await phone()).logIn(second.openid)).body.account, second.account);
+    await clerk.ok(`/v1/people/${second.account}/freeze`, { login_stolen: true });
+    assert.equal((await (await phone()).logIn(second.openid)).body.account, null);
+  });
+
+  test('a login that has lost a ruling cannot recover the account again', async () => {
+    const holder = await person({ cards: [] });
+    await recover(holder);
+    await holder.wallet.object();
+    await city.tanji(`account settle ${holder.account} --old-keys --evidence ${evidence}`, { by: 'registry' });
+    await catchUp();
+    assert.equal((await (await phone()).logIn(holder.openid)).body.account, null);
+  });
+
+  test('it reads neither rides nor what the holder tells staff', async () => {
+    const thief = await person({ cards: [] });
+    const bearer = await keyToken(thief);
+    const asThief = { as: null, bearer };
+    const records = () => thief.wallet.internal.mine('/records');
+    await records();
+    const holder = await recover(thief, { lost: true });
+    const opened = await holder.ask('/cases', { kind: 'other', text: 'My new number is 13800000000' });
+    await (await staffOf(wallet, 'clerk')).ok(`/v1/cases/${opened.body.case}/answer`, { text: 'Come to the counter' });
+    assert.match((await holder.ask('/messages')).text, /Come to the counter/);
+
+    await assert.rejects(records(), { code: 'account_frozen' });
+    assert.equal((await thief.wallet.internal.mine('/home?expand=last_batch')).waiting, null);
+    assert.doesNotMatch((await wallet.get('/v1/me/messages', asThief)).text, /13800000000|counter/);
+    assert.equal(refusal(await wallet.get('/v1/me/cases', asThief)), '409 account_frozen');
+    for (const [path, body] of [['cases', { kind: 'other', text: 'Hello' }], ['support-code', {}]])
+      assert.equal(refusal(await wallet.post(`/v1/me/${path}`, body, asThief)), '409 account_frozen');
+
+    await thief.wallet.object(); // now the login may be the thief's, too
+    await catchUp();
+    assert.equal(refusal(await holder.ask('/cases')), '409 account_frozen');
   });
 
   test('stopping it freezes the account also if the removal fails, and says so', async () => {
@@ -168,14 +218,16 @@ describe('a stolen phone', () => {
     assert.deepEqual(await messagesOf(holder), ['erased', 'spent', 'added', 'objected']);
   });
 
-  test('a claim code ends the freeze of an account without a phone', async () => {
+  test('a freeze voids the claim code of an account without a phone, and a new code ends the freeze', async () => {
     const user = fresh();
     const joining = { policy: sha256(policyText), over_14: true };
     const { account } = await wallet.ok('/v1/users', { user, id_seen: true, ...joining });
+    const lost = await wallet.ok('/v1/claim-codes', { user });
     await (await staffOf(wallet, 'clerk')).ok(`/v1/people/${account}/freeze`, {});
-    const { code } = await wallet.ok('/v1/claim-codes', { user });
     const me = await phone();
     await me.logIn();
+    assert.equal(refusal(await me.ask('/claim', { code: lost.code })), '404 claim_unknown');
+    const { code } = await wallet.ok('/v1/claim-codes', { user });
     const claim = (await me.ask('/claim', { code })).body;
     await me.wallet.recover(account, claim.evidence, (envelope) => me.cosign(envelope, { claim: code, ...joining }));
     assert.equal((await viewOf(me)).state, 'open');

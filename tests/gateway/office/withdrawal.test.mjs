@@ -64,7 +64,7 @@ describe('withdrawing and leaving', () => {
     await assert.rejects(app.closeAccount(), { code: 'forbidden' });
 
     assert.ok((await app.pooling()).since);
-    assert.match((await gateway.ask('/support-code', {})).code, /^\d{8}$/);
+    await assert.rejects(gateway.ask('/support-code', {}), { code: 'account_frozen' });
     assert.equal((await gateway.unlinkByLogin(me.links.metro, proofOf(me.openid))).reason, 'user');
     assert.equal((await me.ask('/pooling/end', {})).body.since, null);
     assert.deepEqual((await me.ask('', { leave_group: group.id })).body.groups, []);

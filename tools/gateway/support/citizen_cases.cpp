@@ -5,7 +5,9 @@
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/support/disputes.h"
-#include "tools/gateway/users/users.h"
+#include "tools/gateway/users/freezes.h"
+
+#include <algorithm>
 
 namespace tanji::gateway {
 namespace {
@@ -55,7 +57,7 @@ void need_own_subject(Gateway& gateway, const NewCase& fields) {
 }
 
 Json open_own_case(Gateway& gateway, const Call& call) {
-    const User user = user_of_token(gateway, call);
+    const User user = user_seeking_help(gateway, call);
     need(
         gateway.has("office"),
         409,
@@ -95,8 +97,9 @@ Json open_own_case(Gateway& gateway, const Call& call) {
 }
 
 // `rows` is a table with a condition on the account, $1.
-std::vector<Row> own_newest_rows(Gateway& gateway, const Call& call, std::string_view rows) {
-    const User user = user_of_token(gateway, call);
+std::vector<Row> own_newest_rows(
+    Gateway& gateway, const Call& call, const User& user, std::string_view rows
+) {
     return gateway.db().all(
         fmt::format("SELECT * FROM {} AND id < $2 ORDER BY id DESC LIMIT $3", rows),
         {user.account,
@@ -106,14 +109,21 @@ std::vector<Row> own_newest_rows(Gateway& gateway, const Call& call, std::string
 }
 
 Json list_own_cases(Gateway& gateway, const Call& call) {
+    const User user = user_seeking_help(gateway, call);
     return page_of(
-        own_newest_rows(gateway, call, "cases WHERE account = $1 AND source = 'citizen'"),
+        own_newest_rows(gateway, call, user, "cases WHERE account = $1 AND source = 'citizen'"),
         std::bind_front(own_case_json, std::ref(gateway))
     );
 }
 
 Json list_own_messages(Gateway& gateway, const Call& call) {
-    auto rows = own_newest_rows(gateway, call, "messages WHERE account = $1");
+    const User user = user_of_token(gateway, call);
+    auto rows = own_newest_rows(gateway, call, user, "messages WHERE account = $1");
+    const auto is_of_case = [](const Row& row) { return !row.is_null("case_id"); };
+    if (std::ranges::any_of(rows, is_of_case) && !may_use_help(gateway, call, user)) {
+        rows =
+            own_newest_rows(gateway, call, user, "messages WHERE account = $1 AND case_id IS NULL");
+    }
     return page_of(std::move(rows), [](const Row& row) {
         return json_object({
             {"id", row.integer("id")},

@@ -6,6 +6,7 @@
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/support_codes.h"
+#include "tools/gateway/users/user_table.h"
 #include "tools/gateway/wallet/wallet.h"
 #include "tools/lib/client/commands.h"
 #include "tools/lib/table/encoding.h"
@@ -195,11 +196,10 @@ Json hide_person_group(Gateway& gateway, Call& call) {
 }
 
 // The ledger refuses the second freeze of a double click, which is then not charged.
-Json freeze_person(Gateway& gateway, Call& call) {
-    call.fields().finish();
-    const std::string account = open_person(gateway, call).user.account;
+void freeze_for_staff(
+    Gateway& gateway, const Call& call, const std::string& account, const std::string& counter
+) {
     const std::int64_t staff = call.staff.value().number;
-    const std::string counter = fmt::format("staff_freezes:{}", staff);
     const client::AccountFreeze freeze{
         account, Hash::from_hex(gateway.mac({"audit", std::to_string(call.audit_row)}))
     };
@@ -214,6 +214,33 @@ Json freeze_person(Gateway& gateway, Call& call) {
             .alongside = [&] { gateway.limit(counter, 1, max); },
         };
     });
+}
+
+// A thief who has the login could recover the account, and so end the freeze. The freeze comes
+// first, because it keeps the stolen key from binding a login again.
+Json freeze_person(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const bool is_login_stolen = in.boolean("login_stolen", false);
+    in.finish();
+    const std::string account = open_person(gateway, call).user.account;
+    const std::string counter = fmt::format("staff_freezes:{}", call.staff.value().number);
+    delete_claim_code(gateway.db(), account);  // whoever has found it would end the freeze
+    std::int64_t uncharged = 0;
+    try {
+        freeze_for_staff(gateway, call, account, counter);
+    } catch (const Problem& problem) {
+        if (problem.code != "account_frozen" || !is_login_stolen) {
+            throw;
+        }
+        uncharged = 1;
+    }
+    if (is_login_stolen) {
+        gateway.db().transaction([&] {
+            gateway.limit(counter, uncharged, gateway.state<PeopleSettings>().freezes_a_day);
+            drop_other_logins(gateway.db(), account);
+            drop_first_login(gateway.db(), account);
+        });
+    }
     return json_object({});
 }
 

@@ -33,4 +33,28 @@ void need_right_to_withdraw(Gateway& gateway, const Call& call, const User& user
     }
 }
 
+bool may_use_help(Gateway& gateway, const Call& call, const User& user) {
+    const std::string login = session_of(gateway, call.bearer).login;
+    const bool is_first_login = !login.empty() && !user.rests_on_key(login);
+    if (is_first_login && !user.is_disputed) {
+        return true;
+    }
+    const auto view = read_account(gateway, user.account);
+    // A suspended holder must be able to object.
+    const bool is_frozen = view && view->state == "frozen" &&
+                           (!view->suspended_until || view->frozen_until != view->suspended_until);
+    return !is_frozen;
+}
+
+User user_seeking_help(Gateway& gateway, const Call& call) {
+    User user = user_of_token(gateway, call);
+    need(
+        may_use_help(gateway, call, user),
+        409,
+        "account_frozen",
+        tr("While your account is frozen, a thief might read this. Please call customer service")
+    );
+    return user;
+}
+
 }  // namespace tanji::gateway

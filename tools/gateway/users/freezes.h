@@ -1,6 +1,6 @@
 // What a frozen account may not do at the gateway. A freeze means that a thief may have its key.
 // Each check reads the ledger, so it covers every freeze, and sessions that began before it.
-// Reading, recovery, help and cancelling a rebinding need no check.
+// Recovery and cancelling a rebinding need no check.
 
 #pragma once
 
@@ -18,5 +18,11 @@ void need_unsuspended(const User& user, const std::optional<client::AccountView>
 // need_unfrozen() for the withdrawal of a consent, which the first login and the counter may always
 // make. REQUIRES: outside a transaction.
 void need_right_to_withdraw(Gateway& gateway, const Call& call, const User& user);
+
+// Whether the caller may talk to staff, and read what was said. In a frozen account only the first
+// login may, and in a disputed one nobody, because either side may be the thief.
+bool may_use_help(Gateway& gateway, const Call& call, const User& user);
+// The user of the request's token, if may_use_help(). Throws 409 `account_frozen`.
+User user_seeking_help(Gateway& gateway, const Call& call);
 
 }  // namespace tanji::gateway

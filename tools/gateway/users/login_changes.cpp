@@ -7,6 +7,8 @@
 #include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/user_table.h"
 
+#include <set>
+
 namespace tanji::gateway {
 namespace {
 
@@ -256,6 +258,27 @@ void note_recovered_keys(Gateway& gateway, const client::AccountView& view) {
             const TimeS until = recovers + recovered_key_seconds;
             note_recovery_key(gateway, view.account, key.public_key, until);
         }
+    }
+}
+
+void drop_overruled_logins(Gateway& gateway, const User& user, const client::AccountView& view) {
+    // Any other end of a dispute leaves the account frozen.
+    if (!user.is_disputed || view.state != "open") {
+        return;
+    }
+    std::set<std::string> won;
+    for (const auto& key : view.keys.value()) {
+        won.insert(gateway.mac({"recovered key", key.public_key}));
+    }
+    std::set<std::string> brought;
+    for (const Row& row : gateway.db().all(
+             "SELECT digest FROM recovered_keys WHERE account=$1 AND until=0", {user.account}
+         )) {
+        brought.insert(row.text("digest"));
+    }
+    if (won != brought) {
+        drop_other_logins(gateway.db(), user.account);
+        drop_first_login(gateway.db(), user.account);
     }
 }
 

@@ -43,6 +43,10 @@ void note_recovery_key(
 );
 // Marks the other keys of the account's pending recovery as recovered by the command key.
 void note_recovered_keys(Gateway& gateway, const client::AccountView& view);
+// Ends the logins of a user whose dispute a ruling has just ended, unless their recoveries brought
+// exactly the keys that won. Otherwise the loser could recover again. REQUIRES: inside a
+// transaction.
+void drop_overruled_logins(Gateway& gateway, const User& user, const client::AccountView& view);
 bool may_replace_login(Gateway& gateway, const std::string& account);
 // Throws 403 `key_not_recovered` or 409 `account_exists`. REQUIRES: inside a transaction; the key
 // is valid, and has signed for the login's token.

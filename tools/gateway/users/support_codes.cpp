@@ -1,9 +1,11 @@
 #include "tools/gateway/users/support_codes.h"
 
+#include "tools/gateway/users/freezes.h"
+
 namespace tanji::gateway {
 
 Json make_support_code(Gateway& gateway, const Call& call) {
-    const User user = user_of_token(gateway, call);
+    const User user = user_seeking_help(gateway, call);
     call.fields().finish();
     Database& db = gateway.db();
     const TimeS expires = credential_time() + support_code_life_s;

@@ -59,6 +59,10 @@ void drop_first_login(Database& db, const std::string& account) {
     db.run("UPDATE users SET login=NULL, login_key=NULL WHERE account=$1", {account});
 }
 
+void note_user_ruling(Database& db, const std::string& account) {
+    db.run("UPDATE users SET is_disputed=1 WHERE account=$1", {account});
+}
+
 void request_user_review(Database& db, const std::string& account) {
     db.run("UPDATE users SET review_at=0 WHERE account=$1", {account});
 }

@@ -57,6 +57,8 @@ inline const Mark<std::string> recount_mark{"recounted"};
 inline constexpr std::string_view recount_done = "z";  // beyond every account
 
 void request_user_review(Database& db, const std::string& account);
+// Lets the next review see the end of a dispute, also if no review has seen it begin.
+void note_user_ruling(Database& db, const std::string& account);
 // Requests a review that also counts the grams anew. Until then, notices add none.
 void request_user_recount(Database& db, const std::string& account);
 // The recount has covered the leaves before `tree_size`, so notices add grams from that leaf on.

@@ -22,6 +22,7 @@ User user_of_row(const Row& row) {
         .login = row.text("login"),
         .is_child = !row.is_null("guardian"),
         .is_closing = !row.is_null("closes_at"),
+        .is_disputed = row.integer("is_disputed") != 0,
         .login_key = row.text("login_key"),
         .login_bound = row.integer("login_bound"),
         .suspension = row.text("suspension"),
@@ -80,6 +81,7 @@ std::optional<client::AccountView> read_account(Gateway& gateway, const std::str
          "keys",
          "change",
          "closed_at",
+         "frozen_until",
          "suspended_until"}
     );
     const Answer answer = gateway.agreed().get("/v1/accounts/" + account, fields);

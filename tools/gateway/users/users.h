@@ -22,6 +22,7 @@ struct User {
     std::string login;  // the first one, as "WAY ISSUER SUBJECT"; or empty
     bool is_child = false;
     bool is_closing = false;
+    bool is_disputed = false;
     // The key that bound the first login, and the ledger's time then. Only if the account had other
     // keys.
     std::string login_key = {};

@@ -25,12 +25,9 @@ Mark<TimeS> freeze_end_mark(Gateway& gateway, const std::string& account) {
 // The node shows neither a freeze that has run out, nor one that a suspension outlasts.
 TimeS freeze_end_of(Gateway& gateway, const client::AccountView& view) {
     const bool is_frozen = view.state == "frozen";
-    if (is_frozen) {
-        const JsonValue account = gateway.node().read("/v1/accounts/" + view.account);
-        const auto until = static_cast<TimeMs>(number_of(account, "frozen_until"));
-        if (until > view.suspended_until.value_or(0)) {
-            return (until / ms_per_s) + 1;
-        }
+    if (const TimeMs until = view.frozen_until.value_or(0);
+        until > view.suspended_until.value_or(0)) {
+        return (until / ms_per_s) + 1;
     }
     if (view.change && view.change->kind == "disputed") {
         return is_frozen ? (view.change->at / ms_per_s) + 1 : now();

@@ -211,6 +211,9 @@ void tell_holder(Gateway& gateway, const User& user, const JsonValue& notice) {
 }
 
 void note_change_of_keys(Gateway& gateway, const std::string& account, const std::string& kind) {
+    if (kind == "settled") {
+        note_user_ruling(gateway.db(), account);
+    }
     if (kind == "recovery" || kind == "settled" || kind == "thawed") {
         store_freeze_end(gateway, account, 0);
     }
@@ -522,6 +525,9 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
         }
         if (closes != 0) {
             end_links_of(gateway, user.account);
+        }
+        if (view && freeze_end == 0) {  // otherwise the dispute has lapsed under older rules
+            drop_overruled_logins(gateway, user, *view);
         }
         if (view) {
             adopt_suspension(gateway, *view);

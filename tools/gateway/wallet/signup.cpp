@@ -4,6 +4,7 @@
 // can evade the daily limits. A row of `openings` allows each login and each phone number
 // one opening or claim at a time.
 
+#include "ledger/base/rules.h"
 #include "ledger/log/command.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/cases.h"
@@ -309,14 +310,11 @@ void freeze_lost(Gateway& gateway, const CosignRequest& request) {
     }
 }
 
-// A thief who has the login too may have begun that recovery, and the freeze ends with it. The
-// gateway's key cannot stop it, so staff get a case.
-void report_other_recovery(
-    Gateway& gateway, const CosignRequest& request, const client::AccountView& view
-) {
-    const std::string key = words_of(request.command.body, "keys")[0];
+// A thief who has the login too may have begun the pending recovery. Under older rules the freeze
+// ends with it, and the gateway's key cannot stop it, so staff get a case.
+void report_other_recovery(Gateway& gateway, const client::AccountView& view) {
     if (!view.change || view.change->kind != "recovery" ||
-        std::ranges::count(view.keys.value(), key, &client::AccountView::Key::public_key) > 0) {
+        !older_rules::lets_first_recovery_win(gateway.node().rules())) {
         return;
     }
     const NewCase fields{
@@ -337,13 +335,31 @@ void report_other_recovery(
     });
 }
 
+// A second recovery sends the first to the registrar, so only another phone's report begins one.
+void need_cause_for_dispute(const client::AccountView& view, const std::string& key, bool is_lost) {
+    if (!view.change || (view.change->kind != "recovery" && view.change->kind != "disputed")) {
+        return;
+    }
+    const auto own =
+        std::ranges::count(view.keys.value(), key, &client::AccountView::Key::public_key);
+    need(
+        is_lost && own == 0,
+        409,
+        "change_open",
+        tr("A recovery of this account is pending. If it is not yours, report your phone as lost")
+    );
+}
+
 Submission recovery_submission(Gateway& gateway, const CosignRequest& request) {
     const auto user = user_of_login(gateway, request.session.login);
     need_signable(user && user->account == request.account);
     // A recovery would supersede the removal of a lost phone, whose finder may own this login.
     const auto view = read_account(gateway, user->account);
     need_unsuspended(*user, view);
-    const bool is_ending = view && !user->login_key.empty() && is_login_key_removed(*user, *view);
+    // After a ruling, the user's review may end this login.
+    const bool is_ending =
+        view && ((!user->login_key.empty() && is_login_key_removed(*user, *view)) ||
+                 (user->is_disputed && view->state == "open"));
     need(
         request.session.is_fresh && request.session.login == user->login && !is_ending,
         403,
@@ -356,16 +372,20 @@ Submission recovery_submission(Gateway& gateway, const CosignRequest& request) {
         "login_too_old",
         tr("Log in again to recover your account")
     );
+    const std::string key = words_of(request.command.body, "keys")[0];
+    if (view) {
+        need_cause_for_dispute(*view, key, request.is_lost);
+    }
     if (request.is_lost) {
         drop_added_logins(gateway, *user);
         freeze_lost(gateway, request);
         if (view) {
-            report_other_recovery(gateway, request, *view);
+            report_other_recovery(gateway, *view);
         }
     }
-    const auto alongside = [&] {
+    const auto alongside = [&gateway, &request, key] {
         limit_recoveries(gateway, "recoveries", request);
-        note_recovery_key(gateway, request.account, words_of(request.command.body, "keys")[0], 0);
+        note_recovery_key(gateway, request.account, key, 0);
         cancel_rebinding(gateway, request.account);  // the login is not lost
     };
     return {.body = {}, .alongside = alongside};

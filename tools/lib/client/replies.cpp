@@ -222,6 +222,7 @@ AccountView read_account(const JsonValue& reply, std::uint64_t rules) {
         }
         view.closed_at = in.nullable("closed_at", &ReplyReader::time);
     }
+    view.frozen_until = in.nullable("frozen_until", &ReplyReader::time, false);
     view.suspended_until = in.nullable("suspended_until", &ReplyReader::time, false);
     throw_first(errors, "AccountView");
     return view;

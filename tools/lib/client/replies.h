@@ -120,6 +120,7 @@ struct AccountView {
     std::optional<std::vector<Key>> keys;
     std::optional<Change> change;
     std::optional<TimeMs> closed_at;
+    std::optional<TimeMs> frozen_until;  // by a freeze or a suspension; nothing if there is no end
     std::optional<TimeMs> suspended_until;  // omitted unless it is suspended
 
     // Whether the key, in base64, could sign for the account at `as_of`.

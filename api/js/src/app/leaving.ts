@@ -88,8 +88,8 @@ async function explainErasure(context: Context): Promise<Consequences> {
         'Your other apps keep their last trips until you open them.',
       ],
       !!home.waiting?.length && [
-        '待核证的行程，核证后删除。',
-        'Waiting trips go after verification.',
+        '待核证的行程，核证后删除；其积分的入账记录保留到下次删除。',
+        'Waiting trips go after verification. The entry of their points stays until you erase again.',
       ],
     ),
   ];

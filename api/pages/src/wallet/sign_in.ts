@@ -264,6 +264,33 @@ function awaitRecovery({ reopen }: Visit, recovery: Me['recovery']): void {
   reopen();
 }
 
+const failedRecovery = (): View =>
+  point(
+    'stop',
+    say('上次找回未成功', 'Your last recovery has failed'),
+    say(
+      '账户没有转到这部手机。再次申请前，请携带身份证明联系运营方',
+      'The account did not move to this phone. Before you try again, contact the operator with proof of your identity',
+    ),
+  );
+
+/** A ruling or a clerk has ended the login with which this phone began a recovery. */
+function LoginEnded({ reopen }: Visit): View {
+  const restart = (): void => {
+    remember('recovery', null);
+    renewKey('');
+    go();
+    reopen();
+  };
+  return html`<${Screen} back="">
+    <h1 data-login-ended>${say('这个登录账号已无法打开原账户', 'This login no longer opens the account')}</h1>
+    ${failedRecovery()}
+    <div class="w-actions">
+      <button class="quiet" onClick=${restart}>${say('重新开始', 'Start again')}</button>
+    </div>
+  <//>`;
+}
+
 function Recover(visit: Visit & { hasFailed: boolean }): View {
   const [version, setVersion] = useState(0);
   const { value: me } = useAnswer('me', async () => visit.gateway?.me(), version);
@@ -285,15 +312,7 @@ function Recover(visit: Visit & { hasFailed: boolean }): View {
   return html`<${Screen} back="signin">
     <h1>${say('找回您的碳账户', 'Recover your account')}</h1>
     <${RebindingWarning} gateway=${visit.gateway} me=${me} done=${() => setVersion(version + 1)} />
-    ${visit.hasFailed &&
-      point(
-        'stop',
-        say('上次找回未成功', 'Your last recovery has failed'),
-        say(
-          '账户没有转到这部手机。再次申请前，请携带身份证明联系运营方',
-          'The account did not move to this phone. Before you try again, contact the operator with proof of your identity',
-        ),
-      )}
+    ${visit.hasFailed && failedRecovery()}
     ${recall('rebinding') &&
       point(
         'tick',
@@ -315,7 +334,7 @@ function Recover(visit: Visit & { hasFailed: boolean }): View {
     </p>
     <form class="fields" onSubmit=${submit}>
       <label class="check">
-        <input type="checkbox" name="lost" />
+        <input type="checkbox" name="lost" defaultChecked />
         ${say(
           '旧手机丢失或被盗，同时冻结账户',
           'My old phone is lost or stolen: also freeze the account',
@@ -332,7 +351,7 @@ function Recover(visit: Visit & { hasFailed: boolean }): View {
 export function Login(visit: Visit | Shown): View {
   const { gateway, wallet, query } = visit;
   const { isBusy, fault, run } = useWork();
-  const [step, setStep] = useState<'signup' | 'reopen' | 'recover' | 'rebind' | null>(null);
+  const [step, setStep] = useState<'signup' | 'reopen' | 'recover' | 'rebind' | 'ended' | null>(null);
   const [asked, setAsked] = useState<Rebinding>();
   const [hasFailed, setFailed] = useState(false);
   async function finish(): Promise<void> {
@@ -365,6 +384,7 @@ export function Login(visit: Visit | Shown): View {
       setAsked(rebinding);
       return setStep('rebind');
     }
+    if (!account && recall('recovery')) return setStep('ended');
     if (!account || account_lost)
       return answers ? openAccount(visit, answers, () => setStep('rebind')) : setStep('signup');
     if (rebinding?.state !== 'done') remember('rebinding', null);
@@ -389,6 +409,7 @@ export function Login(visit: Visit | Shown): View {
       signUp=${() => setStep('signup')}
     />`;
   }
+  if (step === 'ended') return html`<${LoginEnded} ...${visit} />`;
   if (step === 'reopen') return html`<${SignUp} ...${visit} isLoggedIn isLost />`;
   if (step === 'recover' && wallet.last())
     return html`<${Screen} back=""><${Removed} ...${visit} isLoggedIn /><//>`;
@@ -413,7 +434,7 @@ function RecoveryWait(visit: Visit & NonNullable<Me['recovery']>): View {
     ${disputed
       ? point(
           'stop',
-          say('旧手机提出了异议', 'Your old phone has objected'),
+          say('有人对找回提出了异议', 'Somebody has objected to the recovery'),
           say(
             '登记机构裁定前，账户保持冻结。请携带身份证明联系运营方',
             'The account is frozen until a registrar rules. Contact the operator with proof of your identity',
@@ -427,6 +448,10 @@ function RecoveryWait(visit: Visit & NonNullable<Me['recovery']>): View {
             'To prevent theft, your old phone is warned and can object. Sign in to see if it has',
           ),
         )}
+    ${disputed && html`<p data-key>
+      ${say('登记机构需要本机的密钥编号：', 'The registrar needs the key of this phone: ')}
+      <code>${wallet.keyId}</code>
+    </p>`}
     ${point(
       'metro',
       say('积分照常累计', 'You still earn points'),

@@ -199,7 +199,8 @@ void register_settle_account(Group& group) {
         "      --evidence file.pdf --key registrar.key"
     );
     const auto& account = command.required("ACCOUNT", "its id, or a member");
-    const auto& recover = command.flag("--new-keys", "the new keys hold from now on");
+    const auto& recover =
+        command.flag("--new-keys", "the new key holds from now on; with several, use --keep");
     const auto& keep = command.flag("--old-keys", "the old key stays; with several, use --keep");
     const auto& named = command.list("--keep", "id of an old or new key that stays; repeatable");
     const auto& evidence = command.text("--evidence", evidence_help);

@@ -200,15 +200,15 @@ const gatewayAlarms = (): Record<string, Advice> => {
     recovery_disputed: [
       say('账户找回有争议', 'An account’s recovery is disputed'),
       say(
-        '旧手机阻止了找回，账户已冻结，登记机构的后台会收到工单。申请人会凭账户编号联系客服；请核实其身份，把证明材料交给登记机构。争议结束后，工单自动办结。',
-        'The old phone objected, so the account is frozen, and the registrar’s office gets a case. The claimant will call with the account ID: check their identity, and give the registrar the evidence. This case closes when the dispute ends.',
+        '有人对找回提出了异议，账户已冻结，登记机构的后台会收到工单。申请人会凭账户编号联系客服；请核实其身份，把证明材料交给登记机构。争议结束后，工单自动办结。',
+        'Somebody objected to the recovery, so the account is frozen, and the registrar’s office gets a case. The claimant will call with the account ID: check their identity, and give the registrar the evidence. This case closes when the dispute ends.',
       ),
     ],
     recovery_contested: [
       say('两部手机申请找回同一账户', 'Two phones have asked to recover one account'),
       say(
-        '先申请的可能是窃贼，工单到期时它就会获得账户。请在此之前，由保管指令密钥的同事按用户页面的命令阻止，再核实持有人身份。',
-        'The first may be a thief’s, and gets the account when this case is due. Before then, have the keeper of the command key stop it with the command on the user’s page, and identify the holder.',
+        '先申请的可能是窃贼，工单到期时它就会获得账户。请在此之前，由保管指令密钥的同事用 tanji account object 阻止，再核实持有人身份。',
+        'The first may be a thief’s, and gets the account when this case is due. Before then, have the keeper of the command key stop it with tanji account object, and identify the holder.',
       ),
     ],
     registrar_unreachable: [

@@ -170,20 +170,44 @@ const disputeNote = ({ account }: Person): View => html`<div class="panel" data-
   <h2>${say('等待登记机构裁定', 'The registrar rules on this account')}</h2>
   <p>
     ${say(
-      '旧手机阻止了找回，等待不会使新手机生效。请核实申请人的身份，把证明材料交给登记机构。登记机构执行下面的一条命令。',
-      "The old phone objected, so waiting does not activate the new one. Check the claimant's identity, and give the registrar the evidence. It runs one of these commands.",
+      '多部手机都主张该账户，等待不会使新手机生效。请核实申请人的身份，把证明材料交给登记机构。登记机构执行下面的一条命令。',
+      "Several phones claim the account, so waiting does not activate the new one. Check the claimant's identity, and give the registrar the evidence. It runs one of these commands.",
     )}
   </p>
   ${rulingCommands(account)}
 </div>`;
 
-const recoveryNote = ({ account }: Person): View => html`<p class="note" data-recovery>
+const recoveryNote = (): View => html`<p class="note" data-recovery>
   ${say(
-    '找回生效时，冻结随之结束。如非持有人本人申请，请保管指令密钥的同事阻止：',
-    'A freeze ends with this recovery. Unless the holder began it, have the keeper of the command key stop it: ',
+    '找回生效时，冻结随之结束。如非持有人本人申请，请点击「冻结账户」。',
+    'A freeze ends with this recovery. Unless the holder began it, press “Freeze the account”.',
   )}
-  <code>tanji account object ${account} --key KEY</code>
 </p>`;
+
+function loginQuestion(): View {
+  const answers = {
+    no: say('不能：登录账号只有本人能用', 'No, only the holder can use it'),
+    yes: say(
+      '可能：同时停用登录账号，本人之后须申请换绑',
+      'Possibly: end the login too. The holder then needs a rebinding',
+    ),
+  };
+  return html`<fieldset>
+    <legend>
+      ${say(
+        '他人能否使用该用户的登录账号？例如手机被盗时未锁屏，微信仍已登录。',
+        'Can somebody else use the person’s login, such as WeChat on an unlocked phone?',
+      )}
+    </legend>
+    ${Object.entries(answers).map(
+      ([value, text]) => html`<p>
+        <label class="check">
+          <input type="radio" name="login_stolen" value=${value} required /> ${text}
+        </label>
+      </p>`,
+    )}
+  </fieldset>`;
+}
 
 function figures(points: Points, hasTitle: boolean): View {
   const { expiring } = points;
@@ -361,11 +385,13 @@ export function PersonDetail({
   const loaded = useGet<Person>(listPath(path, { orders_after: cursor }));
   const pager = html`<${Pager} list=${paging(loaded.value?.details?.orders_next)} />`;
   const name = `${say('账户', 'Account')} ${account.slice(0, 4)}…${account.slice(-4)}`;
+  const freeze = (data: FormData): Promise<unknown> =>
+    post(`${path}/freeze`, { login_stolen: data.get('login_stolen') === 'yes' }).then(loaded.reload);
   const freezeButton = (person: Person): View => html`<${Action}
     label=${say('冻结账户', 'Freeze the account')}
     button=${say('确认冻结', 'Freeze')}
     isDangerous
-    act=${() => post(`${path}/freeze`).then(loaded.reload)}
+    act=${freeze}
   >
     <p>
       ${say(
@@ -373,7 +399,8 @@ export function PersonDetail({
         'Points still arrive, but nobody can spend them until a recovery or a thaw. The person gets a message. You cannot undo this yourself.',
       )}
     </p>
-    <p>${recoveryAdvice(person)}</p>
+    <p>${recoveryAdvice(person.change === 'recovery' ? { ...person, change: 'disputed' } : person)}</p>
+    ${person.has_keys && loginQuestion()}
   <//>`;
   return whenLoaded(
     loaded,
@@ -385,7 +412,8 @@ export function PersonDetail({
           ${groundTag(person)}
         </h1>
         <div class="row">
-          ${person.state === 'open' && freezeButton(person)}
+          ${(person.state === 'open' || (person.state === 'frozen' && person.has_keys)) &&
+          freezeButton(person)}
           ${person.state !== 'closed' && suspensionButtons(path, person.suspension)}
         </div>
       </div>
@@ -394,7 +422,7 @@ export function PersonDetail({
       ${person.suspension
         ? suspensionNote(person.suspension)
         : person.state === 'frozen' && frozenNote(person, context)}
-      ${person.change === 'recovery' && recoveryNote(person)}
+      ${person.change === 'recovery' && recoveryNote()}
       ${person.change === 'disputed' && disputeNote(person)}
       ${person.details
         ? detailsView(person, person.details, context, pager)

@@ -47,14 +47,15 @@ export const rebindingRequests = (): Record<string, RequestKind> => ({
 const stoppedNote = (account: string, state: string): View => html`
   <p class="note">
     ${state === 'cancelled'
-      ? say('账户持有人已取消换绑。', 'The holder has cancelled the rebinding. ')
+      ? say('该账户的某部手机或登录账号取消了换绑。', 'A phone or login of the account has cancelled the rebinding. ')
       : say(
           '新登录账号已另行开户，换绑未完成。',
           'The rebinding failed, because the new login has another account by now. ',
         )}
     ${say(
-      '账户仍处于冻结状态。请核实持有人身份，请指令密钥的保管人签署解冻，然后答复本工单。',
-      'The account is still frozen. Identify the holder, have the keeper of the command key sign a thaw, and then answer this case.',
+      '账户仍处于冻结状态。请核实持有人身份，并询问手机是否都在身边。如有手机丢失，切勿解冻，请指令密钥的保管人代为找回；否则请其签署解冻。然后答复本工单。',
+      'The account is still frozen. Identify the holder, and ask whether a phone is missing. If so, a thaw would serve its thief: ' +
+        'have the keeper of the command key recover the account. Otherwise have them sign a thaw. Then answer this case.',
     )}
   </p>
   <p><a href="#/support/${account}">${say('前往解冻', 'Go to the thaw')}</a></p>
