@@ -221,7 +221,7 @@ describe('links', () => {
     const ofCard = `WHERE card = (SELECT card FROM links WHERE id = '${renewed.id}')`;
     await metro.sql(`UPDATE links SET since = ${renewed.since}, ended = ${renewed.since} ${ofCard}`);
     assert.equal(refusal(await li.link('metro', card)), '409 too_many_moves');
-    const { ticket } = await approvedTicket(metro, { card });
+    const { ticket } = await approvedTicket(metro, { card, wallet: li.account });
     assert.equal((await li.ask('/links', await li.consent(ticket))).status, 200);
 
     // The earlier moves are then 31 days old.
@@ -229,27 +229,43 @@ describe('links', () => {
     assert.equal((await wang.link('metro', card)).status, 200);
   });
 
-  test('no member of staff gets a ticket alone', async () => {
+  test('no member of staff links a card alone, or to another wallet than both have typed', async () => {
     const [clerk, manager, other] = [await staffOf(metro, 'clerk'), await staffOf(metro, 'manager'), await hire(metro, 'manager')];
     for (const [author, ownApproval] of [[clerk, '403 role_missing'], [manager, '403 own_request']]) {
-      const card = freshCard();
+      const [card, me] = [freshCard(), await person({ cards: [] })];
+      const numbers = { card, wallet: (await me.ask()).body.wallet_number };
       const tickets = () => metro.sql('SELECT id FROM tickets WHERE by_staff = 1');
       const earlier = await tickets();
-      const asked = await author.post('/v1/link-tickets', { card });
+      const asked = await author.post('/v1/link-tickets', numbers);
       assert.deepEqual([asked.status, Object.keys(asked.body), await tickets()], [202, ['approval'], earlier]);
       const path = `/v1/cases/${asked.body.approval}`;
       const { preview, digest } = (await author.ok(path)).request;
       assert.deepEqual(preview, { hint: card.slice(-4), ended: null, first_day: null });
       assert.equal(refusal(await author.post(`${path}/approve`, { digest })), ownApproval);
-      assert.equal(refusal(await author.post('/v1/link-tickets', { card, hint: '0000' })), '400 fields_invalid');
+      for (const body of [{ ...numbers, hint: '0000' }, { card }, { card, wallet: '1234' }]) {
+        assert.equal(refusal(await author.post('/v1/link-tickets', body)), '400 fields_invalid');
+      }
+      for (const typed of [{}, { ...numbers, card: `9${card.slice(1)}` }, { card, wallet: li.account }]) {
+        assert.equal(refusal(await other.post(`${path}/approve`, { digest, ...typed })), '409 numbers_differ');
+      }
 
-      const { ticket } = await other.approve(asked.body);
+      const { ticket } = await other.approve(asked.body, numbers);
       assert.ok(!(await author.get(path)).text.includes(ticket));
-      const me = await person({ cards: [] });
+      assert.equal(refusal(await wang.ask('/links', await wang.consent(ticket))), '404 ticket_unknown');
       assert.equal((await me.ask('/links', await me.consent(ticket))).body.hint, card.slice(-4));
       assert.deepEqual(await results(ride(card, 5000)), ['accepted']);
-      assert.ok(!(await metro.dump()).includes(card));
+      const dump = await metro.dump();
+      assert.ok(!dump.includes(card) && !dump.includes(numbers.wallet));
     }
+  });
+
+  test('a request for a ticket lasts an hour', async () => {
+    const clerk = await staffOf(metro, 'clerk');
+    const ask = async () => (await clerk.ok('/v1/link-tickets', { card: freshCard(), wallet: li.account })).approval;
+    const [old, recent] = [await ask(), await ask()];
+    await metro.sql(`UPDATE cases SET opened = opened - 3601 WHERE id = ${old}`);
+    await metro.runJobs('linking_requests');
+    assert.deepEqual([(await clerk.ok(`/v1/cases/${old}`)).outcome, (await clerk.ok(`/v1/cases/${recent}`)).outcome], ['obsolete', null]);
   });
 
   test('a first day covers earlier rides, and a card may be written as people write it', async () => {

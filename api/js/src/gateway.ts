@@ -138,6 +138,8 @@ export interface Me {
   /** This or another new phone can use the account from `at` on. A dispute waits for a ruling, and has no `at`. */
   recovery: { at: number | null; disputed: boolean } | null;
   closes_at: number | null;
+  /** Show it on the page for linking: a service desk needs it. */
+  wallet_number?: string;
   /** Show `suspensionText`, and offer neither recovery nor linking. */
   suspension?: Suspension | null;
   /** Digests. `accepted` is null if this gateway has no record of the sign-up. */

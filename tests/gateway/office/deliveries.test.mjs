@@ -145,6 +145,21 @@ describe('deliveries in the office', () => {
     await havePoints(all, 0);
   });
 
+  test('each upload of staff, also a discarded one, stays in a case until another manager has reviewed it', async () => {
+    const [ann] = await riders(1);
+    for (const sender of [data, manager]) {
+      const probe = await upload(sender, gateFile(gateRide(ann, '07', 10)), { name: 'probe.csv', hold: true });
+      await sender.ok(`${probe.path}/discard`, {});
+      await metro.runJobs('alarms');
+      const { data: cases } = await manager.ok('/v1/cases?source=alarm');
+      const review = cases.find(({ kind, author }) => kind === 'staff_uploads' && author.staff === sender.number);
+      const path = `/v1/cases/${review.case}`;
+      assert.match((await manager.ok(path)).messages.data.at(-1).text, /uploaded "probe.csv"/);
+      for (const closer of [data, sender]) assert.equal(refusal(await closer.post(`${path}/close`)), '403 own_request');
+      if (sender === data) await manager.ok(`${path}/close`, {});
+    }
+  });
+
   test('one lowered ride needs a manager, whether a file lowers it or an alias', async (test) => {
     const all = await riders(1);
     const [ann] = all;
@@ -176,18 +191,22 @@ describe('deliveries in the office', () => {
     const [clerk, [ann, bo]] = [await staffOf(metro, 'clerk'), await riders(2)];
     const card = ann.cards.metro;
     await readFile(gateFile(gateRide(ann, '08', 10), gateRide(ann, '12', 20)));
-    const ridesOf = async ({ approval }) => (await manager.ok(`/v1/cases/${approval}`)).request.preview.rides;
-    const backdated = await clerk.ok('/v1/links/end', { card, until: Date.parse(`${dayOf(2)}T10:00+08:00`) / 1000 });
-    assert.equal(await ridesOf(backdated), 1);
+    const endAt = (hour) => Date.parse(`${dayOf(2)}T${hour}:00+08:00`) / 1000;
+    // Before, between and after the rides, the clerk learns the same.
+    for (const end of ['06', '10', '23'].map(endAt)) {
+      const { approval } = await clerk.ok('/v1/links/end', { card, until: end });
+      assert.deepEqual((await clerk.ok(`/v1/cases/${approval}`)).request.preview, { hint: card.slice(-4), until: end });
+    }
+    const backdated = await clerk.ok('/v1/links/end', { card, until: endAt('10') });
     assert.deepEqual(await manager.approve(backdated), { ended: [ann.links.metro] });
     await until(async () => (await ann.ask('/messages')).body.data.some(({ text }) => text.includes(`unlinked your card or meter ending in ${card.slice(-4)}`)));
     const withdrawal = await clerk.ok('/v1/links/end', { link: ann.links.metro });
-    assert.equal(await ridesOf(withdrawal), 1);
+    assert.ok(withdrawal.approval);
     await issue();
     await havePoints([ann], 10);
 
     await manager.approve(withdrawal); // the link's reason is now `user`
-    const { ticket } = await manager.approve(await clerk.ok('/v1/link-tickets', { card }));
+    const { ticket } = await approvedTicket(metro, { card, wallet: bo.account });
     assert.equal((await bo.ask('/links', await bo.consent(ticket))).body.hint, card.slice(-4));
     assert.ok(!JSON.stringify(await metro.sql('SELECT request FROM cases')).includes(card));
     assert.equal(refusal(await ann.link('metro', card)), '409 too_many_moves');
@@ -233,7 +252,7 @@ describe('deliveries in the office', () => {
     await metro.sql('DELETE FROM card_shapes'); // as before the first file
     await metro.sql('DELETE FROM unmatched_cards');
     const [early] = await riders(2, { cards: ['u1234567', 'U7654321'] });
-    const approved = await approvedTicket(metro, { card: 'u22222' });
+    const approved = await approvedTicket(metro, { card: 'u22222', wallet: early.account });
     await early.ask('/links', await early.consent(approved.ticket));
     const alarmOf = (me) => until(() => chat.of('metro').find((line) => line.includes(`link ${me.links.metro} may never earn`)));
     const [rare] = await riders(1, { cards: ['2345678'] });
@@ -246,17 +265,18 @@ describe('deliveries in the office', () => {
     assert.match(await alarmOf(late), /hyphens/);
 
     const clerk = await staffOf(metro, 'clerk');
-    await clerk.ok('/v1/link-tickets', { card: 'U1234567' });
+    await clerk.ok('/v1/link-tickets', { card: 'U1234567', wallet: rare.account });
     const window = await openOffice(test, clerk, '#/support');
     await press(window, 'Link a card');
     await window.page.fill('[name=number]', '1234567');
+    await window.page.fill('[name=wallet]', rare.account);
     await press(window, 'Request a code');
     assert.match(await textIn(window, '[role=alert]'), /has 7 characters \(digits\), but/);
     await look(window, 'support-shape');
     await window.page.check('[name=any_shape]');
     await press(window, 'Request a code');
     const [, approval] = /A manager must approve.*case (\d+)/s.exec(await textIn(window, '[role=status]'));
-    const { ticket } = await manager.approve({ approval });
+    const { ticket } = await manager.approve({ approval }, { card: '1234567', wallet: rare.account });
     assert.equal((await rare.ask('/links/preview', { ticket })).body.hint, '4567');
 
     for (const [me, left] of [[early, 1], [late, 0]]) {

@@ -83,10 +83,10 @@ class Person {
     return reply.body;
   }
 
-  /** Approves the case of a 202 answer, and returns the request's result. */
-  async approve({ approval }) {
+  /** Approves the case of a 202 answer, and returns the request's result. `typed` has the numbers for a linking code. */
+  async approve({ approval }, typed = {}) {
     const { digest } = (await this.ok(`/v1/cases/${approval}`)).request;
-    return (await this.ok(`/v1/cases/${approval}/approve`, { digest })).result;
+    return (await this.ok(`/v1/cases/${approval}/approve`, { digest, ...typed })).result;
   }
 }
 
@@ -112,8 +112,8 @@ export function staffOf(gateway, role) {
   return shared.get(name);
 }
 
-/** A ticket that a clerk has requested, and a manager has approved. */
+/** A ticket that a clerk has requested, and a manager has approved. `body` has the card and the wallet. */
 export async function approvedTicket(gateway, body) {
   const request = await (await staffOf(gateway, 'clerk')).ok('/v1/link-tickets', body);
-  return (await staffOf(gateway, 'manager')).approve(request);
+  return (await staffOf(gateway, 'manager')).approve(request, body);
 }

@@ -98,7 +98,7 @@ const requests = [
   [metro, 'data', `/v1/deliveries/${delivery}/withdraw?dry_run=true`, {}],
   [metro, 'data', '/v1/rejects'],
   [metro, 'manager', `/v1/rows/${batch}`],
-  [metro, 'clerk', '/v1/link-tickets', { card: freshCard() }],
+  [metro, 'clerk', '/v1/link-tickets', { card: freshCard(), wallet: '1234567812345678' }],
 ];
 
 const repeats = 190; // a peer takes 200 cases a day

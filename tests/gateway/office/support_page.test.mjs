@@ -105,7 +105,9 @@ describe('customer service in the browser', { skip }, () => {
     const morning = ride(old, 10_000, Date.now() - 3_600_000);
     const clerk = await openOffice(test, await staffOf(metro, 'clerk'), '#/support');
     const { page } = clerk;
+    const walletNumber = (await me.ask()).body.wallet_number.replace(/..../g, '$& ');
     await page.getByLabel('Old number').fill(old);
+    await page.getByLabel('Wallet number').fill(walletNumber);
     await page.getByLabel('New number').fill('6.88E+15');
     await press(clerk, 'Unlink the old card and request a code');
     assert.match(await textIn(clerk, '[role=alert]'), /^New number is a placeholder/);
@@ -114,10 +116,13 @@ describe('customer service in the browser', { skip }, () => {
     await press(clerk, 'Unlink the old card and request a code');
     assert.match(await textIn(clerk), /is unlinked. Its rides up to .* still count/);
     await look(clerk, 'support-ticket');
+    const openRequestOf = async (asking) =>
+      openOffice(test, await staffOf(metro, 'manager'), await asking.page.getAttribute('[role=status] a', 'href'));
     /** A manager follows the link to the clerk's request, and gets the ticket. */
-    async function approveRequestOf(asking) {
-      const request = await asking.page.getAttribute('[role=status] a', 'href');
-      const approving = await openOffice(test, await staffOf(metro, 'manager'), request);
+    async function approveRequestOf(asking, number = card) {
+      const approving = await openRequestOf(asking);
+      await approving.page.getByLabel('Whole number').fill(number);
+      await approving.page.getByLabel('Wallet number').fill(walletNumber);
       await press(approving, 'Approve');
       const address = await approving.page.getByLabel('Or send this link').inputValue();
       await look(approving, 'support-approved');
@@ -135,7 +140,11 @@ describe('customer service in the browser', { skip }, () => {
 
     const later = await openOffice(test, await staffOf(metro, 'clerk'), '#/support');
     await press(later, 'Link a card');
-    const send = async (number, button) => (await later.page.getByLabel('Number').fill(number), press(later, button));
+    async function send(number, button) {
+      await later.page.fill('[name=number]', number);
+      if (button === 'Request a code') await later.page.fill('[name=wallet]', walletNumber);
+      await press(later, button);
+    }
     await send(card, 'Request a code');
     assert.match(await textIn(later, '[role=alert]'), /already linked.*unlink it here first/);
     await press(later, 'Unlink a card');
@@ -154,13 +163,14 @@ describe('customer service in the browser', { skip }, () => {
 
     await press(later, 'Link a card');
     await send('6880123456781237', 'Request a code');
-    const ticket = await approveRequestOf(later);
+    const ticket = await approveRequestOf(later, '6880123456781237');
     assert.equal((await me.ask('/links/preview', { ticket })).body.hint, '1237');
 
     await press(later, 'Unlink a card');
     await later.page.getByLabel('The holder withdraws consent').check();
     await send(card, 'End its link');
-    assert.match(await textIn(later, '[role=status]'), /No more records/);
+    assert.match(await textIn(later, '[role=status]'), /Not withdrawn yet/);
+    await press(await openRequestOf(later), 'Approve');
     assert.deepEqual(await metro.sql(`SELECT reason, covers_until FROM links WHERE id = '${link}'`), [{ reason: 'user', covers_until: null }]);
   });
 });

@@ -96,13 +96,29 @@ describe('a stolen phone', () => {
     await recover(me);
     await me.wallet.object();
     await catchUp();
-    await alarmed('wallet', /no registrar's office has the cases of 1 disputed accounts/);
+    await alarmed('wallet', /no registrar's office has the cases of 1 disputed accounts \(registry: /);
     assert.equal((await openCases(wallet, 'alarm', 'registrar_unreachable')).length, 1);
     registry.front.down = false;
     await catchUp();
     await wallet.runJobs('alarms');
     assert.deepEqual(await openCases(wallet, 'alarm', 'registrar_unreachable'), []);
     assert.deepEqual((await openCases(registry, 'peer', 'recovery_disputed')).map(({ account }) => account), [me.account]);
+  });
+
+  test("only a registrar takes a list of disputes, and false lists crowd out no true one", async () => {
+    function tell(to, count) {
+      const body = { disputes: Array.from({ length: count }, () => ({ account: fresh() })) };
+      const message = { ledger: city.ledger, from: 'wallet', to: to.member, do: 'disputes', nonce: fresh(), not_after: Date.now() + 60_000, body };
+      return to.post('/v1/peer', envelopeOf(wallet.key, 'application/vnd.tanji.peer+json', message), { as: null });
+    }
+    const listed = () => registry.sql("SELECT account FROM cases WHERE source = 'peer'");
+    const real = await listed();
+    assert.equal(refusal(await tell(gateways.metro, 1)), '404 message_unknown');
+    assert.equal(refusal(await tell(registry, 201)), '400 fields_invalid');
+    assert.equal((await tell(registry, 200)).status, 200);
+    await city.advance(3600);
+    await catchUp();
+    assert.deepEqual(await listed(), real);
   });
 
   test("the registrar's case shows the commands", { skip }, async (test) => {
@@ -112,6 +128,10 @@ describe('a stolen phone', () => {
     assert.match(await textIn(office, '.list'), /recovery is disputed/);
     assert.doesNotMatch(await textIn(office), /View the user|Reply and close/);
     await look(office, 'ruling-case');
+    await city.tanji(`account settle ${account} --new-keys --evidence ${evidence}`, { by: 'registry' });
+    await catchUp();
+    await office.page.reload();
+    assert.match(await textIn(office, '[data-case-ended]'), /has ended/);
   });
 
   test('a report disputes the recovery that a thief began first, and the registrar can rule for the reporting phone', async () => {
@@ -218,6 +238,22 @@ describe('a stolen phone', () => {
     assert.deepEqual(await messagesOf(holder), ['erased', 'spent', 'added', 'objected']);
   });
 
+  test('a freeze that nobody ends gives managers a case after 30 days, which ends with it', async () => {
+    const { account } = await wallet.ok('/v1/users', { user: fresh(), id_seen: true, policy: sha256(policyText), over_14: true });
+    await (await staffOf(wallet, 'clerk')).ok(`/v1/people/${account}/freeze`, {});
+    async function casesAfter(days) {
+      await city.advance(days * dayS);
+      await catchUp();
+      return (await openCases(wallet, 'alarm', 'long_freeze')).filter((each) => each.account === account);
+    }
+    await catchUp();
+    assert.deepEqual(await casesAfter(29), []);
+    const [found] = await casesAfter(2);
+    assert.equal(refusal(await (await staffOf(wallet, 'manager')).post(`/v1/cases/${found.case}/close`)), '409 answer_required');
+    await city.tanji(`account thaw ${account} --evidence ${evidence}`, { by: 'wallet' });
+    assert.deepEqual(await casesAfter(0), []);
+  });
+
   test('a freeze voids the claim code of an account without a phone, and a new code ends the freeze', async () => {
     const user = fresh();
     const joining = { policy: sha256(policyText), over_14: true };
@@ -230,6 +266,8 @@ describe('a stolen phone', () => {
     const { code } = await wallet.ok('/v1/claim-codes', { user });
     const claim = (await me.ask('/claim', { code })).body;
     await me.wallet.recover(account, claim.evidence, (envelope) => me.cosign(envelope, { claim: code, ...joining }));
+    await catchUp();
     assert.equal((await viewOf(me)).state, 'open');
+    assert.deepEqual(await openCases(wallet, 'alarm', 'service_key_stolen'), []);
   });
 });

@@ -99,9 +99,10 @@ describe('withdrawing and leaving', () => {
   });
 
   test("a clerk's spare ticket ends when the card is linked", async () => {
-    const card = freshCard();
-    const [handed, spare] = [await approvedTicket(metro, { card }), await approvedTicket(metro, { card })];
-    const { gateway } = sessionOf(await personWithPhone({ cards: [] }));
+    const me = await personWithPhone({ cards: [] });
+    const numbers = { card: freshCard(), wallet: me.account };
+    const [handed, spare] = [await approvedTicket(metro, numbers), await approvedTicket(metro, numbers)];
+    const { gateway } = sessionOf(me);
     await gateway.preview(spare.ticket);
     await gateway.consent(await gateway.preview(handed.ticket));
     await assert.rejects(gateway.preview(spare.ticket), { code: 'ticket_unknown' });

@@ -11,7 +11,7 @@ import { alarmed, nodes, refusal, trusted, trusting } from './nodes.mjs';
 
 const rider = await person();
 const clerk = await hire(metro, 'clerk');
-ok(await clerk.call('/v1/link-tickets', { card: freshCard() }));
+ok(await clerk.call('/v1/link-tickets', { card: freshCard(), wallet: rider.account }));
 await report(ride(rider, 10));
 
 await metro.restart({ round_ms: 1000 });
@@ -48,7 +48,7 @@ test(`the trusted node, ${days} days ahead, is avoided`, async () => {
   setDate(trusted, days);
   await alarmed('metro', `the clock of the node ${trusted.url} is wrong by 57`);
   ok(await retention());
-  ok(await clerk.call('/v1/link-tickets', { card: freshCard() }));
+  ok(await clerk.call('/v1/link-tickets', { card: freshCard(), wallet: rider.account }));
   await assertNothingLost();
 });
 

@@ -105,6 +105,7 @@ struct Approval {
     std::int64_t case_id = 0;
     std::int64_t manager = 0;
     std::string digest;
+    JsonValue body;  // of the manager's call, with the numbers that they have typed
 };
 
 // One request.

@@ -2,6 +2,7 @@
 
 #include "tools/gateway/intake/delivery_routes.h"
 #include "tools/gateway/intake/file_members.h"
+#include "tools/gateway/office/cases.h"
 #include "tools/gateway/ride_data/fact_page.h"
 #include "tools/lib/base/file_digest.h"
 #include "tools/lib/base/files.h"
@@ -146,6 +147,27 @@ fs::path receipt_of(const fs::path& file) {
     return file.string() + ".json";
 }
 
+// A file can invent rides, and its preview shows whether a card was riding at that time. So a
+// manager other than the sender reviews each upload of staff, also one that is then discarded.
+void report_staff_upload(Gateway& gateway, const Staff& sender, const IncomingFile& file) {
+    const NewCase fields{
+        .source = "alarm",
+        .kind = "staff_uploads",
+        .topic = fmt::format("alarm staff_uploads {}", sender.number),
+        .author = sender.number,
+    };
+    const Message text = tr(
+        "uploaded {}, which has {} bytes", redacted_file_name(file.name), fs::file_size(file.path)
+    );
+    gateway.db().transaction([&] {
+        const std::int64_t id = open_case(gateway.db(), fields).id;
+        add_message(gateway, {.kind = "alarm", .case_id = id, .text = text});
+        gateway.outbox().queue_chat(
+            fmt::format("uploads {}", id), tr("case {} lists uploads for a manager to review", id)
+        );
+    });
+}
+
 Json finish_upload(Gateway& gateway, Call& call, const fs::path& file) {
     FieldReader in = call.fields();
     const std::string name = in.text("name");
@@ -169,6 +191,9 @@ Json finish_upload(Gateway& gateway, Call& call, const fs::path& file) {
             .is_of_staff = call.staff.has_value(),
             .sender = file.filename(),
         };
+        if (call.staff) {
+            report_staff_upload(gateway, *call.staff, incoming);
+        }
         Json read = deliver_upload(gateway, incoming, scene);
         tools::write_file(receipt_of(file), read.add("sha256", digest).text(), true);
         fs::last_write_time(receipt_of(file), fs::file_time_type::clock::now());

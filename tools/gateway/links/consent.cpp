@@ -79,6 +79,12 @@ std::string link_of_ticket(std::string_view ticket) {
     return sha256(ticket).hex().substr(0, link_id_digits);
 }
 
+std::string wallet_number_of(std::string_view account) {
+    constexpr std::uint64_t numbers = 10'000'000'000'000'000;
+    const Hash hash = sha256(fmt::format("wallet number {}", account));
+    return fmt::format("{:0{}}", read_u64(hash.view()) % numbers, wallet_number_digits);
+}
+
 std::optional<Day> read_day(FieldReader& in, std::string_view name) {
     const std::string text = in.text_or(name, "");
     const auto date = parse_date(text);

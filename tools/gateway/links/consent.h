@@ -25,6 +25,11 @@ std::string provider_of_ticket(std::string_view ticket);
 // The id of the link that the ticket creates. It does not reveal the ticket.
 std::string link_of_ticket(std::string_view ticket);
 
+// What a holder shows at a service desk in place of the account: digits of its hash. A phone
+// chooses its account's ID, so they must be too many to match while the holder waits.
+inline constexpr std::size_t wallet_number_digits = 16;
+std::string wallet_number_of(std::string_view account);
+
 // An optional member like 2027-06-01.
 std::optional<Day> read_day(FieldReader& in, std::string_view name);
 // Empty for no day.

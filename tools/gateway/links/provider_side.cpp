@@ -2,6 +2,7 @@
 // countersigned consent into the card's one live link. No request leads from a card to an account.
 
 #include "tools/gateway/core/alarms.h"
+#include "tools/gateway/core/jobs.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/link_table/card_links.h"
 #include "tools/gateway/links/card_shapes.h"
@@ -30,6 +31,9 @@ namespace tanji::gateway {
 namespace {
 
 constexpr TimeS ticket_life_s = 600;
+constexpr TimeS linking_request_life_s = 3'600;
+constexpr std::size_t ticket_nonce_digits = 16;
+constexpr TimeS backdating_s = 300;  // an earlier `until` is a choice, not a slow clock
 constexpr std::int64_t cards_per_account_max = 3;  // and as many meters
 constexpr TimeS until_tolerance_s = 60;            // for the caller's clock
 constexpr Day status_days = 31;
@@ -57,7 +61,9 @@ Json body_with_digest(const Call& call, const std::string& digest) {
     Json body = json_object({});
     for (const auto& [name, value] : *call.body.object()) {
         const bool is_card = (name == "card" || name == "meter") && !value.is_null();
-        body.add(name, is_card ? Json(digest) : Json(value));
+        if (name != "wallet") {
+            body.add(name, is_card ? Json(digest) : Json(value));
+        }
     }
     return body;
 }
@@ -69,11 +75,46 @@ struct NamedCard {
 };
 
 // A card may have no link yet, so the request keeps what a ticket needs of its number.
-Json stored_ticket_request(const Call& call, const NamedCard& card) {
+Json stored_ticket_request(const Call& call, const NamedCard& card, const std::string& wallet) {
     if (call.approval) {
         return call.body;
     }
-    return body_with_digest(call, card.digest).add({{"hint", card.hint}, {"shape", card.shape}});
+    return body_with_digest(call, card.digest)
+        .add({{"hint", card.hint}, {"shape", card.shape}, {"wallet", wallet}});
+}
+
+// Not every wallet shows its number, so the account's ID stands for it.
+std::string wallet_digest(const Gateway& gateway, const std::string& number) {
+    return gateway.mac({"wallet", UserId::from_hex(number) ? wallet_number_of(number) : number});
+}
+
+// The digest of the only wallet in which a ticket of staff works. Empty for an API key.
+std::string read_wallet(const Gateway& gateway, const Call& call, FieldReader& in) {
+    if (!call.staff) {
+        return "";
+    }
+    std::string given = in.text("wallet");
+    if (call.approval) {
+        return given;
+    }
+    const bool is_number =
+        given.size() == wallet_number_digits && parse_int<std::uint64_t>("1" + given).has_value();
+    if (!is_number && !UserId::from_hex(given)) {
+        in.error("wallet", tr("must be the 16 digits that the holder's wallet shows"));
+    }
+    return wallet_digest(gateway, given);
+}
+
+// Its second half ties the random first half to the wallet.
+std::string ticket_for(const Gateway& gateway, std::string_view nonce, const std::string& wallet) {
+    const std::string tie = gateway.mac({"ticket", nonce, wallet}).substr(0, ticket_nonce_digits);
+    return fmt::format("{}.{}{}", gateway.member(), nonce, tie);
+}
+
+bool is_for_own_wallet(const Gateway& gateway, const Consent& consent) {
+    const std::string nonce =
+        consent.ticket.substr(consent.ticket.find('.') + 1, ticket_nonce_digits);
+    return consent.ticket == ticket_for(gateway, nonce, wallet_digest(gateway, consent.account));
 }
 
 NamedCard read_named_card(Gateway& gateway, const Call& call, FieldReader& in) {
@@ -125,15 +166,37 @@ TimeS start_of_link(const std::vector<CardLink>& others, const std::string& firs
     return start;
 }
 
+// The manager types both numbers from the holder's card and phone, because the author may have
+// entered a stranger's card, or their own wallet.
+void need_same_numbers(
+    Gateway& gateway, const Call& call, const NamedCard& card, const std::string& wallet
+) {
+    const JsonValue& typed = call.approval.value().body;
+    const std::string number = table::NameColumn().read(text_of(typed, "card")).value_or("");
+    const bool is_meter = FieldReader(call.body).has("meter");
+    need(
+        card_digest(gateway, number, is_meter) == card.digest &&
+            wallet_digest(gateway, text_of(typed, "wallet")) == wallet,
+        409,
+        "numbers_differ",
+        tr("These are not the numbers in the request. Type them again from the holder's card and "
+           "phone. If they still differ, reject the request")
+    );
+}
+
 // Staff could use a ticket themselves, and so get a stranger's rides and points. The manager also
 // learns if the provider ended the card's last link. REQUIRES: inside a transaction.
 void need_linking_approval(
     Gateway& gateway,
     const Call& call,
     const NamedCard& card,
+    const std::string& wallet,
     const std::vector<CardLink>& links,
     const std::string& first_day
 ) {
+    if (call.approval) {
+        need_same_numbers(gateway, call, card, wallet);
+    }
     const bool was_unlinked = !links.empty() && (links.front().state == LinkState::unlinked ||
                                                  links.front().is_ended_by_staff);
     const Json preview = json_object(
@@ -146,15 +209,27 @@ void need_linking_approval(
         call,
         {.kind = was_unlinked ? "card_relinking" : "card_linking",
          .preview = preview,
-         .body = stored_ticket_request(call, card)}
+         .body = stored_ticket_request(call, card, wallet)}
     );
+}
+
+// The holder has left the desk by now, so no manager could check the numbers.
+void close_old_linking_requests(Gateway& gateway) {
+    for (const Row& row : gateway.db().all(
+             "SELECT id FROM cases WHERE source = 'request' AND closed IS NULL AND opened < $1"
+             " AND kind IN ('card_linking', 'card_relinking')",
+             {now() - linking_request_life_s}
+         )) {
+        close_case(gateway.db(), row.integer("id"), "obsolete", 0);
+    }
 }
 
 // Staff get no ticket for a linked card, because it would take the card from its holder.
 Json issue_ticket(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
-    in.allow_unset({"card"});
+    in.allow_unset({"card", "wallet"});
     const NamedCard card = read_named_card(gateway, call, in);
+    const std::string wallet = read_wallet(gateway, call, in);
     const std::string kind = kind_in(in);
     const std::string scenes = gateway.state<SceneTerms>().read_scenes(in, kind);
     const auto first_day = read_day(in, "first_day");
@@ -165,7 +240,8 @@ Json issue_ticket(Gateway& gateway, Call& call) {
     }
     in.finish();
     const std::string& digest = card.digest;
-    const std::string ticket = gateway.member() + "." + random_id();
+    const std::string ticket =
+        ticket_for(gateway, random_id().substr(0, ticket_nonce_digits), wallet);
     const std::string link = link_of_ticket(ticket);
     const TimeS expires = now() + ticket_life_s;
     gateway.db().transaction([&] {
@@ -186,7 +262,7 @@ Json issue_ticket(Gateway& gateway, Call& call) {
         std::vector<CardLink> others = links;
         std::erase_if(others, is_continuable);  // only the consent will name the account
         start_of_link(others, text_of_day(first_day));
-        need_linking_approval(gateway, call, card, links, text_of_day(first_day));
+        need_linking_approval(gateway, call, card, wallet, links, text_of_day(first_day));
         gateway.db().run(
             "INSERT INTO tickets (id, card, hint, first_day, expires, by_staff)"
             " VALUES ($1, $2, $3, NULLIF($4, ''), $5, $6)",
@@ -199,8 +275,9 @@ Json issue_ticket(Gateway& gateway, Call& call) {
     return json_object({{"ticket", ticket}, {"link", link}, {"expires_at", expires}});
 }
 
-// Staff need approval if the end of these links deletes accepted rides, which is so for the unsent
-// ones after `until`. REQUIRES: inside a transaction.
+// Staff need approval for an end that can delete unsent rides. Staff could search for the times of
+// those rides, so the preview has no count, and a backdated end always needs approval.
+// REQUIRES: inside a transaction.
 void need_unlinking_approval(
     Gateway& gateway,
     const Call& call,
@@ -208,13 +285,11 @@ void need_unlinking_approval(
     const std::vector<CardLink>& links,
     TimeS until
 ) {
-    std::int64_t rides = 0;
-    for (const CardLink& link : links) {
-        rides += count_unsent_rides(gateway.db(), link.id, until);
-    }
-    if (rides > 0) {
-        const Json preview =
-            json_object({{"hint", links.front().hint}, {"until", until}, {"rides", rides}});
+    const auto loses_rides = [&](const CardLink& link) {
+        return until < now() - backdating_s || count_unsent_rides(gateway.db(), link.id, until) > 0;
+    };
+    if (std::ranges::any_of(links, loses_rides)) {
+        const Json preview = json_object({{"hint", links.front().hint}, {"until", until}});
         need_approval(
             gateway,
             call,
@@ -420,6 +495,8 @@ TimeS store_link(
     const std::vector<CardLink> links = links_of_card(db, card);
     if (ticket.integer("by_staff") == 0) {
         need_move_allowed(links, consent.account);
+    } else if (!is_for_own_wallet(gateway, consent)) {
+        throw link_refusal("ticket_unknown");
     }
     const LinkStart start = plan_link_start(gateway, peer, consent, former, links);
     if (start.continued) {
@@ -780,6 +857,7 @@ void add_provider_links(Gateway& gateway) {
     on("status", report_link_status);
     on("consents", report_consents);
     on("dispute", report_dispute);
+    every(gateway, 60, "linking_requests", close_old_linking_requests);
     gateway.daily("card_shapes", [&gateway] {
         delete_unlinked_shapes(gateway.db());
         recheck_alarms(gateway, {"card_shape"}, [&] { check_card_shapes(gateway); });

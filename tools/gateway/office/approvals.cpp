@@ -52,7 +52,10 @@ Call call_of_request(Gateway& gateway, const Row& row, const Call& approval) {
     call.address = approval.address;
     call.idempotency_key = fmt::format("approval {} {}", row.integer("id"), row.integer("opened"));
     call.approval = Approval{
-        row.integer("id"), approval.staff.value().number, sha256(row.text("request")).hex()
+        .case_id = row.integer("id"),
+        .manager = approval.staff.value().number,
+        .digest = sha256(row.text("request")).hex(),
+        .body = approval.body,
     };
     call.staff = find_staff(gateway, row.integer("author"));
     need(
@@ -73,6 +76,8 @@ Problem preview_changed() {
 Json approve_request(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
     const std::string digest = in.hex("digest", 64);
+    in.text_or("card", "", 200);
+    in.text_or("wallet", "", 200);
     in.finish();
     const std::int64_t manager = call.staff.value().number;
     Json result = nullptr;

@@ -108,12 +108,19 @@ Json dismiss_case(Gateway& gateway, Call& call) {
         tr("this case closes with its answer")
     );
     need(
-        row.text("kind") != "recovery_disputed",
+        row.text("kind") != "recovery_disputed" && row.text("kind") != "long_freeze",
         409,
         "answer_required",
-        tr("this case closes when the dispute ends")
+        tr("this case closes when the dispute or freeze ends")
     );
     const std::int64_t closer = call.staff.value().number;
+    need(
+        row.text("kind") != "staff_uploads" ||
+            (call.staff.value().has(staff_role::manager) && closer != row.integer("author")),
+        403,
+        "own_request",
+        tr("a manager other than their sender must review these uploads")
+    );
     const char* const outcome = source == "alarm"                 ? "done"
                                 : closer == row.integer("author") ? "withdrawn"
                                                                   : "rejected";

@@ -98,17 +98,23 @@ OpenedCase open_citizen_case(
     return opened;
 }
 
+void open_peer_case(
+    Database& db, const std::string& peer, const std::string& reference, NewCase fields
+) {
+    fields.source = "peer";
+    fields.topic = topic_of_peer(peer, reference);
+    fields.peer = peer;
+    fields.due = now() + case_due_s;
+    open_case(db, fields);
+}
+
 bool take_peer_case(
     Gateway& gateway, const std::string& peer, const std::string& reference, NewCase fields
 ) {
     if (gateway.count("peer_cases:" + peer) > peer_cases_a_day) {
         return false;
     }
-    fields.source = "peer";
-    fields.topic = topic_of_peer(peer, reference);
-    fields.peer = peer;
-    fields.due = now() + case_due_s;
-    open_case(gateway.db(), fields);
+    open_peer_case(gateway.db(), peer, reference, std::move(fields));
     return true;
 }
 

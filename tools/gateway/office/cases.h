@@ -56,8 +56,12 @@ OpenedCase open_case(Database& db, const NewCase& fields);
 OpenedCase open_citizen_case(
     Gateway& gateway, const std::string& reference, NewCase fields, const std::string& text
 );
+// Opens the case that a peer has sent.
+void open_peer_case(
+    Database& db, const std::string& peer, const std::string& reference, NewCase fields
+);
 inline constexpr std::int64_t peer_cases_a_day = 200;
-// Opens the case that a peer has sent. Returns false if that peer's cases of today are used up.
+// The same, but returns false if that peer's cases of today are used up.
 // REQUIRES: the link or order is the peer's.
 bool take_peer_case(
     Gateway& gateway, const std::string& peer, const std::string& reference, NewCase fields

@@ -13,8 +13,10 @@ namespace tanji::gateway {
 namespace {
 
 constexpr TimeS dispute_check_s = 60;
+constexpr TimeS referral_repeat_s = 3'600;
+constexpr std::size_t listed_disputes_max = 200;
 
-// The digest of the day and the list that all registrars have taken.
+// The digest of the hour and the list that all registrars have taken.
 const Mark<std::string> referred_mark{"disputes referred"};
 
 // Oldest first. The source is `alarm` at the operator, and `peer` at the registrar.
@@ -28,11 +30,11 @@ std::vector<Row> open_disputes(Database& db, std::string_view source) {
 
 // --- At the operator ---
 
-// A registrar takes only so many cases a day. The others follow as it rules.
+// A registrar takes only so many cases at a time. The others follow as it rules.
 Json dispute_list(const std::vector<Row>& disputes) {
     std::vector<Json> list;
     for (const Row& row : disputes) {
-        if (std::ssize(list) < peer_cases_a_day) {
+        if (list.size() < listed_disputes_max) {
             list.push_back(json_object({{"account", row.text("account")}}));
         }
     }
@@ -42,25 +44,30 @@ Json dispute_list(const std::vector<Row>& disputes) {
 void refer_disputes(Gateway& gateway) {
     const std::vector<Row> disputes = open_disputes(gateway.db(), "alarm");
     const Json list = dispute_list(disputes);
-    const std::string digest = gateway.mac({"disputes", std::to_string(today()), list.text()});
+    const std::string digest =
+        gateway.mac({"disputes", std::to_string(now() / referral_repeat_s), list.text()});
     const auto referred = referred_mark.read(gateway.db());
     if (referred == digest || (!referred && disputes.empty())) {
         return;
     }
     int registrars = 0;
     int reached = 0;
+    Message cause = tr("`peers` lists no registrar");
     for (const std::string& peer : gateway.outbox().peers()) {
         if (peer != gateway.member() && has_role(read_peer(gateway, peer), "registrar")) {
             ++registrars;
-            reached += gateway.outbox().ask_peer(peer, "disputes", list).ok() ? 1 : 0;
+            const Answer answer = gateway.outbox().ask_peer(peer, "disputes", list);
+            reached += answer.ok() ? 1 : 0;
+            cause = with_subject(peer, Message(delivery_failure(answer)));
         }
     }
     const bool is_unheard = reached == 0 && !disputes.empty();
     if (is_unheard) {
         const Message text = tr(
-            "no registrar's office has the cases of {} disputed accounts: list its gateway under "
-            "`peers`, or send it the accounts yourself",
-            disputes.size()
+            "no registrar's office has the cases of {} disputed accounts ({}). Meanwhile, send it "
+            "the accounts yourself",
+            disputes.size(),
+            cause
         );
         gateway.alarm("registrar_unreachable", "", text);
     } else {
@@ -73,14 +80,22 @@ void refer_disputes(Gateway& gateway) {
 
 // A case that ends is deleted, because the holder's erasure would not reach it.
 Json take_disputes(Gateway& gateway, const PeerCall& call) {
+    need(
+        has_role(gateway.node().read("/v1/members/" + gateway.member()), "registrar"),
+        404,
+        "message_unknown",
+        tr("this gateway does not handle such messages")
+    );
     FieldReader in(call.message);
     std::set<std::string> accounts;
     for (FieldReader& dispute : in.objects("disputes")) {
         accounts.insert(dispute.hex("account", 32));
     }
+    if (accounts.size() > listed_disputes_max) {
+        in.error("disputes", tr("must have at most {} elements", listed_disputes_max));
+    }
     in.finish();
     Database& db = gateway.db();
-    bool is_taken = true;
     db.transaction([&] {
         db.lock("cases");
         std::set<std::string> fresh = accounts;
@@ -93,10 +108,9 @@ Json take_disputes(Gateway& gateway, const PeerCall& call) {
             const NewCase fields{
                 .source = {}, .kind = "recovery_disputed", .topic = {}, .account = account
             };
-            is_taken = take_peer_case(gateway, call.from, random_id(), fields);
+            open_peer_case(db, call.from, random_id(), fields);
         }
     });
-    need(is_taken, 429, "too_many_cases", tr("a member may send {} cases a day", peer_cases_a_day));
     return json_object({});
 }
 

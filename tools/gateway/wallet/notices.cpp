@@ -18,6 +18,7 @@
 #include "tools/gateway/users/support_codes.h"
 #include "tools/gateway/users/user_table.h"
 #include "tools/gateway/wallet/freeze_renewal.h"
+#include "tools/gateway/wallet/long_freezes.h"
 #include "tools/gateway/wallet/suspensions.h"
 #include "tools/gateway/wallet/wallet.h"
 
@@ -511,6 +512,9 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
             next_review = now() + (is_reopened ? 0 : unreadable_pause_seconds);
         }
         keep_dispute_case(gateway, user.account, is_disputed);
+        if (view) {
+            next_review = follow_freeze(gateway, *view, freeze_end != 0, next_review);
+        }
         finish_user_review(
             db,
             user.account,

@@ -4,6 +4,7 @@
 
 #include "tools/gateway/campaigns/campaigns.h"
 #include "tools/gateway/core/recovery.h"
+#include "tools/gateway/links/consent.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/looks/looks.h"
 #include "tools/gateway/users/credentials.h"
@@ -245,6 +246,7 @@ Json profile_of(Gateway& gateway, const User& user) {
     const bool is_rebinding = rebinding && rebinding->state == "waiting";
     return json_object({
         {"account", user.account},
+        {"wallet_number", wallet_number_of(user.account)},
         {"joined", own.integer("joined")},
         {"logins", login_ways_of(gateway, user)},
         {"logins_wanted",

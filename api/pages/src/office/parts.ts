@@ -42,6 +42,8 @@ export interface RequestKind {
   title: string;
   /** Renders the preview that the gateway gives for a request of this kind. */
   preview: (preview: never, context: OfficeContext) => View;
+  /** What the manager must enter, and how it goes into the approval. */
+  confirmation?: { fields: View; read: (data: FormData) => object };
   /** Renders the result of the approved request, if the manager needs it, such as an invitation link. */
   result?: (result: never, context: OfficeContext) => View;
 }

@@ -215,6 +215,7 @@ export function Link(shown: Shown): View {
   if (shown.overview.me?.suspension)
     return html`<${Screen} back="" heading=${say('暂时无法绑定', 'Linking is unavailable')} />`;
   const link = say('去绑定', 'Link');
+  const walletNumber = shown.overview.me?.wallet_number;
   const row = (provider: string, button: View): View => html`<${Row}
     lead=${picture(pictureFor(names.get(provider)))}
     end=${button}
@@ -262,6 +263,10 @@ export function Link(shown: Shown): View {
         'Take the card or a bill to a service desk and scan their code.',
       ),
     )}
+    ${walletNumber && html`<p class="w-aside" data-wallet-number>
+      ${say('向客服出示钱包编号：', 'Show the desk your wallet number: ')}
+      <b>${walletNumber.replace(/(....)(?=.)/g, '$1 ')}</b>
+    </p>`}
     ${gateway && html`<${ScanTicket} take=${(ticket: string) => run(() => preview(ticket))} />`}
     ${terms && html`<${Consent}
       ...${shown}

@@ -105,8 +105,8 @@ export function Request(props: CaseProps): View {
   const { theCase, context, changed } = props;
   const [result, setResult] = useState<unknown>(null);
   const kind = requestKinds()[theCase.kind];
-  const approve = async (): Promise<void> => {
-    const body = { digest: theCase.request?.digest };
+  const approve = async (data: FormData): Promise<void> => {
+    const body = { digest: theCase.request?.digest, ...kind?.confirmation?.read(data) };
     const answer = await post<{ result: unknown }>(
       `v1/cases/${theCase.case}/approve`,
       body,
@@ -134,7 +134,7 @@ export function Request(props: CaseProps): View {
         ${dismiss}
       `
     : html`<div class="row decide">
-        <${Form} button=${say('批准', 'Approve')} act=${approve} />
+        <${Form} button=${say('批准', 'Approve')} act=${approve}>${kind?.confirmation?.fields}<//>
         ${dismiss}
       </div>`;
   return html`
@@ -142,6 +142,12 @@ export function Request(props: CaseProps): View {
     ${!theCase.closed && choices}
     ${result && kind?.result?.(result as never, context)}
   `;
+}
+
+function mayClose({ theCase, context }: CaseProps): boolean {
+  if (theCase.closed || ['recovery_disputed', 'long_freeze'].includes(theCase.kind)) return false;
+  if (theCase.kind !== 'staff_uploads') return true;
+  return context.may('manager') && theCase.author?.staff !== context.me.staff;
 }
 
 export function alarmSteps(props: CaseProps): View {
@@ -156,7 +162,7 @@ export function alarmSteps(props: CaseProps): View {
       ${section && html`<a class="button small" href="#/${section.name}">
         ${say(`前往${section.title}`, `Go to ${section.title}`)}
       </a>`}
-      ${!theCase.closed && theCase.kind !== 'recovery_disputed' && html`<${Action}
+      ${mayClose(props) && html`<${Action}
         label=${done}
         button=${done}
         act=${sendText(props, 'close')}

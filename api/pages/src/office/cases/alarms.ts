@@ -211,6 +211,44 @@ const gatewayAlarms = (): Record<string, Advice> => {
         'The first may be a thief’s, and gets the account when this case is due. Before then, have the keeper of the command key stop it with tanji account object, and identify the holder.',
       ),
     ],
+    long_freeze: [
+      say('账户已冻结 30 天', 'An account has been frozen for 30 days'),
+      say(
+        '没有人在找回该账户，冻结也不会自行解除。请联系持有人，协助其找回或认领账户；冻结没有依据的，请在用户页面签署解冻。解冻后，工单自动办结。',
+        'Nobody is recovering it, and no freeze ends by itself. Contact the holder, and help them recover or claim it. If the freeze has no ground, sign a thaw from the user’s page. This case closes with the freeze.',
+      ),
+    ],
+    service_key_stolen: [
+      say('网关的密钥正被他人使用', 'Somebody else uses the gateway’s key'),
+      say(
+        '请技术人员立即吊销并更换该密钥。每个受影响的账户另有一张工单。',
+        'Have your technician revoke and replace that key now. Each affected account has a case of its own.',
+      ),
+    ],
+    recovery_foreign: [
+      say('账户被他人添加了密钥', 'A stranger has added a key to an account'),
+      say(
+        '这次认领或找回不是网关发出的，网关已申请冻结账户。请核实持有人身份，用指令密钥为其找回账户。他人的密钥失效之前，不要解冻。',
+        'The gateway did not send this claim or recovery, so it freezes the account. Identify the holder, and recover the account for them with the command key. Do not thaw it while the stranger’s key is valid.',
+      ),
+    ],
+    recovery_forgotten: [
+      say(
+        '恢复备份后，一次认领或找回无法核实',
+        'A claim or recovery is not in the restored backup',
+      ),
+      say(
+        '它很可能是网关在丢失的时段内发出的，因此账户没有冻结。如果网关的密钥可能已泄露，请向持有人核实，或冻结账户。',
+        'The gateway probably sent it in the lost period, so the account is not frozen. If the gateway’s key may be stolen, ask the holder, or freeze the account.',
+      ),
+    ],
+    staff_uploads: [
+      say('员工上传的文件待主管查看', 'Uploads of staff wait for a manager’s review'),
+      say(
+        '文件可以虚构出行，其预览也会透露某张卡当时是否在乘车。请上传者以外的主管核对下列文件是否确有必要，尤其是很小或已放弃的文件。',
+        'A file can invent rides, and its preview shows whether a card was riding at that time. A manager other than the sender checks that each file below was needed, above all small or discarded ones.',
+      ),
+    ],
     registrar_unreachable: [
       say('争议账户未能转交登记机构', 'No registrar has heard of a dispute'),
       say(

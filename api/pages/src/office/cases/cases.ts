@@ -1,5 +1,5 @@
 // Cases: the list, and beside it one case with its history.
-import type { Page } from '../../node.js';
+import type { Page, Refused } from '../../node.js';
 import { useKept } from '../../parts/position.js';
 import { say, time } from '../../text.js';
 import { type View, html, useEffect, useState } from '../../view.js';
@@ -118,6 +118,15 @@ function CaseDetail({
     loaded.reload();
     reloadList();
   };
+  // A ruling or an erasure deletes its case.
+  if ((loaded.error as Partial<Refused> | null)?.problem?.code === 'not_found') {
+    return html`<p class="soft" data-case-ended>
+      ${say(
+        '该工单已结束并删除，或不在您的查看范围内。',
+        'This case has ended and was deleted, or your roles do not show it.',
+      )}
+    </p>`;
+  }
   return whenLoaded(loaded, (theCase) => {
     const props = { theCase, context, changed };
     return html`

@@ -1,7 +1,7 @@
 // A provider's service desk: a clerk requests the code that links a card, and ends the link of the card that it replaces.
 import type { Refused } from '../../node.js';
 import { Code } from '../../parts/code.js';
-import { count, say, time } from '../../text.js';
+import { say, time } from '../../text.js';
 import { type View, html, useState } from '../../view.js';
 import { localTime, startOfDay } from '../../zone.js';
 import { type GatewayInfo, type PendingApproval, lastAnswerMs, post } from '../api.js';
@@ -36,6 +36,15 @@ interface Result {
   request?: PendingApproval;
   old?: Unlinked;
 }
+
+const plain = { autocomplete: 'off', maxlength: 64 };
+
+const walletField = (): View =>
+  field(
+    say('钱包编号（见其钱包的绑定页）', 'Wallet number, from their page for linking'),
+    'wallet',
+    plain,
+  );
 
 /** A card or meter number without spaces, because people type it in the groups in which it is printed. */
 function numberIn(data: FormData, name: string): string {
@@ -82,6 +91,7 @@ async function issue(data: FormData): Promise<Result> {
   }
   const request = await post<PendingApproval>('v1/link-tickets', {
     [kind]: number,
+    wallet: numberIn(data, 'wallet'),
     first_day: textOf(data, 'first_day') || null,
     ...(data.has('any_shape') && { any_shape: true }),
   }).catch(errorAtField('number'));
@@ -99,8 +109,8 @@ const approvalNote = (text: string, approval: number): View => html`<p class="no
 function withdrawalNote({ hint, wasLinked, approval }: Unlinked): View {
   if (approval) {
     const text = say(
-      '尚未撤回：未报送的记录将被删除，需主管复核：',
-      'Not withdrawn yet. Unsent records would be deleted, so a manager must approve:',
+      '尚未撤回：未报送的记录会随之删除，需主管复核：',
+      'Not withdrawn yet. Any unsent records would be deleted, so a manager must approve:',
     );
     return approvalNote(text, approval);
   }
@@ -121,7 +131,7 @@ function oldCardNote({ hint, wasLinked, untilMs, approval }: Unlinked): View {
   if (approval) {
     const text = sayRides(
       `旧卡（尾号 ${hint}）尚未解绑：${time(untilMs)} 之后的出行将被删除，需主管复核：`,
-      `The old card, ending ${hint}, is still linked. Its rides after ${time(untilMs)} would be deleted, so a manager must approve:`,
+      `The old card, ending ${hint}, is still linked. Any rides after ${time(untilMs)} would be deleted, so a manager must approve:`,
     );
     return approvalNote(text, approval);
   }
@@ -158,8 +168,8 @@ function ticketView({ ticket, expires_at }: Ticket, context: OfficeContext): Vie
     <${Code} text=${text} title=${say('绑定码', 'Linking code')} />
     <p>
       ${say(
-        `用户在钱包的绑定页选择「扫描或输入绑定码」，确认授权后才算绑定。只能用一次，${until} 前有效；过期后请用「绑定新卡」重新申请。`,
-        `In their wallet they choose “Scan or enter a linking code”, and agree; only then is it linked. It works once, until ${until}. After that, request another with “Link a card”.`,
+        `用户在钱包的绑定页选择「扫描或输入绑定码」，确认授权后才算绑定。仅限申请时填写的钱包使用一次，${until} 前有效；过期后请用「绑定新卡」重新申请。`,
+        `In their wallet they choose “Scan or enter a linking code”, and agree; only then is it linked. It works once, only in the wallet of the request, until ${until}. After that, request another with “Link a card”.`,
       )}
     </p>
     <label class="field">
@@ -195,29 +205,38 @@ const linkingView = (card: {
   ])}
   <p class="note">
     ${sayRides(
-      '扫码的人能看到这张卡的出行并获得积分。请核实持卡人身份和卡号，并在其在场时批准：绑定码十分钟内有效。',
-      "The person who scans the code sees the card's rides, and gets their points. Identify the holder, look at the card, and approve while they are present: the code lasts ten minutes.",
+      '该钱包将能看到这张卡的出行并获得积分。请当面核实持卡人身份，照其卡面和手机输入号码，不要听同事转述。申请一小时后失效。',
+      "That wallet will see the card's rides, and get their points. Identify the holder, and type the numbers from their card and phone, never from a colleague. The request lasts an hour.",
     )}
   </p>
 `;
 
-const unlinkingView = (card: { hint: string; until: number; rides: number }): View =>
+const unlinkingView = (card: { hint: string; until: number }): View =>
   facts([
     [say('尾号', 'Number ending in'), card.hint],
     [
       sayRides('计分截至', 'Rides count until'),
       card.until ? time(card.until * 1000) : say('已撤回授权', 'Consent withdrawn'),
     ],
-    [sayRides('将删除的未报送出行', 'Unsent rides to delete'), count(card.rides)],
+    [sayRides('此后未报送的出行', 'Later unsent rides'), say('全部删除', 'Deleted')],
   ]);
 
-export const cardRequests = (): Record<string, RequestKind> => ({
-  card_linking: { title: say('绑卡', 'Link a card'), preview: linkingView, result: ticketView },
-  card_relinking: {
-    title: say('重新绑卡', 'Link a card again'),
-    preview: linkingView,
-    result: ticketView,
+const linkingRequest = (title: string): RequestKind => ({
+  title,
+  preview: linkingView,
+  confirmation: {
+    fields: html`
+      ${field(say('持卡人出示的完整卡号', 'Whole number on their card'), 'card', plain)}
+      ${walletField()}
+    `,
+    read: (data) => ({ card: numberIn(data, 'card'), wallet: numberIn(data, 'wallet') }),
   },
+  result: ticketView,
+});
+
+export const cardRequests = (): Record<string, RequestKind> => ({
+  card_linking: linkingRequest(say('绑卡', 'Link a card')),
+  card_relinking: linkingRequest(say('重新绑卡', 'Link a card again')),
   card_unlinking: {
     title: sayRides('解绑并删除出行', 'Unlink a card and delete rides'),
     preview: unlinkingView,
@@ -225,7 +244,6 @@ export const cardRequests = (): Record<string, RequestKind> => ({
 });
 
 function cardFields(task: Task): View {
-  const plain = { autocomplete: 'off', maxlength: 64 };
   const isChange = task === 'change';
   const today = localTime(Date.now()).slice(0, 10);
   return html`
@@ -243,6 +261,7 @@ function cardFields(task: Task): View {
         required: false,
       })}
     ${field(isChange ? say('新卡号', 'New number') : say('卡号', 'Number'), 'number', plain)}
+    ${task !== 'unlink' && walletField()}
     ${task === 'unlink' && html`<label class="check">
       <input type="checkbox" name="withdraws" />
       ${say(
@@ -289,8 +308,8 @@ export function Cards(): View {
     <h1>${say('绑卡与换卡', 'Link or change a card')}</h1>
     <p class="soft">
       ${sayRides(
-        '请先核实持卡人身份：谁扫了绑定码，谁就能看到这张卡的出行并获得积分。',
-        "Identify the holder first: the person who scans the code sees the card's rides, and gets their points.",
+        '请先核实持卡人身份：所填钱包将能看到这张卡的出行并获得积分。',
+        "Identify the holder first: the wallet that you enter sees the card's rides, and gets their points.",
       )}
     </p>
     <${NotEarning} />

@@ -25,6 +25,7 @@ Page({
     const { ticket } = session;
     const me = session.gateway ? await session.gateway.me() : null;
     showSuspension(this, session.gateway, me);
+    this.setData({ walletNumber: ((me && me.wallet_number) || '').replace(/(....)(?=.)/g, '$1 ') });
     const named = providers.map(async (each) => ({ ...each, name: titleOf(await session.app.memberName(each.provider)) }));
     this.setData({ providers: await Promise.all(named) });
     if (session.ticket === ticket) session.ticket = '';
