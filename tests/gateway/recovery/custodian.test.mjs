@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyIn } from '../machine.mjs';
 import { Citizen, DAY, advance, alarms, cafe, folder, forgetAlarms, found, fresh, give, grant, hire, node, ok } from './world.mjs';
-import { read, request, send, sha256, tanji, until, wallet } from './world.mjs';
+import { command, read, request, send, sha256, tanji, until, wallet } from './world.mjs';
 
 await found();
 const keyOf = (member) => `${member}/member/${member}.key`;
@@ -37,7 +37,13 @@ async function requestFile(member) {
   return `${member}.request.json`;
 }
 
-test("after the launch, the gateway's key alone takes at most ¥1,000 a day from accounts without keys", async () => {
+async function accountsWithCase(kind) {
+  const manager = await hire(wallet, 'manager');
+  const cases = ok(await manager.call('/v1/cases?source=alarm')).data.filter((each) => each.kind === kind);
+  return Promise.all(cases.map(async (each) => ok(await manager.call(`/v1/cases/${each.case}`)).account));
+}
+
+test("after the launch, the gateway's key alone takes at most ¥1,000 from accounts without keys, which are then frozen", async () => {
   const price = 999_999;
   const accounts = [];
   for (let day = 0; day < 3; day += 1) {
@@ -46,15 +52,23 @@ test("after the launch, the gateway's key alone takes at most ¥1,000 a day from
   }
   ok(await cafe.call('/v1/offers', { offer: 'hamper', title: { zh: '礼盒', en: 'Hamper' }, price }));
   const stolen = keyIn(`${folder}/city/gateway/gateway.key`);
-  const outcomes = [];
+  const [outcomes, retries] = [[], []];
+  await wallet.stop(); // or it would freeze some accounts before the thief spends
   for (const account of accounts) {
     const { key } = new Citizen();
     ok(await send([stolen, key], 'account.recover', { account, keys: [Buffer.from(key.publicKey).toString('base64')], evidence: sha256('none') }));
     const order = { account, offer: 'cafe.hamper', quantity: 1, points: `${price}`, hold_s: 900, instruction: null, pickup: sha256(fresh()), box: null };
     const { body } = await send(key, 'redemption.reserve', order, { v: 2 });
     outcomes.push(body.code ?? body.outcome);
+    retries.push(() => send(key, 'redemption.reserve', order, { v: 2 }));
   }
   assert.deepEqual(outcomes, [...Array(10).fill('applied'), ...Array(5).fill('custodian_limit_reached')]);
+
+  await wallet.start();
+  assert.deepEqual(await wallet.jobs('notices'), []);
+  await until(() => alarms('city').some((line) => line.includes('has added keys to accounts')));
+  assert.deepEqual(await accountsWithCase('recovery_foreign'), accounts);
+  for (const retry of retries.slice(10)) assert.equal((await retry()).body.code, 'account_frozen');
   assert.deepEqual([await wallet.jobs('votes'), await unlimited()], [[], []]);
   assert.doesNotMatch(wallet.log(), /alarm (custodian_unlimited|rules_outdated)/);
 });
@@ -97,4 +111,19 @@ test('so does one that is admitted by envelopes, or gets the role later, unless 
   await tanji(`role grant cafe operator ${governors}`);
   const types = (await list('/v1/decisions?limit=500')).map(({ type }) => type);
   assert.deepEqual(types.slice(-6), ['member.admit', 'role.limit', 'role.grant', 'role.limit', 'role.limit', 'role.grant']);
+});
+
+test('a recovery that a restore has forgotten gets a case, and no freeze', async () => {
+  const me = new Citizen();
+  ok(await me.open());
+  const backup = await wallet.backup();
+  const { key } = new Citizen();
+  const { token, evidence } = await me.logIn();
+  const envelope = command(key, 'account.recover', { account: me.account, keys: [Buffer.from(key.publicKey).toString('base64')], evidence });
+  ok(await me.ask('/v1/me/cosign', { envelope }, token));
+  await wallet.restore(backup);
+  assert.deepEqual(await wallet.jobs('notices'), []);
+  await wallet.finish();
+  assert.deepEqual(await accountsWithCase('recovery_forgotten'), [me.account]);
+  assert.equal(ok(await me.read(`/v1/accounts/${me.account}`)).state, 'open');
 });

@@ -17,6 +17,7 @@
 #include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/support_codes.h"
 #include "tools/gateway/users/user_table.h"
+#include "tools/gateway/wallet/foreign_recoveries.h"
 #include "tools/gateway/wallet/freeze_renewal.h"
 #include "tools/gateway/wallet/long_freezes.h"
 #include "tools/gateway/wallet/suspensions.h"
@@ -357,6 +358,7 @@ void follow_notices(Gateway& gateway) {
         }
         is_caught_up = flag_of(page.json, "caught_up");
         if (const std::string next = required_text(page.json, "next"); next != after) {
+            stop_foreign_recoveries(gateway, required_list(page.json, "notices"));
             gateway.db().transaction([&] {
                 hold_notice_cursor(gateway, after);
                 apply_notices(gateway, required_list(page.json, "notices"));
