@@ -66,7 +66,7 @@ describe('deliveries', () => {
     await issue();
     await havePoints(all, 50);
 
-    await metro.ok('/v1/links/end', { card: ann.cards.metro });
+    await metro.ok('/v1/links/end', { card: ann.cards.metro, withdraw: true });
     const { too_fast, link_ended, ride } = (await read(file.delivery)).balance;
     assert.deepEqual([too_fast, link_ended, ride], [undefined, 3, 5]);
     for (const [path, status] of [['/v1/deliveries/0', 404], ['/v1/deliveries/x/rows', 404], ['/v1/deliveries?state=x', 400], [`/v1/deliveries/${file.delivery}/rows?after=x`, 400]]) {
@@ -312,13 +312,25 @@ describe('deliveries', () => {
     await havePoints([ann], 10);
   });
 
+  test('a ride during which its card moves to another account earns for that one', async () => {
+    await useGates();
+    const [ann, bo] = await riders(2);
+    const card = ann.cards.metro;
+    const { since } = (await bo.link('metro', card)).body;
+    await city.advance(1200);
+    const row = (minutes, what) => `${card},${localTime((since + minutes * 60) * 1000)},${what}`;
+    await take(taps(row(15, '地铁出站,老街'), row(-90, '地铁入站,罗湖'), row(-60, '地铁出站,国贸'), row(-15, '地铁入站,罗湖')));
+    await issue();
+    await havePoints([ann, bo], 10, 20);
+  });
+
   test('a withdrawn file takes the points of erased rides too, and its preview counts them', async () => {
     const all = await riders(4);
     const [erased, unlinked, supported, other] = all;
     const rides = all.map((me) => trip(me, 20));
     const file = await take(csvOf(rides));
     await issue();
-    await metro.ok('/v1/links/end', { card: unlinked.cards.metro });
+    await metro.ok('/v1/links/end', { card: unlinked.cards.metro, withdraw: true });
     await erase(erased, unlinked, supported);
     await take(csvOf([rides[2], trip(other, 10, 12)]));
     await issue();

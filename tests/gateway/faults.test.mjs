@@ -60,7 +60,7 @@ describe('faults', () => {
 
     await until(() => heard(bike, "minutes ahead of the node's, so jobs pause"));
     assert.equal(refusal(await readiness(bike)), '503 clock_wrong');
-    for (const [path, body] of [['/v1/jobs', {}], ['/v1/rides', { rides: [waiting] }], ['/v1/links/end', { link: me.links.bike }]]) {
+    for (const [path, body] of [['/v1/jobs', {}], ['/v1/rides', { rides: [waiting] }], ['/v1/links/end', { link: me.links.bike, withdraw: true }]]) {
       assert.equal(refusal(await bike.post(path, body, first)), '503 clock_wrong', path);
     }
     assert.match(await bike.run('jobs', { status: 5, env: wrongEnv }), /clock is more than five minutes ahead/);
@@ -73,7 +73,7 @@ describe('faults', () => {
     setLead(0);
     await until(() => !fs.existsSync(file));
     assert.deepEqual([await stored(), await isReady(bike)], [2, true]);
-    await bike.ok('/v1/links/end', { link: me.links.bike }, first);
+    await bike.ok('/v1/links/end', { link: me.links.bike, withdraw: true }, first);
   });
 
   test('sales continue after the clock jumps ahead, and a clock that is behind pauses jobs too', async () => {

@@ -65,7 +65,7 @@ const cards = [];
 describe('inbox', () => {
   afterEach(async () => {
     for (const name of fs.readdirSync(inbox)) fs.rmSync(`${inbox}/${name}`, { recursive: true });
-    for (const card of cards.splice(0)) await metro.ok('/v1/links/end', { card });
+    for (const card of cards.splice(0)) await metro.ok('/v1/links/end', { card, withdraw: true });
     await metro.sql("UPDATE deliveries SET state = 'withdrawn' WHERE state = 'held'");
     await metro.sql("DELETE FROM outbox WHERE id LIKE '% inbox_unread %'"); // it comes once a day for each cause
     await city.reset();

@@ -80,7 +80,7 @@ describe('interrupted deliveries', () => {
     deliver(gateFile(...all.map((me) => [...gateRide(me, 10, 10), enters(me, '12:00')])), 'leaving.csv');
     const reading = readInbox();
     await (city.isPostgres ? until(async () => (await named('leaving.csv')).length) : reading);
-    await until(async () => (await metro.post('/v1/links/end', { link: bo.links.metro })).status === 200);
+    await until(async () => (await metro.post('/v1/links/end', { link: bo.links.metro, withdraw: true })).status === 200);
     await ann.wallet.erase();
     await wallet.runJobs();
     await until(async () => (await metro.sql(`SELECT id FROM links WHERE id = '${ann.links.metro}' AND erased > 0`)).length);

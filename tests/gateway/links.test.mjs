@@ -80,7 +80,7 @@ describe('links', () => {
     const terms = sha256(consentText);
     await li.ask('/links', await li.consent(used));
     await metro.sql(`UPDATE tickets SET expires = ${seconds() - 1} WHERE id = '${idOf(expired)}'`);
-    await metro.ok('/v1/links/end', { card: 'lost-card' });
+    await metro.ok('/v1/links/end', { card: 'lost-card', withdraw: true });
     const answers = new Set();
     for (const ticket of [used, expired, withdrawn, `metro.${fresh()}`, `shop.${fresh()}`, 'metro.1', '../..']) {
       answers.add((await wang.ask('/links/preview', { ticket })).text);
@@ -229,6 +229,17 @@ describe('links', () => {
     assert.equal((await wang.link('metro', card)).status, 200);
   });
 
+  test('an ending that says neither when the consent ends, nor that it is withdrawn, deletes no ride', async () => {
+    const me = await person();
+    await results(ride(me.cards.metro, 12_000));
+    for (const more of [{}, { withdraw: false }, { withdraw: true, until: 1 }]) {
+      assert.equal(refusal(await metro.post('/v1/links/end', { card: me.cards.metro, ...more })), '400 fields_invalid');
+    }
+    const { ended, rides } = (await me.ask(`/links/${me.links.metro}`)).body;
+    assert.deepEqual([ended, rides.unsent], [null, 1]);
+    await metro.ok('/v1/links/end', { card: me.cards.metro, withdraw: true });
+  });
+
   test('no member of staff links a card alone, or to another wallet than both have typed', async () => {
     const [clerk, manager, other] = [await staffOf(metro, 'clerk'), await staffOf(metro, 'manager'), await hire(metro, 'manager')];
     for (const [author, ownApproval] of [[clerk, '403 role_missing'], [manager, '403 own_request']]) {
@@ -340,8 +351,8 @@ describe('links', () => {
     assert.deepEqual([await ridesOf(link), await results(ride('user-of-the-app', 3000))], [0, ['not_linked']]);
 
     await li.link('metro');
-    assert.deepEqual(await metro.ok('/v1/links/end', { card: li.cards.metro }), { ended: [li.links.metro] });
-    assert.deepEqual(await metro.ok('/v1/links/end', { link: li.links.metro }), { ended: [] });
+    assert.deepEqual(await metro.ok('/v1/links/end', { card: li.cards.metro, withdraw: true }), { ended: [li.links.metro] });
+    assert.deepEqual(await metro.ok('/v1/links/end', { link: li.links.metro, withdraw: true }), { ended: [] });
     assert.equal(await reasonAt(wallet, li.links.metro), 'provider');
   });
 
@@ -440,7 +451,7 @@ describe('links', () => {
     await eraser.wallet.erase();
     await closer.wallet.close({ forfeit: true });
     await li.ask(`/links/${li.links.metro}/end`, {});
-    await metro.ok('/v1/links/end', { card: wang.cards.metro });
+    await metro.ok('/v1/links/end', { card: wang.cards.metro, withdraw: true });
     await wallet.runJobs();
     assert.deepEqual([await reasonAt(metro, closer.links.metro), await reasonAt(bike, closer.links.bike)], ['closed', 'closed']);
     await until(async () => (await stored(eraser.links.bike, bike)).erased && (await stored(eraser.links.metro)).erased);
@@ -467,7 +478,7 @@ describe('links', () => {
 
     await city.advance(2);
     assert.deepEqual(await results(ride(eraser.cards.metro, 3000)), ['accepted'], 'an erasure keeps the link');
-    await metro.ok('/v1/links/end', { card: eraser.cards.metro });
+    await metro.ok('/v1/links/end', { card: eraser.cards.metro, withdraw: true });
   });
 
   for (const [restored, other] of [[wallet, metro], [metro, wallet]]) {

@@ -1,7 +1,7 @@
 // Logins at providers that differ from the usual, several logins of one account, and what alarms and `check` say of them.
 import assert from 'node:assert/strict';
 import { afterEach, describe, test } from 'node:test';
-import { chat, city, fresh, hooks, lacks, openId, policyText, sdk, sha256, until, wallet, weChat } from './city.mjs';
+import { base64, chat, city, fresh, hooks, lacks, openId, policyText, sdk, sha256, until, wallet, weChat } from './city.mjs';
 import { startGlewlwyd } from './glewlwyd.mjs';
 import { overHttp, phone } from './people.mjs';
 
@@ -229,6 +229,25 @@ describe('logins', () => {
     assert.equal(await accountOf(byWeChat(early.finder)), null);
     assert.equal(await bind(early.kept, early.holder), 'ok');
     for (const { kept, holder } of [early, late, honest]) assert.equal(await accountOf(byWeChat(holder)), kept.account);
+  });
+
+  test("the login that an only phone has set cannot end its freeze, and ends with the operator's recovery", async () => {
+    const [lost, next, finder] = [await signedUp(byWeChat(fresh())), await newPhone(), fresh()];
+    const { account } = lost;
+    await wallet.sql(`UPDATE users SET login=NULL WHERE account='${account}'`);
+    await wallet.sql(`DELETE FROM phones WHERE account='${account}'`);
+    await lost.addLogin(byWeChat(finder));
+    await lost.setPhone(byWeChat(finder));
+    await city.apply('account.freeze', { account, instruction: sha256('call') }, city.key('wallet'));
+    assert.equal(await codeOf((await loggedIn(byWeChat(finder))).recover()), 'login_not_fresh');
+
+    await city.apply('account.recover', { account, keys: [base64(next.key.publicKey)], evidence: sha256('passport') }, [city.key('wallet'), next.key]);
+    await wallet.runJobs('notices', 'reviews');
+    await city.advance(86_400 + 120);
+    assert.equal(await accountOf(byWeChat(finder)), null);
+    await next.wallet.adopt(account);
+    const { logins, phone: number } = await next.me();
+    assert.deepEqual([logins, number], [[], null]);
   });
 
   test('the report of a lost phone removes the login that its finder added', async () => {

@@ -164,7 +164,7 @@ describe('the outbox', () => {
   describe('webhooks', () => {
     let me;
     const attemptsFor = (link, type = 'link.created') => hooks.attempts.filter((each) => each.member === 'metro' && each.text.includes(link) && each.text.includes(type));
-    const end = (link) => metro.ok('/v1/links/end', { link });
+    const end = (link) => metro.ok('/v1/links/end', { link, withdraw: true });
     /** Links a new card, and ends the link unless `keeps`. */
     async function link(keeps = false) {
       const reply = await me.link('metro');

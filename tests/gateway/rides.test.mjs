@@ -256,7 +256,7 @@ describe('rides', () => {
     await results(waiting);
     const [batch] = await send();
     await results(withKm(issued, 50), ann.trip(40));
-    await metro.ok('/v1/links/end', { card: ann.cards.metro });
+    await metro.ok('/v1/links/end', { card: ann.cards.metro, withdraw: true });
     await attest(batch, 'reject');
     assert.deepEqual(await send(), []);
     assert.deepEqual(await metro.sql(`SELECT state FROM rides WHERE link = '${ann.links.metro}'`), [{ state: 'issued' }]);
@@ -428,7 +428,7 @@ describe('rides', () => {
     fs.rmSync(`${inbox}/unreadable`, { recursive: true });
     const names = (await metro.ok('/v1/rejects')).stations.map(({ name }) => name);
     assert.deepEqual([names.includes('…'), names.includes('CBDEIHAAA')], [true, false], 'a card with letters is masked');
-    await metro.ok('/v1/links/end', { card });
+    await metro.ok('/v1/links/end', { card, withdraw: true });
     assert.deepEqual((await metro.ok('/v1/rejects')).stations, []);
   });
 
@@ -438,7 +438,7 @@ describe('rides', () => {
     await results(before, after, same);
     await issue();
     await results(withKm(before, 10));
-    await metro.ok('/v1/links/end', { card: all[0].cards.metro });
+    await metro.ok('/v1/links/end', { card: all[0].cards.metro, withdraw: true });
     assert.deepEqual(await results(withKm(after, 10), same), ['cancelled', 'not_linked']);
     assert.deepEqual(await issue(), []);
     await havePoints(all, 10);

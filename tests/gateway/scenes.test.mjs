@@ -134,7 +134,7 @@ describe('scenes', () => {
       for (const each of [number, freshCard(), freshCard(), freshCard()]) codes.push((await link(me, { [kind]: each })).body.code ?? kind);
     }
     assert.deepEqual(codes, ['card', 'card', 'card', 'too_many_cards', 'meter', 'meter', 'meter', 'too_many_cards']);
-    const { ended } = await metro.ok('/v1/links/end', { meter: number });
+    const { ended } = await metro.ok('/v1/links/end', { meter: number, withdraw: true });
     assert.deepEqual(await metro.sql(`SELECT kind FROM links WHERE id IN ('${ended.join("','")}')`), [{ kind: 'meter' }]);
     await metro.restart(settings());
   });
@@ -192,7 +192,7 @@ describe('scenes', () => {
       const backup = await metro.backup();
       assert.deepEqual(await Promise.all(all.map(ridesOf)), [1, 1, 1, 1]);
       assert.equal((await withdrawer.ask(`/links/${withdrawer.links.metro}/end`, {})).body.reason, 'user');
-      await metro.ok('/v1/links/end', { card: caller.number });
+      await metro.ok('/v1/links/end', { card: caller.number, withdraw: true });
       await eraser.wallet.erase();
       await closer.wallet.close();
       const areUncovered = async () => {
@@ -296,7 +296,7 @@ describe('scenes', () => {
       assert.equal(await me.points(), 1061);
 
       await power(readings(me.number, [[first + 8, 10]]));
-      await metro.ok('/v1/links/end', { meter: me.number });
+      await metro.ok('/v1/links/end', { meter: me.number, withdraw: true });
       await power(readings(me.number, byDay));
       await assertCounted(me, byDay);
       assert.equal(await me.points(), 1061);
@@ -340,7 +340,7 @@ describe('scenes', () => {
       const points = () => settle().then(() => Promise.all([me.points(), gone.points()]));
       await deliverBoth(usual(first, 7).set(first + 7, 7));
       assert.deepEqual(await points(), [3714, 3714]);
-      await metro.ok('/v1/links/end', { meter: gone.number });
+      await metro.ok('/v1/links/end', { meter: gone.number, withdraw: true });
       const correction = await deliverBoth([[first + 7, 0]]);
       assert.deepEqual(await points(), [0, 0]);
       await hears(/meter days were corrected to 0/);
@@ -508,7 +508,7 @@ inputs.baseline_energy_wh.${baseline}`;
       const rows = rowsOf(me, [100, 300, 500, 600, 700]);
       for (const part of [rows.slice(0, 3), rows.slice(3)]) await file(part);
       await settle();
-      await metro.ok('/v1/links/end', { meter: me.number });
+      await metro.ok('/v1/links/end', { meter: me.number, withdraw: true });
       for (const part of [rows, rows.slice(4)]) await file(part);
       assert.deepEqual(await energyOf(me), [400]);
     });

@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { createPrivateKey, sign } from 'node:crypto';
 import fs from 'node:fs';
 import { before, describe, test } from 'node:test';
-import { base64, bike, chat, city, consentText, envelopeOf, fresh, gateways, hooks, metro, sha256, shop, until, wallet } from './city.mjs';
+import { base64, bike, chat, city, consentText, envelopeOf, fresh, gateways, hooks, metro, sdk, sha256, shop, until, wallet } from './city.mjs';
 import { addGrantKey, addGrantRole, addGrantScheme, addGrantSection, changeProgramme, setReview } from './granting.mjs';
-import { people, person, report, ride, settle } from './people.mjs';
+import { overHttp, people, person, report, ride, settle } from './people.mjs';
 import { members } from './settings.mjs';
 
 const governors = new Set(['registry', ...Object.keys(gateways)]);
@@ -208,13 +208,23 @@ describe('a succession', () => {
     await withdraw(leavesLater);
     await until(async () => (await atMetro(leavesLater)).reason);
     assert.deepEqual(alarms(shop), []);
+    const unheard = await person({ operator: shop });
+    const appOf = ({ url }) => sdk.openGateway(unheard.wallet, { url, request: overHttp });
+    metro.front.down = true;
+    await appOf(shop).unlink(unheard.links.metro);
     await shop.stop();
+    metro.front.reset();
     await copyLink(collector, Number(process.env.TANJI_LINKS ?? 101), bike);
     await remove('shop', 'wallet');
     assert.deepEqual([await metro.runJobs('successions'), await wallet.runJobs('endings')], [[], []]);
     const states = (table) => `SELECT id, reason FROM ${table} ORDER BY id`;
     assert.deepEqual(await wallet.sql(states('user_links')), await metro.sql(states('links')));
     assert.deepEqual(alarms(wallet), ['links_lost'], 'only that of the lying provider');
+
+    // The provider never got this withdrawal, so the phone repeats it.
+    assert.deepEqual(await atMetro(unheard), { peer: 'wallet', reason: null });
+    assert.deepEqual((await appOf(wallet).me()).links.map(({ reason }) => reason), ['user']);
+    await until(async () => (await atMetro(unheard)).reason === 'user');
 
     await moveTo(wallet, stays, erases);
     await withdraw(erases);

@@ -187,6 +187,10 @@ describe('wallet', () => {
     const reads = wallet.node.seen.filter(({ path }) => path === `/v1/accounts/${me.account}`).length;
     assert.ok(reads >= 5 && reads <= 10, `${reads} reads; five an hour, and an hour may have ended`);
     assert.equal(answer(await logInByKey(me)).account, me.account);
+    const added = await phone();
+    await me.wallet.addPhone(await added.wallet.join(me.account));
+    await runJobs('notices');
+    assert.equal(answer(await logInByKey(added)).account, me.account);
   });
 
   test('a page of notices that another instance has taken is not counted again', async () => {

@@ -65,6 +65,8 @@ export interface Looks {
 export interface Acceptance {
   policy: string;
   over_14: boolean;
+  /** After `phone_taken` with `from_counter`: the user has said that no service desk opened an account for them. */
+  no_counter_account?: boolean;
 }
 
 /** What to show before `consent`. `hint` is the end of the card's or meter's number. */
@@ -355,6 +357,21 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
     return { ...ofHome, logins: ['key'], phone: false, providers: own.providers };
   }
 
+  async function noteWithdrawal(link: Link): Promise<Link> {
+    await wallet.internal.saveWithdrawn(link.id);
+    return link;
+  }
+
+  /** A restore can lose a withdrawal, and so can an operator that stops before the provider has it. */
+  async function repeatWithdrawals<Reply>(reply: Reply): Promise<Reply> {
+    for (const link of (reply as Partial<Me>).links || []) {
+      if (link.ended || !wallet.internal.withdrawn().includes(link.id)) continue;
+      // After a refusal the link shows as live, and the next call tries again.
+      Object.assign(link, await ask<Link>(`/links/${link.id}/end`, {}).catch(() => link));
+    }
+    return reply;
+  }
+
   const cancellableCalls = (unwanted?: Promise<unknown>) => ({
     /** The ways to log in, the policy to accept, and the providers' linking pages. A guest gets the home's, with its own pages. */
     about: () => about(unwanted),
@@ -364,10 +381,11 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
       readPublic(`/v1/offer-details?offers=${offers.join()}`, url, unwanted),
 
     /** Totals, groups and links, after these changes if there are any. */
-    me: (changes?: object): Promise<Me> => ask('', changes, unwanted),
+    me: (changes?: object): Promise<Me> => ask<Me>('', changes, unwanted).then(repeatWithdrawals),
 
     /** Any other route below /v1/me: a POST if it has a body. */
-    ask: <Reply>(rest: string, body?: object): Promise<Reply> => ask(rest, body, unwanted),
+    ask: <Reply>(rest: string, body?: object): Promise<Reply> =>
+      ask<Reply>(rest, body, unwanted).then(repeatWithdrawals),
   });
 
   const calls = {
@@ -486,14 +504,14 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
 
     /** Withdraws the consent. Rides that the provider has not sent yet are deleted, also after it ended the link. */
     unlink: (link: string): Promise<Link> =>
-      ask<Link>(`/links/${link}/end`, {}).catch((refusal: Refusal) => {
+      ask<Link>(`/links/${link}/end`, {}).then(noteWithdrawal, (refusal: Refusal) => {
         const needsLogin = refusal.code === 'account_frozen' && home.isGuest();
         throw needsLogin ? refuse({ ...refusal.problem, ...onlyAtHome }) : refusal;
       }),
 
     /** The same after `account_frozen`, with a proof of the account's first login. */
     unlinkByLogin: (link: string, proof: LoginProof): Promise<Link> =>
-      postAsLogin(`/links/${link}/end`, proof),
+      postAsLogin<Link>(`/links/${link}/end`, proof).then(noteWithdrawal),
   };
   return calls;
 }

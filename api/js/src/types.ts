@@ -83,6 +83,8 @@ export interface State {
   pairingAnswer?: { text: string; until: number };
   /** The gateway of the account's custodian. An empty `url` means the app's own. */
   homeGateway?: { account: string; url: string; custodian?: string };
+  /** The last links that this phone has ended. */
+  withdrawn?: string[];
   /** What `tanji-kit/app` stores. */
   app?: object;
 }

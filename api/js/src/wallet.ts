@@ -75,6 +75,8 @@ function followEvents(
   };
 }
 
+const withdrawnMax = 50;
+
 function accountCalls(inside: Inside, around: Surroundings) {
   const { policy } = around;
   const { state, key, call, now, read, mine, eventsAfter, fresh, textOf, enveloped, send, update } =
@@ -112,6 +114,9 @@ function accountCalls(inside: Inside, around: Surroundings) {
       homeGateway: () => state.homeGateway,
       saveHomeGateway: (found: NonNullable<State['homeGateway']>) =>
         update(() => (state.homeGateway = found)),
+      withdrawn: () => state.withdrawn || [],
+      saveWithdrawn: (link: string) =>
+        update(() => (state.withdrawn = [link, ...(state.withdrawn || [])].slice(0, withdrawnMax))),
       stored: () => state.app,
       save: (next: () => object) => update(() => (state.app = next())),
     },

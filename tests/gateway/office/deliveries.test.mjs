@@ -200,7 +200,7 @@ describe('deliveries in the office', () => {
     const backdated = await clerk.ok('/v1/links/end', { card, until: endAt('10') });
     assert.deepEqual(await manager.approve(backdated), { ended: [ann.links.metro] });
     await until(async () => (await ann.ask('/messages')).body.data.some(({ text }) => text.includes(`unlinked your card or meter ending in ${card.slice(-4)}`)));
-    const withdrawal = await clerk.ok('/v1/links/end', { link: ann.links.metro });
+    const withdrawal = await clerk.ok('/v1/links/end', { link: ann.links.metro, withdraw: true });
     assert.ok(withdrawal.approval);
     await issue();
     await havePoints([ann], 10);
@@ -260,7 +260,7 @@ describe('deliveries in the office', () => {
     await readFile(gateFile(...cards.map((card) => gateRide({ cards: { metro: card } }, '08', 10))));
     assert.match(await alarmOf(early), /has 8 characters \(digits, small letters\), but .* have 8 characters \(digits, capital letters\)/);
     await alarmOf({ links: { metro: approved.link } });
-    await metro.ok('/v1/links/end', { link: approved.link });
+    await metro.ok('/v1/links/end', { link: approved.link, withdraw: true });
     const [late] = await riders(1, { cards: ['U123-4567'] });
     assert.match(await alarmOf(late), /hyphens/);
 
@@ -280,7 +280,7 @@ describe('deliveries in the office', () => {
     assert.equal((await rare.ask('/links/preview', { ticket })).body.hint, '4567');
 
     for (const [me, left] of [[early, 1], [late, 0]]) {
-      await metro.ok('/v1/links/end', { link: me.links.metro });
+      await metro.ok('/v1/links/end', { link: me.links.metro, withdraw: true });
       assert.deepEqual(await metro.runJobs('card_shapes'), []);
       assert.equal((await metro.sql("SELECT cause FROM alarm_causes WHERE kind = 'card_shape' AND times > 0")).length, left);
     }

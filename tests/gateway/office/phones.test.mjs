@@ -8,7 +8,7 @@ import { freshNumber, personWithPhone, prove } from './phones.mjs';
 
 const logIn = (body) => wallet.post('/v1/logins', body, { as: null });
 const atCounter = (user, more) => wallet.post('/v1/users', { user, policy: sha256(policyText), over_14: true, id_seen: true, ...more });
-const signUp = (me) => me.create().then(() => 'opened', () => refusal(me.answer));
+const signUp = (me, more) => me.create(more).then(() => 'opened', () => refusal(me.answer));
 const signUpWith = async (number) => signUp(await prove(await phone(), number));
 
 async function claim(me, user) {
@@ -48,7 +48,7 @@ describe('the phone check', () => {
     assert.equal(await signUp(without), '403 phone_required');
     const number = freshNumber();
     const rivals = [await prove(await phone(), number), await prove(await phone(), number, 86)];
-    assert.deepEqual((await Promise.all(rivals.map(signUp))).sort(), ['409 phone_taken', 'opened']);
+    assert.deepEqual((await Promise.all(rivals.map((each) => signUp(each)))).sort(), ['409 phone_taken', 'opened']);
     assert.equal((await rivals.find((each) => each.account).ask()).body.phone, number.slice(-4));
 
     assert.equal(await signUp(await byOpenId({ phone_number: `+86${freshNumber()}`, phone_number_verified: false })), '403 phone_required');
@@ -66,7 +66,7 @@ describe('the phone check', () => {
     for (const more of [{}, { phone: own }, { phone: own }]) assert.equal((await atCounter(name, more)).status, 200);
     assert.equal(refusal(await atCounter(name, { phone: freshNumber() })), '409 user_exists');
     const claimant = await prove(await phone(), own);
-    assert.deepEqual([await signUp(claimant), claimant.answer.body.can_rebind], ['409 phone_taken', false]);
+    assert.deepEqual([await signUp(claimant), claimant.answer.body.can_rebind, claimant.answer.body.from_counter], ['409 phone_taken', false, true]);
     assert.equal(refusal(await claimant.ask('/rebinding', {})), '409 rebinding_impossible');
     assert.equal(await claim(claimant, name), 'claimed');
     assert.equal(await claimNew(own), '409 phone_taken');
@@ -77,6 +77,14 @@ describe('the phone check', () => {
     assert.equal(await claimNew(taken), 'claimed');
     assert.equal(await claim(await prove(await phone(), freshNumber()), other), 'claimed');
     assert.equal(await signUpWith(freed), 'opened');
+
+    // They need no counter for that, but can take no verified number.
+    const [mistyped, stranger] = [freshNumber(), fresh()];
+    await atCounter(stranger, { phone: mistyped });
+    const [owner, rival] = [await prove(await phone(), mistyped), await prove(await phone(), mistyped)];
+    assert.equal(await signUp(owner, { no_counter_account: true }), 'opened');
+    assert.deepEqual([(await owner.ask()).body.phone, (await wallet.ok(`/v1/users/${stranger}`)).phone], [mistyped.slice(-4), null]);
+    assert.deepEqual([await signUp(rival, { no_counter_account: true }), rival.answer.body.from_counter], ['409 phone_taken', false]);
 
     const visible = `${await wallet.dump()}${wallet.log()}${Buffer.from(claimant.token.split('.')[1], 'base64url')}`;
     assert.ok(!visible.includes(number) && !visible.includes(own));
@@ -118,8 +126,8 @@ describe('the phone check', () => {
     const { account } = (await atCounter(name, { phone: first.replace(/^13/, '15') })).body;
     await city.apply('account.close', { account, forfeit: true, instruction: sha256('form') }, city.key('wallet'));
     await until(async () => (await wallet.runJobs('notices', 'reviews'), (await wallet.get(`/v1/users/${name}`)).status === 404));
-    assert.equal(await signUpWith(first.replace(/^13/, '15')), '409 phone_held');
-    assert.equal(await claimNew(first.replace(/^13/, '15')), '409 phone_held');
+    assert.equal(await signUpWith(first.replace(/^13/, '15')), 'opened', 'a typed number may be of a stranger');
+    assert.equal(await claimNew(first), '409 phone_held');
     const held = await atCounter(name);
     assert.equal(refusal(held), '409 phone_held');
     assert.equal(Math.round((held.body.until - Date.now() / 1000) / 86_400), 62);

@@ -6,7 +6,7 @@ import { refusal, staffOf } from './office.mjs';
 import { look, openOffice, press, skip, textIn } from './browser.mjs';
 import { openBrowser, openPages } from '../../../api/pages/test/browser.mjs';
 import { acceptAndSignUp, lookAt as lookAtWallet, phone as phoneSize, shows, visit } from '../../../api/pages/test/in_wallet.mjs';
-import { base64, city, fresh, hooks, openId, sdk, sha256, until, wallet, weChat } from '../city.mjs';
+import { base64, city, fresh, hooks, openId, policyText, sdk, sha256, until, wallet, weChat } from '../city.mjs';
 import { grantPoints, overHttp, person, phone } from '../people.mjs';
 import { freshNumber, personWithPhone, prove } from './phones.mjs';
 
@@ -178,8 +178,10 @@ describe('rebinding', () => {
       await wallet.runJobs('rebindings');
     };
 
+    await wallet.ok('/v1/users', { user: fresh(), policy: sha256(policyText), over_14: true, id_seen: true, phone: number });
     const lost = await openPhone('signup');
     await acceptAndSignUp(lost.page);
+    await lost.page.click('[data-own-number]');
     await lost.page.waitForURL(/wallet\/link/);
     await visit(lost.page, 'devices');
     await lost.page.getByText(`Phone number ending in ${number.slice(-4)}`).click();

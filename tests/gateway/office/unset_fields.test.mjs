@@ -18,7 +18,7 @@ test('a person signs up, links a card, rides, buys and unlinks', async () => {
   const { redemption } = await shop.ok('/v1/redemptions/confirm', { code: (await me.buy()).code });
   assert.equal((await me.ask('/cases', { kind: 'no_goods', order: redemption })).status, 200);
   await shop.ok(`/v1/redemptions/${redemption}/refund`, { points: 50 });
-  await metro.ok('/v1/links/end', { link: me.links.metro });
+  await metro.ok('/v1/links/end', { link: me.links.metro, withdraw: true });
 });
 
 test("another variant's fields may be unset, but not set", async () => {

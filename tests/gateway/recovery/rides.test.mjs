@@ -335,7 +335,7 @@ test('a repair revives no ride that the verifier forbade, and names that of a ri
   const { id } = (await batches()).at(-1);
   const { index } = ok(await metro.call(`/v1/rows/${id}`)).data.find(({ link }) => link === all[0].linkId);
   await tanji(`revoke ${id} --records ${index} --reason false_data --key certco/member/certco.key`);
-  ok(await metro.call('/v1/links/end', { card: all[1].card }));
+  ok(await metro.call('/v1/links/end', { card: all[1].card, withdraw: true }));
   await run();
   const right = await file(...all.map((each) => taps(each, 10, end)));
   const { code, preview } = (await decide(right, 'accept', { replaces: wrong.delivery })).body;

@@ -187,7 +187,9 @@ void FileIntake::add(tools::StatedRow stated) {
 }
 
 void FileIntake::assign_accounts() {
-    std::ranges::sort(collected_, {}, &Collected::digest);
+    std::ranges::sort(collected_, {}, [](const Collected& row) {
+        return std::tuple(std::tie(row.digest, row.end), row.tag == 0);
+    });
     for (std::size_t first = 0; first < collected_.size(); first += intake_page) {
         const std::size_t last = std::min(first + intake_page, collected_.size());
         std::vector<std::string> digests;
@@ -201,6 +203,22 @@ void FileIntake::assign_accounts() {
             fact.end = row.end;
             fact.longest_s = row.tag == 0 && rows_.map().gates ? rows_.map().gates->longest_s : 0;
             row.account = account_for(links, digests[i - first], fact);
+        }
+    }
+    if (rows_.map().gates) {
+        follow_exits(rows_.map().gates->longest_s);
+    }
+}
+
+// A ride counts for the link that covers its end, also if the card was another account's at the
+// entry. REQUIRES: the rows are in the order of card and time.
+void FileIntake::follow_exits(TimeS longest_s) {
+    for (std::size_t next = 1; next < collected_.size(); ++next) {
+        Collected& entry = collected_[next - 1];
+        const Collected& exit = collected_[next];
+        if (entry.tag == 0 && exit.tag != 0 && entry.digest == exit.digest &&
+            exit.end - entry.end <= longest_s && !exit.account.is_zero()) {
+            entry.account = exit.account;
         }
     }
 }

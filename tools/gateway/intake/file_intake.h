@@ -65,6 +65,7 @@ private:
     void add(tools::StatedRow stated);
     void add_fault(const tools::RejectedRow& row, bool is_of_unlinked_gate = false);
     void assign_accounts();
+    void follow_exits(TimeS longest_s);
     void count_reused(std::uint32_t line);
     void find_reused_numbers();
     void flush(bool is_last);

@@ -298,16 +298,31 @@ void need_unlinking_approval(
     }
 }
 
-// Ends a card's live link. It also voids the open tickets, which could link a lost card again. With
-// `until`, the consent still covers rides up to then. If no link is live, a request without `until`
-// is the holder's withdrawal of that remaining consent.
+// Until when the consent still covers rides, or 0 if the holder withdraws it. No default is safe:
+// one would delete a lost card's rides, and the other send rides against their holder's will.
+TimeS read_end_of_consent(const Call& call, FieldReader& in) {
+    const TimeS until = in.integer("until", 1, now() + until_tolerance_s, 0);
+    // Requests that older releases stored for approval lack `withdraw`.
+    const bool withdraws = in.boolean("withdraw", false) || (call.approval && until == 0);
+    if (withdraws == in.has("until")) {
+        in.error(
+            "until",
+            tr("send either this time, up to which the card's rides still count, or `withdraw`, "
+               "which deletes its unsent rides")
+        );
+    }
+    return until;
+}
+
+// Ends a card's live link. It also voids the open tickets, which could link a lost card again. If
+// no link is live, a withdrawal ends the consent that ended links still have.
 Json end_links_of_card(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
     in.allow_unset({"card", "meter"});
     const bool is_by_id = in.has("link");
     const std::string key =
         is_by_id ? in.hex("link", link_id_digits) : read_named_card(gateway, call, in).digest;
-    const TimeS until = in.integer("until", 1, now() + until_tolerance_s, 0);
+    const TimeS until = read_end_of_consent(call, in);
     in.finish();
     if (until > 0) {
         audit_details(gateway, call, fmt::format("until={}", until));

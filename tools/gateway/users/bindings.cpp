@@ -2,13 +2,15 @@
 // `users`. Its keys add at most one more of each way to `other_logins`. A key may be stolen, so an
 // added login has no more rights than that key: it recovers nothing, and ends with the key.
 //
-// After a succession or a restore, an account has no first login, and any key can bind one. If it
-// has several keys, the others can end that login by removing the key.
+// After a succession or a restore, an account has no first login, and any key can bind one.
+// That login ends if an older key removes this one, or if the operator recovers the account.
 //
 // `other_logins` also has the keyed hash of WeChat's unionid, as a "union login" that opens no
 // session. It is the same under all AppIDs of one Open Platform account. It belongs to the first
 // login if that is WeChat's, and otherwise to the added one.
 
+#include "tools/gateway/users/login_changes.h"
+#include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/user_table.h"
 #include "tools/gateway/users/users.h"
 
@@ -87,6 +89,11 @@ void store_union_login(Gateway& gateway, const Session& session, const User& use
     if (!user_of_login(gateway, login)) {
         store_other_login(gateway, login, user.account, "");
     }
+}
+
+bool has_first_login_ended(Gateway& gateway, const User& user, const client::AccountView& view) {
+    return !user.login_key.empty() && !view.has_valid_key(user.login_key) &&
+           (is_login_key_removed(user, view) || has_recovered_key(gateway, view, user.login_bound));
 }
 
 }  // namespace
@@ -185,9 +192,7 @@ void note_key_of_first_login(
         "change_open",
         tr("You cannot add a login while your account is frozen, or a change of it is pending")
     );
-    if (view.keys.value().size() > 1) {
-        set_login_key(db, view.account, key, view.as_of);
-    }
+    set_login_key(db, view.account, key, view.as_of);
 }
 
 // A recovery ends all keys, and so leaves the login that asked for it.
@@ -199,6 +204,15 @@ bool is_login_key_removed(const User& user, const client::AccountView& view) {
            std::ranges::any_of(view.keys.value(), is_older_and_stays);
 }
 
+std::string key_of_session(Gateway& gateway, const Session& session, const User& user) {
+    if (session.login.empty()) {
+        return session.key;
+    }
+    const auto added =
+        gateway.db().one("SELECT adder FROM other_logins WHERE login=$1", {session.login});
+    return added ? added->text("adder") : user.login_key;
+}
+
 void drop_logins_of_ended_keys(
     Gateway& gateway, const User& user, const std::optional<client::AccountView>& view
 ) {
@@ -206,10 +220,13 @@ void drop_logins_of_ended_keys(
         return;  // it may be opened again with the same key
     }
     // The user is read again, because the holder may have bound their own login meanwhile.
-    if (view && is_login_key_removed(user, *view) && !view->has_valid_key(user.login_key) &&
+    if (view && has_first_login_ended(gateway, user, *view) &&
         user_of_account(gateway, user.account).value_or(user).login == user.login) {
         drop_first_login(gateway.db(), user.account);
         drop_other_logins(gateway.db(), user.account);  // so that one of them can become the first
+        if (!phone_digest(gateway, user.account).empty()) {
+            delete_phone(gateway, user.account);  // only that login can have verified it
+        }
     }
     for (const Row& row : added_logins_of(gateway, user)) {
         if (!view || !view->has_valid_key(row.text("adder"))) {

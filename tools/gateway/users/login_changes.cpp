@@ -7,6 +7,7 @@
 #include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/user_table.h"
 
+#include <algorithm>
 #include <set>
 
 namespace tanji::gateway {
@@ -280,6 +281,16 @@ void drop_overruled_logins(Gateway& gateway, const User& user, const client::Acc
         drop_other_logins(gateway.db(), user.account);
         drop_first_login(gateway.db(), user.account);
     }
+}
+
+bool has_recovered_key(Gateway& gateway, const client::AccountView& view, TimeMs after) {
+    return std::ranges::any_of(view.keys.value(), [&](const client::AccountView::Key& key) {
+        return key.from > after && view.has_valid_key(key.public_key) &&
+               gateway.db().one(
+                   "SELECT until FROM recovered_keys WHERE account=$1 AND digest=$2 AND until>0",
+                   {view.account, gateway.mac({"recovered key", key.public_key})}
+               );
+    });
 }
 
 bool may_replace_login(Gateway& gateway, const std::string& account) {

@@ -47,6 +47,9 @@ void note_recovered_keys(Gateway& gateway, const client::AccountView& view);
 // exactly the keys that won. Otherwise the loser could recover again. REQUIRES: inside a
 // transaction.
 void drop_overruled_logins(Gateway& gateway, const User& user, const client::AccountView& view);
+
+// Whether the command key has recovered the account after that time, with a key that is valid.
+bool has_recovered_key(Gateway& gateway, const client::AccountView& view, TimeMs after);
 bool may_replace_login(Gateway& gateway, const std::string& account);
 // Throws 403 `key_not_recovered` or 409 `account_exists`. REQUIRES: inside a transaction; the key
 // is valid, and has signed for the login's token.

@@ -456,12 +456,16 @@ Session partner_login(Gateway& gateway, FieldReader& in) {
     return *std::move(session);
 }
 
+TimeS end_of_hour() {
+    return (now() / 3'600 + 1) * 3'600;
+}
+
 // The account, if the key is valid for it. Each read appears in the account's access log, so after
 // a few refusals in an hour, only the keys that were valid at those refusals cause a read.
 client::AccountView account_for_key(
     Gateway& gateway, const std::string& account, const std::string& key
 ) {
-    const TimeS hour_end = (now() / 3'600 + 1) * 3'600;
+    const TimeS hour_end = end_of_hour();
     const std::string refusal = "refused " + account;
     const auto seen = gateway.db().one(
         "SELECT (SELECT COUNT(*) FROM used_attempts WHERE expires=$1 AND id>$2 AND id<$3) AS n, "
@@ -543,7 +547,7 @@ Session key_login(Gateway& gateway, FieldReader& in) {
             tr("This login has another account, or the account has another login")
         );
     });
-    return {.login = {}, .account = account, .key = key};
+    return {.login = {}, .account = account, .key = key, .is_in_doubt = may_end_soon(view, key)};
 }
 
 Json log_in(Gateway& gateway, const Call& call) {
@@ -563,6 +567,7 @@ Json log_in(Gateway& gateway, const Call& call) {
     if (user && user->rests_on_key(session.login)) {  // its key may have ended without a notice
         const auto view = read_account(gateway, user->account);
         gateway.db().transaction([&] { drop_logins_of_ended_keys(gateway, *user, view); });
+        session.is_in_doubt = view && may_end_soon(*view, key_of_session(gateway, session, *user));
         user = user_of_login(gateway, session.login);
     }
     if (user) {
@@ -625,6 +630,14 @@ bool use_up_credential(Database& db, const Credential& credential) {
 bool is_used_up(Database& db, const Credential& credential) {
     const char* const sql = "SELECT id FROM used_attempts WHERE expires=$1 AND id=$2";
     return db.one(sql, {credential.expires, credential.content}).has_value();
+}
+
+void forget_refused_logins(Database& db, const std::string& account) {
+    const std::string refusal = "refused " + account;
+    db.run(
+        "DELETE FROM used_attempts WHERE expires=$1 AND id>$2 AND id<$3",
+        {end_of_hour(), refusal, refusal + "z"}
+    );
 }
 
 std::optional<User> user_of_openid(Gateway& gateway, std::string_view openid) {

@@ -66,9 +66,8 @@ void store_phone(
 ) {
     gateway.db().lock("phone of " + account);
     const std::string digest = digest_of_phone(gateway, number);
-    const auto* const sql = "SELECT * FROM phones WHERE account=$1 AND digest<>$2 AND is_proven=1";
-    if (const auto old = gateway.db().one(sql, {account, digest})) {
-        hold_number_of(gateway, account, old->text("digest"));
+    if (const std::string old = phone_digest(gateway, account); !old.empty() && old != digest) {
+        hold_number_of(gateway, account, old);
     }
     gateway.db().run("UPDATE phones SET digest=NULL, number=NULL WHERE digest=$1", {digest});
     gateway.db().run(
@@ -106,7 +105,7 @@ Json set_own_phone(Gateway& gateway, const Call& call) {
             tr("Use the login with which you opened the account")
         );
         cancel_rebinding(gateway, user.account);  // the login is not lost
-        need_free_phone(gateway, session.phone, user.account, session.login);
+        need_free_phone(gateway, session.phone, user.account, session.login, TypedNumber::yields);
         const ApiKey* const partner = vouching_key(gateway, session);
         if (partner != nullptr && account_of_phone(gateway, session.phone) != user.account) {
             limit_partner_signups(gateway, *partner);
@@ -166,7 +165,8 @@ std::string phone_hint(Gateway& gateway, std::string_view account) {
 }
 
 std::string phone_digest(Gateway& gateway, std::string_view account) {
-    const auto row = gateway.db().one("SELECT digest FROM phones WHERE account=$1", {account});
+    const auto row =
+        gateway.db().one("SELECT digest FROM phones WHERE account=$1 AND is_proven=1", {account});
     return row ? row->text("digest") : "";
 }
 
@@ -180,31 +180,36 @@ void need_phone(const Session& session) {
 }
 
 void need_free_phone(
-    Gateway& gateway, const std::string& number, std::string_view account, std::string_view login
+    Gateway& gateway,
+    const std::string& number,
+    std::string_view account,
+    std::string_view login,
+    TypedNumber typed
 ) {
     const bool is_partners = !partner_of(login).empty();
     const std::string reservation = phone_reservation(gateway, number);
     gateway.db().lock(reservation);
     // One statement, because a reservation can turn into an account's number at any time.
     const auto other = gateway.db().one(
-        "SELECT is_proven FROM phones WHERE digest=$1 AND account<>$2 AND (is_proven=1 OR $4='') "
-        "UNION ALL SELECT 0 FROM openings WHERE login=$3",
+        "SELECT is_proven FROM phones WHERE digest=$1 AND account<>$2 AND is_proven>=$4 "
+        "UNION ALL SELECT NULL FROM openings WHERE login=$3",
         {digest_of_phone(gateway, number),
          account,
          reservation,
-         is_partners ? std::string_view() : account}
+         typed == TypedNumber::yields && !is_partners ? 1 : 0}
     );
     if (other && is_partners) {
         throw phone_taken_for_partner();
     }
     if (other) {
         const bool can_rebind = gateway.has("office") && other->integer("is_proven") != 0;
+        const bool is_from_counter = other->optional_integer("is_proven") == 0;
         throw Problem(
             409,
             "phone_taken",
             tr("This phone number already has an account. If a counter recorded it, ask there for "
                "a claim code"),
-            json_object({{"can_rebind", can_rebind}})
+            json_object({{"can_rebind", can_rebind}, {"from_counter", is_from_counter}})
         );
     }
 }
@@ -222,8 +227,10 @@ void need_no_hold(Gateway& gateway, std::string_view number, std::string_view na
     }
 }
 
-void reserve_phone(Gateway& gateway, const Session& session, std::string_view account) {
-    need_free_phone(gateway, session.phone, account, session.login);
+void reserve_phone(
+    Gateway& gateway, const Session& session, std::string_view account, TypedNumber typed
+) {
+    need_free_phone(gateway, session.phone, account, session.login, typed);
     if (partner_of(session.login).empty()) {
         need_no_hold(gateway, session.phone);
     } else if (end_of_hold(gateway, session.phone, {}) > now()) {
@@ -249,7 +256,7 @@ void record_at_counter(
         need_free_phone(gateway, number, "");
         gateway.db().lock("phone of " + account);
         need(
-            phone_digest(gateway, account).empty(),
+            phone_hint(gateway, account).empty(),
             409,
             "user_exists",
             tr("A user of this name exists, with another phone number")
@@ -267,15 +274,15 @@ void record_at_counter(
 
 bool delete_phone(Gateway& gateway, const std::string& account) {
     gateway.db().lock("phone of " + account);
-    const std::string digest = phone_digest(gateway, account);
-    if (digest.empty()) {
-        return false;
+    if (const std::string digest = phone_digest(gateway, account); !digest.empty()) {
+        hold_number_of(gateway, account, digest);
     }
-    hold_number_of(gateway, account, digest);
-    gateway.db().run(
-        "UPDATE phones SET digest=NULL, number=NULL, is_proven=0 WHERE account=$1", {account}
+    const std::int64_t deleted = gateway.db().run(
+        "UPDATE phones SET digest=NULL, number=NULL, is_proven=0 "
+        "WHERE account=$1 AND digest IS NOT NULL",
+        {account}
     );
-    return true;
+    return deleted > 0;
 }
 
 void release_phone(Gateway& gateway, const User& user) {

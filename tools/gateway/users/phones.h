@@ -23,7 +23,8 @@ std::string unseal_phone(Gateway& gateway, std::string_view sealed);
 std::optional<std::string> account_of_phone(Gateway& gateway, std::string_view typed);
 // The last four digits of the account's number. Empty if it has none.
 std::string phone_hint(Gateway& gateway, std::string_view account);
-// The keyed hash of that number. Empty if it has none.
+// The keyed hash of the account's verified number. Empty if it has none: a number that a counter
+// has typed may be a stranger's, so it must cost its owner nothing.
 std::string phone_digest(Gateway& gateway, std::string_view account);
 
 struct PhoneCheck {
@@ -33,28 +34,32 @@ struct PhoneCheck {
 
 // Throws 403 `phone_required` unless the token proves a number.
 void need_phone(const Session& session);
-// Throws 409 `phone_taken` if another account has the number, or is being opened with it. An
-// existing `account` whose `login` has proved it displaces one for which a counter only typed it; a
-// new one would be that person's second. A partner's login displaces none. REQUIRES: inside a
-// transaction, like the following functions.
+// What happens if a counter has typed the number for another account. A sign-up is refused until
+// the person says that this account is not theirs, because two accounts cannot be merged.
+enum class TypedNumber : std::uint8_t { refuses, yields };
+// Throws 409 `phone_taken` if another account has the number, or is being opened with it. No number
+// yields to a partner's login. REQUIRES: inside a transaction, like the following functions.
 void need_free_phone(
     Gateway& gateway,
     const std::string& number,
     std::string_view account,
-    std::string_view login = {}
+    std::string_view login = {},
+    TypedNumber typed = TypedNumber::refuses
 );
 // Throws 409 `phone_held` during the waiting time of a number, a login or a counter's name.
 void need_no_hold(Gateway& gateway, std::string_view number, std::string_view name = {});
 // Keeps the session's number for an opening or claim that the ledger has yet to answer. Throws like
 // need_free_phone() and need_no_hold().
-void reserve_phone(Gateway& gateway, const Session& session, std::string_view account);
+void reserve_phone(
+    Gateway& gateway, const Session& session, std::string_view account, TypedNumber typed
+);
 // Ends the reservation. The account gets the number, unless it is empty.
 void end_phone_reservation(Gateway& gateway, const std::string& number, const std::string& account);
 // Records what the counter has checked. It adds a number, and never replaces one.
 void record_at_counter(
     Gateway& gateway, const std::string& account, const std::string& number, bool has_seen_id
 );
-// Deletes the account's number, and starts its waiting time. Returns false if it had none.
+// Deletes the account's number, and starts a verified one's waiting time. False if it had none.
 bool delete_phone(Gateway& gateway, const std::string& account);
 // The number, login and name of a suspended user are held for a year.
 // REQUIRES: inside the transaction that deletes a closed account's user.

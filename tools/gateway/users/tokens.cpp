@@ -4,6 +4,7 @@
 #include "tools/gateway/users/partners.h"
 #include "tools/gateway/users/phones.h"
 
+#include <algorithm>
 #include <array>
 #include <map>
 #include <mutex>
@@ -14,12 +15,14 @@ namespace {
 
 // A token's content has five lines: the login or the account of a key, the union login, the sealed
 // phone number, the key, and a nonce, so that no later login repeats a token that has ended.
+// A sixth line marks a key in doubt.
 // A partner's token has its API key as the key, and a purpose of its own.
 constexpr std::string_view token_prefix = "tw1.";
 constexpr std::string_view token_purpose = "extended token";
 constexpr std::string_view partner_purpose = "partner token";
 constexpr std::string_view key_login_prefix = "key ";
 constexpr std::string_view stale_line = "stale";  // in place of the union login
+constexpr std::string_view doubt_line = "doubt";
 constexpr TimeS key_check_seconds = 60;
 
 // When this instance last checked the key of each token, during the last minute or two.
@@ -61,6 +64,12 @@ bool take_due_key_check(Gateway& gateway, const std::string& id, const Session& 
     return true;
 }
 
+void make_key_check_due(Gateway& gateway, const std::string& id) {
+    auto& checks = gateway.state<KeyChecks>();
+    const std::scoped_lock lock(checks.mutex);
+    checks.times.erase(id);
+}
+
 // Nothing while no node answers, because most requests of a wallet need none.
 std::optional<client::AccountView> account_if_readable(Gateway& gateway, const User& user) try {
     return read_account(gateway, user.account);
@@ -73,7 +82,8 @@ std::optional<client::AccountView> account_if_readable(Gateway& gateway, const U
 void check_token(Gateway& gateway, const Call& call) {
     const Session session = session_of(gateway, call.bearer);
     const Credential record = record_of_token(gateway, call.bearer, session);
-    if (call.route.starts_with("GET") && !take_due_key_check(gateway, record.content, session)) {
+    if (call.route.starts_with("GET") && !session.is_in_doubt &&
+        !take_due_key_check(gateway, record.content, session)) {
         return;
     }
     const auto user = session.key.empty() ? user_of_login(gateway, session.login)
@@ -81,9 +91,13 @@ void check_token(Gateway& gateway, const Call& call) {
     if (!user || (session.key.empty() && !user->rests_on_key(session.login))) {
         return;
     }
-    const auto view = account_if_readable(gateway, *user);
+    const auto view = session.is_in_doubt ? read_account(gateway, user->account)
+                                          : account_if_readable(gateway, *user);
     if (!view || view->state == "closed") {
         return;
+    }
+    if (may_end_soon(*view, key_of_session(gateway, session, *user))) {
+        make_key_check_due(gateway, record.content);
     }
     gateway.db().transaction([&] { drop_logins_of_ended_keys(gateway, *user, view); });
     const bool is_valid = session.key.empty() ? user_of_login(gateway, session.login).has_value()
@@ -96,16 +110,25 @@ void check_token(Gateway& gateway, const Call& call) {
 
 }  // namespace
 
+bool may_end_soon(const client::AccountView& view, const std::string& key) {
+    const auto is_ending = [&](const client::AccountView::Key& each) {
+        return each.public_key == key && each.until;
+    };
+    return view.change && view.change->kind != "closing" &&
+           (view.change->kind != "removal" || std::ranges::any_of(view.keys.value(), is_ending));
+}
+
 std::string token_of(Gateway& gateway, const Session& session) {
     const bool is_partners = !session.api_key.empty();
     const std::string_view purpose = is_partners ? partner_purpose : token_purpose;
     const std::string content = fmt::format(
-        "{}\n{}\n{}\n{}\n{}",
+        "{}\n{}\n{}\n{}\n{}\n{}",
         session.login.empty() ? std::string(key_login_prefix) + session.account : session.login,
         session.is_fresh ? std::string_view(session.union_login) : stale_line,
         session.phone.empty() ? "" : seal_phone(gateway, session.phone),
         is_partners ? session.api_key : session.key,
-        random_id()
+        random_id(),
+        session.is_in_doubt ? doubt_line : ""
     );
     return std::string(token_prefix) +
            make_credential(gateway, purpose, content, session.began + token_seconds);
@@ -120,11 +143,11 @@ Session session_of(Gateway& gateway, std::string_view token) {
         throw token_invalid();
     }
     std::istringstream lines(read->content);
-    std::array<std::string, 4> parts;
+    std::array<std::string, 6> parts;
     for (std::string& part : parts) {
         std::getline(lines, part);
     }
-    const auto& [first, second, phone, key] = parts;
+    const auto& [first, second, phone, key, nonce, doubt] = parts;
     const bool is_by_key = first.starts_with(key_login_prefix);
     const bool is_partners = !partner_of(first).empty();
     Session session{
@@ -136,6 +159,7 @@ Session session_of(Gateway& gateway, std::string_view token) {
         .phone = unseal_phone(gateway, phone),
         .key = is_partners ? "" : key,
         .api_key = is_partners ? key : "",
+        .is_in_doubt = doubt == doubt_line,
     };
     if ((is_partners && vouching_key(gateway, session) == nullptr) ||
         is_used_up(gateway.db(), record_of_token(gateway, token, session))) {

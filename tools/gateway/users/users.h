@@ -23,8 +23,8 @@ struct User {
     bool is_child = false;
     bool is_closing = false;
     bool is_disputed = false;
-    // The key that bound the first login, and the ledger's time then. Only if the account had other
-    // keys.
+    // The key that bound the first login, and the ledger's time then. Empty for the login of a
+    // sign-up, claim or rebinding.
     std::string login_key = {};
     TimeMs login_bound = 0;
     std::string suspension = {};  // its reason; empty if there is none
@@ -70,6 +70,7 @@ struct Session {
     std::string phone = {};        // the number that the provider has verified; see phones.h
     std::string key = {};          // the phone's, after a login with it
     std::string api_key = {};      // identifies the one that vouched for a partner's login
+    bool is_in_doubt = false;      // a pending change may end its key; see tokens.h
 };
 // Throws 401 `token_invalid`, also for a token that has ended (tokens.h).
 Session session_of(Gateway& gateway, std::string_view token);
@@ -101,6 +102,10 @@ bool bind_login(
 void note_key_of_first_login(Database& db, const client::AccountView& view, const std::string& key);
 // Whether the user's `login_key` has ended or is ending, while a key from before that login stays.
 bool is_login_key_removed(const User& user, const client::AccountView& view);
+// The key with which the session ends. Empty if it rests on none.
+std::string key_of_session(Gateway& gateway, const Session& session, const User& user);
+// Lets new keys log in, however many other keys were refused in this hour.
+void forget_refused_logins(Database& db, const std::string& account);
 // Removes the logins whose key is no longer valid in `view`, which read_account() returned.
 // REQUIRES: inside a transaction.
 void drop_logins_of_ended_keys(

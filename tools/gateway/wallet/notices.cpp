@@ -223,6 +223,9 @@ void note_change_of_keys(Gateway& gateway, const std::string& account, const std
         kind == "frozen" || kind == "thawed") {
         request_user_review(gateway.db(), account);
     }
+    if (kind == "added") {
+        forget_refused_logins(gateway.db(), account);
+    }
     if (kind == "closing") {
         end_links_of(gateway, account);
     }
@@ -526,6 +529,7 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
              .next_review_at = next_review}
         );
         drop_logins_of_ended_keys(gateway, user, view);
+        forget_refused_logins(db, user.account);  // a recovered key may have become valid
         if (is_recovered) {
             note_recovered_keys(gateway, *view);
         }

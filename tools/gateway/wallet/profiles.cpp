@@ -30,6 +30,8 @@ constexpr std::size_t group_name_bytes_max = 120;
 constexpr std::int64_t group_names_of_user_a_day = 100;
 constexpr std::int64_t older_group_names_a_day = 2'000;
 constexpr TimeS invitation_seconds = 7 * 86'400;
+constexpr std::string_view invitation_purpose = "invitation with inviter";
+constexpr std::size_t id_digits = 32;  // of a group or an account
 constexpr TimeS restore_shown_seconds = 90 * 86'400;
 
 std::string current_wallet_month() {
@@ -140,10 +142,46 @@ void need_invitation(bool holds) {
     need(holds, 404, "invitation_unknown", tr("This invitation is wrong or has expired"));
 }
 
+// Short, because an invitation is shown as a QR code. Empty for no key.
+std::string tag_of_key(Gateway& gateway, const std::string& key) {
+    return key.empty() ? "" : gateway.mac({"inviting key", key}).substr(0, 8);
+}
+
+// An invitation has the group and, encrypted, the inviter's account and the key of their session.
+std::string make_invitation(
+    Gateway& gateway, const std::string& group, const std::string& account, const std::string& key
+) {
+    const Blob inviter = gateway.encrypt("inviter", account + tag_of_key(gateway, key));
+    return make_credential(
+        gateway, invitation_purpose, group + inviter.bytes, credential_time() + invitation_seconds
+    );
+}
+
+// A thief may have taken the invitation. So it waits during a freeze, and ends with the key of its
+// session. That of a session without a key ends when a recovery replaces all keys.
+bool may_still_invite(Gateway& gateway, const Credential& invitation) {
+    const std::string inviter = gateway.decrypt("inviter", invitation.content.substr(id_digits));
+    const std::string tag = inviter.substr(id_digits);
+    const TimeMs made = (invitation.expires - invitation_seconds) * ms_per_s;
+    const auto view = read_account(gateway, inviter.substr(0, id_digits));
+    if (!view || view->state != "open") {
+        return false;
+    }
+    const auto vouches = [&](const client::AccountView::Key& key) {
+        return view->has_valid_key(key.public_key) &&
+               (tag.empty() ? key.from <= made + clock_tolerance_ms
+                            : tag == tag_of_key(gateway, key.public_key));
+    };
+    return view->keys.value().empty() || std::ranges::any_of(view->keys.value(), vouches);
+}
+
+// REQUIRES: outside a transaction.
 Row invited_group(Gateway& gateway, std::string_view invitation) {
-    const auto read = check_credential(gateway, "invitation", invitation);
-    auto group =
-        gateway.db().one("SELECT * FROM user_groups WHERE id=$1", {read ? read->content : ""});
+    const auto read = check_credential(gateway, invitation_purpose, invitation);
+    need_invitation(read && may_still_invite(gateway, read.value()));
+    auto group = gateway.db().one(
+        "SELECT * FROM user_groups WHERE id=$1", {read.value().content.substr(0, id_digits)}
+    );
     need_invitation(group.has_value());
     return *std::move(group);
 }
@@ -202,7 +240,17 @@ Json restore_concerning(Gateway& gateway, const Row& user) {
     return is_concerned ? Json(lost->until) : Json(nullptr);
 }
 
-Json profile_of(Gateway& gateway, const User& user) {
+// Empty at a counter, and for the first login, which can outlast every key.
+std::string key_of_caller(Gateway& gateway, const Call& call, const User& user) {
+    if (call.key != nullptr) {
+        return {};
+    }
+    const Session session = session_of(gateway, call.bearer);
+    const bool is_first = !session.login.empty() && session.login == user.login;
+    return is_first ? "" : key_of_session(gateway, session, user);
+}
+
+Json profile_of(Gateway& gateway, const Call& call, const User& user) {
     // One statement, so that a concurrent erasure cannot make grams count twice.
     const std::vector<Row> rows = gateway.db().all(
         "SELECT u.*, e.month, e.grams FROM users u LEFT JOIN earned e ON e.account=u.account "
@@ -233,7 +281,7 @@ Json profile_of(Gateway& gateway, const User& user) {
             {"id", id},
             {"grams", group.text("month") == month ? Json(group.integer("grams")) : Json(nullptr)},
             {"invitation",
-             make_credential(gateway, "invitation", id, credential_time() + invitation_seconds)},
+             make_invitation(gateway, id, user.account, key_of_caller(gateway, call, user))},
         }));
     }
     const bool is_disputed = own.integer("is_disputed") != 0;
@@ -277,7 +325,7 @@ Json show_own_profile(Gateway& gateway, const Call& call) {
     const User user = user_of_token(gateway, call);
     const std::string expand = call.parameter("expand");
     if (expand.empty()) {
-        return profile_of(gateway, user);
+        return profile_of(gateway, call, user);
     }
     need(expand == "news", 400, "query_invalid", tr("the parameter {} is not valid", "expand"));
     const auto message = gateway.db().one(
@@ -287,7 +335,7 @@ Json show_own_profile(Gateway& gateway, const Call& call) {
         {"rides", rides_by_link(gateway, user)},  // may end a link of the profile
         {"message", message && gateway.has("office") ? message->integer("id") : 0},
     });
-    return profile_of(gateway, user).add({{"news", news}});
+    return profile_of(gateway, call, user).add({{"news", news}});
 }
 
 // By programme. Null if no node gives the account, because the rest of a profile needs no node.
@@ -328,6 +376,8 @@ Json change_profile(Gateway& gateway, const Call& call, const User& user) {
     if (creates_group && checks_texts(gateway)) {
         need_allowed_group_name(gateway, user, name);
     }
+    const std::string invited =
+        invitation.empty() ? "" : invited_group(gateway, invitation).text("id");
     Database& db = gateway.db();
     db.transaction([&] {
         db.lock("groups " + user.account);
@@ -343,11 +393,11 @@ Json change_profile(Gateway& gateway, const Call& call, const User& user) {
         if (creates_group) {
             create_group(gateway, user.account, name, kind);
         }
-        if (!invitation.empty()) {
-            join_group(gateway, user.account, invited_group(gateway, invitation).text("id"));
+        if (!invited.empty()) {
+            join_group(gateway, user.account, invited);
         }
     });
-    return profile_of(gateway, user);
+    return profile_of(gateway, call, user);
 }
 
 }  // namespace
@@ -405,7 +455,7 @@ void add_profiles(Gateway& gateway) {
     });
     gateway.route("GET /v1/users/{user}", "users", [&gateway](Call& call) {
         const User user = user_named(gateway, call.parameter("user"));
-        return profile_of(gateway, user)
+        return profile_of(gateway, call, user)
             .add({{"available_points", counter_balance_of(gateway, user)}});
     });
     gateway.route("POST /v1/users/{user}", "users", [&gateway](Call& call) {

@@ -49,6 +49,7 @@ struct CosignRequest {
     std::string claim;
     bool is_over_14 = false;
     bool is_lost = false;
+    bool has_no_counter_account = false;
 };
 
 void need_signable(bool holds) {
@@ -236,7 +237,9 @@ Submission opening_submission(
         const SignupLimits& limits = gateway.state<SignupLimits>();
         begin_opening(gateway, request.session.login, is_lost);
         if (has_phone) {
-            reserve_phone(gateway, request.session, is_lost ? request.account : "");
+            const bool yields = is_lost || request.has_no_counter_account;
+            const TypedNumber typed = yields ? TypedNumber::yields : TypedNumber::refuses;
+            reserve_phone(gateway, request.session, is_lost ? request.account : "", typed);
         } else {
             gateway.limit(from, 1, limits.signups_of_address);
         }
@@ -263,7 +266,7 @@ Submission claim_submission(Gateway& gateway, const CosignRequest& request) {
     submission.alongside = [&gateway, &request] {
         begin_opening(gateway, request.session.login);
         if (!request.session.phone.empty()) {
-            reserve_phone(gateway, request.session, request.account);
+            reserve_phone(gateway, request.session, request.account, TypedNumber::yields);
         }
         const auto taken = gateway.db().run(
             "UPDATE claims SET login=$1 WHERE code=$2 AND login IS NULL",
@@ -353,15 +356,17 @@ void need_cause_for_dispute(const client::AccountView& view, const std::string& 
 Submission recovery_submission(Gateway& gateway, const CosignRequest& request) {
     const auto user = user_of_login(gateway, request.session.login);
     need_signable(user && user->account == request.account);
-    // A recovery would supersede the removal of a lost phone, whose finder may own this login.
+    // A recovery would supersede the removal of a lost phone, or end its freeze. That phone's
+    // finder may own a login that a key has set.
     const auto view = read_account(gateway, user->account);
     need_unsuspended(*user, view);
+    const bool may_be_finders = view && !user->login_key.empty() &&
+                                (view->state == "frozen" || is_login_key_removed(*user, *view));
     // After a ruling, the user's review may end this login.
-    const bool is_ending =
-        view && ((!user->login_key.empty() && is_login_key_removed(*user, *view)) ||
-                 (user->is_disputed && view->state == "open"));
+    const bool is_overruled = view && user->is_disputed && view->state == "open";
     need(
-        request.session.is_fresh && request.session.login == user->login && !is_ending,
+        request.session.is_fresh && request.session.login == user->login && !may_be_finders &&
+            !is_overruled,
         403,
         "login_not_fresh",
         tr("This login cannot recover an account. Use another login, or contact the operator")
@@ -399,6 +404,7 @@ CosignRequest read_cosign_request(Gateway& gateway, const Call& call) {
     const auto command = ledger::read_command(request.envelope.payload);
     request.claim = in.text_or("claim", "");
     request.is_lost = in.boolean("lost", false);
+    request.has_no_counter_account = in.boolean("no_counter_account", false);
     const bool joins = !request.claim.empty() || (command && command->type == "account.open");
     request.policy = joins || in.has("policy") ? in.hex("policy", 64) : "";
     request.is_over_14 = in.boolean("over_14", false);

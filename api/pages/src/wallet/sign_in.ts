@@ -46,22 +46,57 @@ export async function leaveForLogin({ gateway }: Visit, errand: Errand = {}): Pr
   location.assign(url);
 }
 
-/** Calls `offerRebinding` if the phone number has an account that this login can ask for. */
+/** How the account of a taken phone number got it: by a login that this one can replace, or at a counter. */
+type Taken = 'rebind' | Answers;
+
+/** Calls `setTaken` if the phone number has an account, and the person can do something about it. */
 async function openAccount(
   { gateway, reopen }: Visit,
   { acceptance, claim }: Answers,
-  offerRebinding: () => void,
+  setTaken: (taken: Taken) => void,
 ): Promise<void> {
   keepNewKey();
   try {
     await (claim ? gateway?.claim(claim, acceptance) : gateway?.signUp(acceptance));
   } catch (fault) {
-    const { can_rebind } = { ...(fault as Refusal).problem } as { can_rebind?: boolean };
-    if (can_rebind) return offerRebinding();
+    const problem = { ...(fault as Refusal).problem } as Record<string, unknown>;
+    if (problem.can_rebind) return setTaken('rebind');
+    if (problem.from_counter) return setTaken({ acceptance, claim });
     throw fault;
   }
   remember('rebinding', null);
   return enter(reopen, claim ? '' : 'link');
+}
+
+/** A counter has typed this person's number: for their own account, or by mistake. */
+function TypedAtCounter({ acceptance, ...visit }: Visit & Answers): View {
+  const { isBusy, fault, run } = useWork();
+  const [taken, setTaken] = useState<Taken>();
+  if (taken === 'rebind')
+    return html`<${Rebind} ...${visit} check=${() => leaveForLogin(visit)} />`;
+  const answers = { acceptance: { ...acceptance, no_counter_account: true }, claim: '' };
+  return html`<${Screen} back="">
+    <h1>${say('该手机号已在服务网点登记', 'A service desk has recorded this number')}</h1>
+    ${point(
+      'me',
+      say('您在网点开过户', 'If it opened an account for you'),
+      say(
+        '请到网点领取认领码。两个账户无法合并',
+        'Ask there for a claim code. Two accounts cannot be merged',
+      ),
+    )}
+    <div class="w-actions">
+      <button
+        class="quiet"
+        data-own-number
+        disabled=${isBusy}
+        onClick=${() => run(() => openAccount(visit, answers, setTaken))}
+      >
+        ${say('我没有在网点开过户，继续开通', 'No desk opened one for me: continue')}
+      </button>
+    </div>
+    ${fault}
+  <//>`;
 }
 
 function AgeQuestion({
@@ -118,11 +153,13 @@ export function SignUp(visit: Visit & { isLoggedIn?: boolean; isLost?: boolean }
   const [isChild, setChild] = useState(false);
   const [isReading, setReading] = useState(false);
   const [isLoggedIn, setLoggedIn] = useState(visit.isLoggedIn);
-  const [isTaken, setTaken] = useState(false);
+  const [taken, setTaken] = useState<Taken>();
   const isEarning = useEarning(visit);
   const { gateway } = visit;
   if (!gateway) return html`<${Welcome} ...${visit} />`;
-  if (isTaken) return html`<${Rebind} ...${visit} check=${() => leaveForLogin(visit)} />`;
+  if (taken === 'rebind')
+    return html`<${Rebind} ...${visit} check=${() => leaveForLogin(visit)} />`;
+  if (taken) return html`<${TypedAtCounter} ...${visit} ...${taken} />`;
   const title = html`<h1>${say('开通碳账户', 'Open a carbon account')}</h1>`;
   if (!answer.value) return html`<${Screen} back="">${title}${troubleOf(answer) ?? Waiting()}<//>`;
   const { logins, policy, phone } = answer.value;
@@ -148,7 +185,7 @@ export function SignUp(visit: Visit & { isLoggedIn?: boolean; isLost?: boolean }
       if (!isLoggedIn && isOpenId) return leaveForLogin(visit, { answers });
       if (!isLoggedIn) await gateway.login({ login: 'demo' });
       setLoggedIn(true);
-      return openAccount(visit, answers, () => setTaken(true));
+      return openAccount(visit, answers, setTaken);
     });
   };
   return html`<${Screen} back="">
@@ -283,7 +320,9 @@ function LoginEnded({ reopen }: Visit): View {
     reopen();
   };
   return html`<${Screen} back="">
-    <h1 data-login-ended>${say('这个登录账号已无法打开原账户', 'This login no longer opens the account')}</h1>
+    <h1 data-login-ended>
+      ${say('这个登录账号已无法打开原账户', 'This login no longer opens the account')}
+    </h1>
     ${failedRecovery()}
     <div class="w-actions">
       <button class="quiet" onClick=${restart}>${say('重新开始', 'Start again')}</button>
@@ -351,7 +390,7 @@ function Recover(visit: Visit & { hasFailed: boolean }): View {
 export function Login(visit: Visit | Shown): View {
   const { gateway, wallet, query } = visit;
   const { isBusy, fault, run } = useWork();
-  const [step, setStep] = useState<'signup' | 'reopen' | 'recover' | 'rebind' | 'ended' | null>(null);
+  const [step, setStep] = useState<'signup' | 'reopen' | 'recover' | 'ended' | Taken | null>(null);
   const [asked, setAsked] = useState<Rebinding>();
   const [hasFailed, setFailed] = useState(false);
   async function finish(): Promise<void> {
@@ -386,7 +425,7 @@ export function Login(visit: Visit | Shown): View {
     }
     if (!account && recall('recovery')) return setStep('ended');
     if (!account || account_lost)
-      return answers ? openAccount(visit, answers, () => setStep('rebind')) : setStep('signup');
+      return answers ? openAccount(visit, answers, setStep) : setStep('signup');
     if (rebinding?.state !== 'done') remember('rebinding', null);
     // A key that has opened the account before has ended, so no recovery can be for it.
     if (account !== wallet.account() || wallet.last()) return setStep('recover');
@@ -415,6 +454,7 @@ export function Login(visit: Visit | Shown): View {
     return html`<${Screen} back=""><${Removed} ...${visit} isLoggedIn /><//>`;
   if (step === 'recover') return html`<${Recover} ...${visit} hasFailed=${hasFailed} />`;
   if (step === 'signup') return html`<${SignUp} ...${visit} isLoggedIn />`;
+  if (step) return html`<${TypedAtCounter} ...${visit} ...${step} />`;
   return html`<${Screen} back="" heading=${say('登录', 'Sign in')}>
     ${isBusy && Waiting()}
     ${fault}

@@ -76,7 +76,7 @@ async function unlink(data: FormData, name: string, untilMs: number): Promise<Un
     'v1/links/end',
     {
       [textOf(data, 'kind')]: number,
-      ...(untilMs && { until: Math.floor(untilMs / 1000) }),
+      ...(untilMs ? { until: Math.floor(untilMs / 1000) } : { withdraw: true }),
     },
   ).catch(errorAtField(name));
   return { hint: number.slice(-4), wasLinked: ended.length > 0, untilMs, approval };

@@ -386,7 +386,9 @@ export function PersonDetail({
   const pager = html`<${Pager} list=${paging(loaded.value?.details?.orders_next)} />`;
   const name = `${say('账户', 'Account')} ${account.slice(0, 4)}…${account.slice(-4)}`;
   const freeze = (data: FormData): Promise<unknown> =>
-    post(`${path}/freeze`, { login_stolen: data.get('login_stolen') === 'yes' }).then(loaded.reload);
+    post(`${path}/freeze`, { login_stolen: data.get('login_stolen') === 'yes' }).then(
+      loaded.reload,
+    );
   const freezeButton = (person: Person): View => html`<${Action}
     label=${say('冻结账户', 'Freeze the account')}
     button=${say('确认冻结', 'Freeze')}
@@ -399,7 +401,9 @@ export function PersonDetail({
         'Points still arrive, but nobody can spend them until a recovery or a thaw. The person gets a message. You cannot undo this yourself.',
       )}
     </p>
-    <p>${recoveryAdvice(person.change === 'recovery' ? { ...person, change: 'disputed' } : person)}</p>
+    <p>
+      ${recoveryAdvice(person.change === 'recovery' ? { ...person, change: 'disputed' } : person)}
+    </p>
     ${person.has_keys && loginQuestion()}
   <//>`;
   return whenLoaded(
@@ -413,7 +417,7 @@ export function PersonDetail({
         </h1>
         <div class="row">
           ${(person.state === 'open' || (person.state === 'frozen' && person.has_keys)) &&
-          freezeButton(person)}
+            freezeButton(person)}
           ${person.state !== 'closed' && suspensionButtons(path, person.suspension)}
         </div>
       </div>

@@ -47,7 +47,10 @@ export const rebindingRequests = (): Record<string, RequestKind> => ({
 const stoppedNote = (account: string, state: string): View => html`
   <p class="note">
     ${state === 'cancelled'
-      ? say('该账户的某部手机或登录账号取消了换绑。', 'A phone or login of the account has cancelled the rebinding. ')
+      ? say(
+          '该账户的某部手机或登录账号取消了换绑。',
+          'A phone or login of the account has cancelled the rebinding. ',
+        )
       : say(
           '新登录账号已另行开户，换绑未完成。',
           'The rebinding failed, because the new login has another account by now. ',

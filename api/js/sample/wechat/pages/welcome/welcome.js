@@ -33,6 +33,7 @@ Page({
   data: {
     ...commonData,
     step: /** @type {'start' | 'form' | 'taken' | 'rebinding' | 'recover' | 'join' | 'confirm' | 'locked' | 'removed'} */ ('start'),
+    isFromCounter: false,
     houses: illustration,
     keepCodes: titleOf(appTexts.keepCodes),
     removed: titleOf(appTexts.removed),
@@ -154,11 +155,19 @@ Page({
       try {
         await (claim ? session.gateway.claim(claim, acceptance) : session.gateway.signUp(acceptance));
       } catch (error) {
-        const { problem = {} } = /** @type {{problem?: {code?: string, can_rebind?: boolean}}} */ (error);
+        const { problem = {} } = /** @type {{problem?: {code?: string, can_rebind?: boolean, from_counter?: boolean}}} */ (error);
         if (problem.code !== 'phone_taken') throw error;
-        return this.setData({ step: 'taken', canRebind: Boolean(problem.can_rebind) });
+        return this.setData({ step: 'taken', canRebind: Boolean(problem.can_rebind), isFromCounter: Boolean(problem.from_counter) });
       }
       await wx.reLaunch({ url: claim && !session.ticket ? '/pages/home/home' : '/pages/link/link' });
+    });
+  },
+
+  signUpWithOwnNumber() {
+    return act(this, async ({ gateway }) => {
+      if (!gateway) return;
+      await gateway.signUp({ policy: this.data.policy.digest, over_14: this.data.age === 'over', no_counter_account: true });
+      await wx.reLaunch({ url: '/pages/link/link' });
     });
   },
 
