@@ -42,7 +42,7 @@ tests_named(on_postgresql_in_ci
 # `tools/test --long slow` run them, and CI does not.
 tests_named(slow benchmark dockerfile installed kit_install manual_zh other_linux)
 # The pages do not depend on the database, and generating clients is slow.
-tests_named(not_on_postgresql daily_run documents filing generated_clients horizon points recovery.erasure recovery.growth
+tests_named(not_on_postgresql daily_run documents filing generated_clients horizon points recovery.growth
     scenes wallet_app wallet_opening wallet_page wallet_tasks wechat "office.(decisions_page|staff_page|support_page|wallet_.*)")
 
 # add_story(NAME COMMAND… [VARIABLES MODIFICATION…] [AFTER TEST…]). Stories start before the unit tests, as they take

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A rider's account is erased. The next import removes it from the provider's files, and a later import or correction of
-# the same rides neither fails nor sends them again. `tanji account forget` removes an account without an import.
+# the same rides neither fails nor sends them again. A correction still revokes them. `tanji account close` erases too, and
+# `tanji account forget` removes an account without an import.
 #
 #     tests/end_to_end/forget.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
@@ -90,17 +91,50 @@ files_with "$stays" >said
 has 'a.csv.tanji/rows.csv' && has 'b.csv.tanji/rows.csv'
 accept
 
-# The corrected file still has the erased ride, with another number and distance. Only that of card 102 is replaced.
-sed '2,3s/7\.5$/8.5/' data/renumbered.csv >data/a2.csv
+# The corrected file still has the erased ride, with another number. Only that of card 102 is replaced.
+sed '3s/7\.5$/8.5/' data/renumbered.csv >data/a2.csv
 import data/a2.csv --corrects data/a.csv
 has '1 records will be replaced' && has '^counted +1$'
-lacks 'people have had their history'
+lacks 'people have had their history|revoked'
 files_with "$gone" >said
 lacks .
 
 # A later ride of that card counts.
 import data/e.csv
 has '^counted +25$'
+
+# Four riders leave while their batch waits, so it is erased only after an import has seen their erasures.
+rides 2 201 225 >data/f.csv
+import data/f.csv
+for card in 201 202 203 204; do said 0 account erase "$(tanji account of $card)" --instruction order.txt --yes; done
+rides 2 301 325 >data/g.csv
+import data/g.csv
+accept
+grams_of() { tanji show account "$(tanji account of "$1")" --token-file metro.token --json | jq '[.credits[].held | tonumber] | add // 0'; }
+(umask 077 && tanjid token add --member metro --data-dir city/metro/data >metro.token 2>/dev/null)
+whole=$(grams_of 201)
+[ "$whole" -gt 0 ]
+# One ride is raised, one lowered, one moved to a stranger, and one missing.
+sed '2s/7\.5$/9/; 3s/7\.5$/5/; 4s/,203,/,299,/; 5d' data/f.csv >data/f2.csv
+import data/f2.csv --corrects data/f.csv
+has '^4 people have had their history erased' && has '3 erased records are revoked for good'
+[ "$(for card in 201 202 203 204; do grams_of $card; done | xargs)" = "$whole 0 0 0" ]
+files_with "$(tanji account of 201)" >said
+lacks .
+
+# An import reads an earlier list only after another erasure, such as that of a closure.
+followed=data/g.csv.tanji/last-erasure
+touch -c -d 2001-01-01 $followed
+rides 3 301 325 >data/h.csv
+import data/h.csv
+[ -e $followed ]
+[ $followed -ot salt.hex ]
+closed=$(tanji account of 202)
+said 0 account close "$closed" --forfeit --instruction order.txt --yes
+has 'All members delete its history within 7 days'
+rides 4 301 325 >data/i.csv
+import data/i.csv
+[ $followed -nt salt.hex ]
 
 said 2 account forget "$stays"
 has 'nothing was removed'

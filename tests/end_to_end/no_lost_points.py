@@ -45,7 +45,7 @@ class Ride:
     tens_of_km: int  # of its last valid row; 0 if the row was removed
     is_garbled: bool = False
     is_false: bool = False  # the registrar has revoked it
-    is_erased: bool = False  # no correction changes it, and the importer forgets its row
+    is_erased: bool = False  # a correction can only revoke it
     was_removed: bool = False  # since it was issued, so that a correction may rightly have revoked it
     issued: int = 0
     batch: str = ""
@@ -210,6 +210,8 @@ class Story:
         self.correct(name, before)
 
     def correct(self, name, before):
+        for ride in self.by_start.values():
+            ride.was_removed = ride.was_removed or (ride.is_erased and ride.tens_of_km < ride.issued)
         if self.run_import(name, "--corrects", before) == 1:  # as the manual has it, without a programme
             self.give_verdicts(hurries=True)
             assert self.run_import(name, "--corrects", before) != 1

@@ -361,10 +361,12 @@ def awkward_corrections(city: City) -> None:
     assert first in json.dumps(city.log()[-1]), "the new batch does not name the old one"
     city.attest(*sent)
 
-    # The importer learns only while it sends that the card is closed.
+    # The importer learns only while it sends that the card is closed. An envelope closes it, and erases nothing.
     (closed,) = city.rides(f"{YEAR + 1}-01-01", 1)
     city.attest(*city.report("closed.csv", [closed])[0], "--reject")
-    city.tanji("account", "close", city.account(closed.card), "--forfeit", "--instruction", DIGEST, by="wallet")
+    city.tanji("account", "close", city.account(closed.card), "--forfeit", "--instruction", DIGEST,
+               "--envelope", "close.json", by="wallet")
+    city.tanji("submit", "close.json")
     cards[rides[2].card] = closed.card
     assert "Repeat the command to revoke them" in correct(4, 3, status=8)[1]
     correct(4, 3)

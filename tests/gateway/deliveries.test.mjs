@@ -379,6 +379,46 @@ describe('deliveries', () => {
     await havePoints(all, 0, 0, 0, 20);
   });
 
+  test('a corrected tap revokes an erased ride only if it shortens it, or comes alone', async () => {
+    await useGates();
+    const all = await riders(4);
+    const journey = (me, from, to) => [tap(me, '08:00', `>${from}`), tap(me, '08:50', `<${to}`)];
+    await take(taps(...all.flatMap((me, n) => journey(me, n === 1 ? '国贸' : '罗湖', n === 1 || n === 2 ? '老街' : '国贸'))));
+    await issue();
+    await erase(...all);
+    const alone = journey(all[3], '罗湖', '老街')[1];
+    const file = await take(taps(...all.slice(0, 2).flatMap((me) => journey(me, '罗湖', '老街')), ...journey(all[2], '罗湖', '国贸'), alone));
+    await issue();
+    await havePoints(all, 10, 10, 0, 0);
+    assert.equal((await rowsOf(file.delivery, 'erased')).length, 4);
+  });
+
+  test('a recomputation revokes the erased rides that were worth as much as those that it lowers', async () => {
+    await useGates();
+    const all = await riders(3);
+    const file = await take(taps(...all.flatMap((me, n) => [tap(me, '08:00', '>罗湖'), tap(me, '08:50', n < 2 ? '<老街' : '<国贸')])));
+    await issue();
+    await erase(all[1], all[2]);
+    stations('罗湖,国贸,10\n罗湖,老街,10\n国贸,老街,10');
+    const { rides, digest } = await previewOf(file.delivery, 'accept', { newest: true });
+    assert.deepEqual([rides.changed, rides.revoked, rides.lost], [1, 1, 1]);
+    await decide(file.delivery, 'accept', { newest: true, digest });
+    await issue();
+    await havePoints(all, 10, 0, 10);
+  });
+
+  test('a correction names the row of an erased ride whose record is no longer known', async () => {
+    const [ann] = await riders(1);
+    const ride = trip(ann, 20);
+    await take(csvOf([ride]));
+    await issue();
+    await erase(ann);
+    for (const table of ['erased_records', 'erased_facts']) await metro.sql(`DELETE FROM ${table}`); // as release 0.7.0 erases
+    const file = await take(csvOf([withKm(ride, 10)]));
+    assert.deepEqual([file.balance, (await rowsOf(file.delivery, 'erased')).map(({ line }) => line)], [{ erased: 1 }, [2]]);
+    assert.deepEqual(await results(cancelled(ride)), ['erased']);
+  });
+
   test('what stays of an erased ride ends with the correction period', async () => {
     const left = () => metro.sql('SELECT tag FROM erased_records UNION ALL SELECT tag FROM erased_facts');
     const [ann] = await riders(1);

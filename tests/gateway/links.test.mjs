@@ -472,7 +472,7 @@ describe('links', () => {
     assert.deepEqual(await Promise.all([closer, li, wang].map(({ links }) => reasonAt(metro, links.metro))), ['closed', 'user', 'provider']);
     assert.deepEqual(await metro.runJobs(), []);
     assert.deepEqual((await city.get(`/v1/events?types=activity.submit&after=${next}`)).events, []);
-    assert.deepEqual(await results(...rides), Array(4).fill('not_linked'));
+    assert.deepEqual(await results(...rides), ['erased', ...Array(3).fill('not_linked')]);
     assert.equal(await ridesOf(eraser.links.metro), 0);
     assert.equal((await newcomer.ask(`/links/${newcomer.links.metro}`)).body.reason, 'lost');
 

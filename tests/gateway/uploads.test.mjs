@@ -274,6 +274,9 @@ describe('uploads', () => {
     assert.match(await plain(state), /gateway_silent: .* --gateway URL/, 'no address is known');
     assert.match(await plain(state, '--gateway', metro.url), stops);
     assert.match(await plain(state, '--gateway', 'none'), goesOn);
+    // As an import from before the gateway leaves it, once the ledger has lost its rows.
+    fs.writeFileSync(`${cwd}/${file}.tanji/rows.csv`, 'line,batch,record,leaf,tag,account,start,end,inputs,file\n');
+    assert.match(await plain(state, '--gateway', metro.url, '--corrects', file), stops, 'a correction with a new row');
     const members = { metro: { port: Number(new URL(metro.url).port) - 10 } };
     fs.writeFileSync(`${cwd}/founding.json`, JSON.stringify({ body: { ledger: city.ledger, plan: { members } } }));
     assert.match(await plain(state), stops, "the founding plan's gateway");

@@ -38,10 +38,10 @@ export type { Bilingual, FooterLink } from './contract.js';
 /** Without a gateway there are no rank and no shop details, and an erasure resets the total. */
 export function openApp(wallet: Wallet, gateway?: Gateway | null) {
   const context = openContext(wallet, gateway || null);
-  const overview = overviewCalls(context);
+  const { finishClosure, ...overview } = overviewCalls(context);
   return {
     ...overview,
-    ...closureCalls(context, overview.erase),
+    ...closureCalls(context, overview.erase, finishClosure),
     ...pointsCalls(context),
     ...earningCalls(context),
     ...rewardCalls(context),

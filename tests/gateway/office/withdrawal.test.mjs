@@ -144,15 +144,18 @@ describe('withdrawing and leaving', () => {
       assert.equal((await app.overview()).isClosureUnfinished, true);
     }
     await assert.rejects(sdk.openApp({ ...me.wallet, unanswered: () => 1 }, gateway).keepAccount(), /Being sent/);
-    const cut = sdk.openApp({ ...me.wallet, object: () => Promise.reject(new Error('offline')) }, gateway);
-    await assert.rejects(cut.closeAccount(), /offline/);
+    const isClosing = async () => (await me.wallet.home()).warnings.length > 0;
+    const eraseUntilClosing = async () => ((await isClosing()) ? Promise.reject(new Error('offline')) : me.wallet.erase());
+    await assert.rejects(sdk.openApp({ ...me.wallet, erase: eraseUntilClosing }, gateway).closeAccount(), /offline/);
     const entries = async () => (await city.advance(0), (await me.wallet.history()).data.length);
-    assert.ok((await entries()) > 0, 'the forfeited points have an entry');
+    assert.ok((await isClosing()) && (await entries()) > 0, 'the forfeited points have an entry');
+    await app.overview();
+    await until(async () => (await entries()) === 0, 'the next overview erases the entry for the forfeited points');
     await app.closeAccount();
-    await app.closeAccount();
-    await until(async () => (await entries()) === 0, 'the entry for the forfeited points is erased');
     const { isClosureUnfinished, closesAt, givableGrams } = await app.overview();
     assert.deepEqual([isClosureUnfinished, closesAt > Date.now(), givableGrams, await me.points()], [false, true, 0, 0]);
+    const kindsOf = async (each) => (await wallet.runJobs('notices'), await each.ask('/messages')).body.data.map(({ kind }) => kind).sort();
+    await until(async () => `${await kindsOf(me)}` === 'erased,unlinked', 'the last erasure keeps the message that the cards are unlinked');
     await byCommand.wallet.retire((await byCommand.wallet.home()).grams);
     await byCommand.wallet.close({ forfeit: true });
 
@@ -160,6 +163,7 @@ describe('withdrawing and leaving', () => {
     await wallet.runJobs();
     const isForgotten = async () => (await metro.sql(`SELECT erased FROM links WHERE id = '${byCommand.links.metro}'`))[0].erased;
     await until(isForgotten, 'the provider learns of the closure');
+    assert.deepEqual(await wallet.sql(`SELECT kind FROM messages WHERE account = '${byCommand.account}'`), []);
     await settle();
     // A node drops old blocks with its daily snapshots, so the clock keeps moving.
     const isClean = async () => (await city.advance(6 * 3600), (await stillStored(planted)).length === 0);

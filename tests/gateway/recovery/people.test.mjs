@@ -97,7 +97,7 @@ for (const restored of [wallet, metro]) {
     await compare();
     ok(await shy.link(shy.card, 25));
     ok(await leaver.link(leaver.card));
-    assert.deepEqual(await report(...trips), ['not_linked', 'not_linked']);
+    assert.deepEqual(await report(...trips), [restored === metro ? 'not_linked' : 'erased', 'not_linked']);
   });
 }
 
@@ -231,7 +231,7 @@ test('after a successor, lost accounts open again, and known erasures, closures 
   for (const me of [slow, quick, rider]) assert.equal((await profile(me)).lifetime_grams, 467);
   assert.deepEqual(await Promise.all(old.map(recordOf)), [undefined, undefined]);
   assert.deepEqual([(await profile(shy)).months, await messages(shy)], [[], ['request_lost', 'erased']]);
-  assert.deepEqual([await reasons(closer), await messages(closer)], [['closed'], ['request_lost']]);
+  assert.deepEqual([await reasons(closer), await messages(closer)], [['closed'], ['request_lost', 'unlinked']]);
   await until(() => hooks.of('city', 'notice.erased').some(({ data }) => data.account === later.account));
   assert.match(JSON.stringify(await wallet.recover()), /repeat in their wallets .*freezing/);
   for (const gateway of gateways) await gateway.finish();

@@ -107,6 +107,34 @@ test('if nobody repeats the lost decisions, only --delivery sends undone values'
   ok(await decide(skipped, 'withdraw'));
 });
 
+test('an erasure loses no correction that waits for a person, and a repeat alone revokes nothing', async () => {
+  const all = await people(3);
+  const [before, after, restated] = all;
+  const trips = all.map((me) => ride(me, 50));
+  const lowered = trips.map((trip) => ({ ...trip, distance_m: 10_000 }));
+  const erase = async (me) => {
+    await me.erase();
+    const erased = `SELECT id FROM links WHERE account = '${me.account}' AND erased > 0`;
+    await until(async () => (await wallet.jobs('notices'), (await metro.sql(erased)).length));
+  };
+  const old = await file(lowered[0]);
+  await file(trips[1], trips[2]).then(run);
+  const backup = await metro.backup();
+  await file(trips[0]).then(run);
+  await metro.restore(backup);
+  await run();
+  for (const me of [before, after, restated]) await erase(me);
+  const repeat = await file(lowered[1], lowered[2]);
+  await file({ ...trips[2], distance_m: 60_000 });
+  await metro.finish();
+  await run();
+  assert.deepEqual(await pointsOf(all), [2335, 2335, 2335]);
+  assert.deepEqual((await metro.recover()).deliveries, [old.delivery, repeat.delivery]);
+  for (const { delivery } of [old, repeat]) assert.match(await metro.tool(`recover --delivery ${delivery} --yes`), /takes back 2335/);
+  await run();
+  assert.deepEqual([await pointsOf(all), (await metro.recover()).deliveries], [[0, 0, 2335], []]);
+});
+
 test('a correction that the backup had can be withdrawn after the recovery', async () => {
   const [me] = await people(1);
   const trip = ride(me, 50);

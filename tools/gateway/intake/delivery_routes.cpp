@@ -359,6 +359,9 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
             }
             if (is_newest) {
                 begin_restatement(db, changed.front().id);
+                for (const ErasedRecord& record : result.recomputed) {
+                    queue_revocation(db, record);
+                }
             }
             gateway.count(accepts ? "deliveries_accepted" : "deliveries_withdrawn");
         });

@@ -134,8 +134,20 @@ public:
         }
     }
 
+    // An erased ride has no stations left, so it follows the rides that were worth exactly as much.
+    // REQUIRES: all pages are added.
+    void add_if_recomputed(const ErasedRecord& record) {
+        if (record.micrograms > 0 && recomputed_.contains({record.scene, record.micrograms})) {
+            preview_.recomputed.push_back(record);
+            add_erased(record);
+        }
+    }
+
     // All erased rides count as those of one unknown person.
     void add_erased(const ErasedRecord& record) {
+        if (!erased_.insert(record.tag).second) {
+            return;
+        }
         StoredRide ride;
         ride.scene = record.scene;
         ride.known.end = record.sent_at;
@@ -234,6 +246,10 @@ private:
         const bool is_lower = !after.is_wanted() || after.account != before.account ||
                               after.expected_micrograms < before.expected_micrograms;
         preview_.lowered += before.is_wanted() && is_lower ? 1 : 0;
+        if (after.is_wanted() && after.known.basis == before.known.basis &&
+            after.known.valuation.micrograms < before.known.valuation.micrograms) {
+            recomputed_.emplace(before.scene, before.known.valuation.micrograms);
+        }
         if (is_stated && before.is_wanted() && is_lower) {
             ++preview_.taken_back;
             taken_from_.insert(before.account);
@@ -255,6 +271,9 @@ private:
     // Before and after, by account, scene and the start of the earning terms.
     std::map<std::tuple<UserId, std::string, TimeS>, std::pair<Int128, Int128>> micrograms_;
     std::set<UserId> taken_from_;
+    // The scene and earlier micrograms of the rides that tables or documents alone lower.
+    std::set<std::pair<std::string, Amount>> recomputed_;
+    std::set<std::string> erased_;  // tags
     std::uint64_t digest_ = 0;
     Preview preview_;
 };
@@ -421,6 +440,13 @@ Preview preview_deliveries(
     });
     for (const ErasedRecord& record : preview_erased_rides(gateway.db(), assumed)) {
         sums.add_erased(record);
+    }
+    for (const auto& [id, delivery] : assumed) {
+        if (delivery.is_live && delivery.is_restated) {
+            for (const ErasedRecord& record : erased_records_in(gateway.db(), id)) {
+                sums.add_if_recomputed(record);
+            }
+        }
     }
     return sums.finish();
 }

@@ -57,6 +57,8 @@ struct Preview {
     std::int64_t people_taken_from = 0;
     bool has_new_rides = false;  // unlike `added`, also those that only the ledger has
     std::string digest;          // of all changes
+    // The erased records that a recomputation lowers. The decision has to queue their revocations.
+    std::vector<ErasedRecord> recomputed;
 
     // Whether a replacement takes rides back while it cannot report its own.
     bool is_too_late() const { return revoked > 0 && too_late > 0; }

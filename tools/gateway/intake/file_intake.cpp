@@ -280,12 +280,18 @@ void FileIntake::flush(bool is_last) {
         std::erase_if(removals_, is_repeat);
         std::ranges::move(std::exchange(removals_, {}), std::back_inserter(collected_));
     }
+    // The taps of an erased ride have no account, and can be valued only in one page.
     std::ranges::sort(collected_, {}, [](const Collected& row) {
-        return std::tie(row.account, row.line);
+        return std::tuple(row.account, row.account.is_zero() ? row.digest : Hash(), row.line);
     });
     while (!collected_.empty() && !gateway_.is_stopping()) {
         std::vector<OfferedRow> page;
-        for (; !collected_.empty() && page.size() < intake_page; collected_.pop_front()) {
+        const auto has_room = [&] {
+            return page.size() < intake_page ||
+                   (page.size() < 2 * intake_page &&
+                    page.back().digest == collected_.front().digest.hex());
+        };
+        for (; !collected_.empty() && has_room(); collected_.pop_front()) {
             Collected& row = collected_.front();
             page.push_back(
                 {unpacked(row.fact), std::move(row.card), row.digest.hex(), {delivery_, row.line}}

@@ -7,6 +7,7 @@
 #include "tools/lib/rides/day_readings.h"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <set>
 #include <utility>
@@ -104,6 +105,27 @@ bool may_concern_erased(const OfferedRow& row, const StoredRide* known) {
     return (row.outcome == "not_linked" || row.outcome == "erased") &&
            (is_part || (known != nullptr && known->state == RideState::erased));
 }
+
+// The rows of one page that state an erased ride.
+struct RowsOfRide {
+    // False if the row is neither the ride nor a tap.
+    bool add(const OfferedRow& row) {
+        const Fact::Kind kind = row.fact.kind;
+        if (kind != Fact::Kind::entry && kind != Fact::Kind::exit && kind != Fact::Kind::ride) {
+            return false;
+        }
+        (kind == Fact::Kind::entry ? entry : last) = &row;
+        return true;
+    }
+    // A page can have several versions, and each is valued by itself.
+    RowsOfRide around(const OfferedRow& row) const {
+        RowsOfRide rows = *this;
+        return rows.add(row) ? rows : RowsOfRide();
+    }
+
+    const OfferedRow* entry = nullptr;
+    const OfferedRow* last = nullptr;
+};
 
 void refuse_row(OfferedRow& row, std::string reason, Message detail) {
     row.outcome = "unreadable";
@@ -321,23 +343,24 @@ bool RideIntake::store_uncovered(OfferedRow& row, const CardLink* link) {
     return true;
 }
 
-// Only a whole ride can be valued without the erased facts.
-ErasedFact::Effect RideIntake::effect_on(const CountedPart& part, const OfferedRow& row) {
+// Only a whole ride, or both taps of one, can be valued without the erased facts.
+ErasedFact::Effect RideIntake::effect_on(
+    const CountedPart& part, const OfferedRow* last, const OfferedRow* entry
+) {
     using enum ErasedFact::Effect;
-    const Fact& fact = row.fact;
-    if (page_.repeats_since(fact)) {
-        return invalid;  // it may be an older version, and a revocation cannot be undone
-    }
-    if (fact.kind != Fact::Kind::ride) {
+    if (last == nullptr || (last->fact.kind == Fact::Kind::exit && entry == nullptr)) {
         return differs;
     }
+    const OfferedRow& row = *last;
+    const Fact& fact = row.fact;
     const auto is_known = [&](const std::string& digest) {
         return erased_card(gateway_, fact.tag, digest) == part.card;
     };
-    if (!is_known(row.digest)) {
+    if (!part.card.empty() && !is_known(row.digest)) {
         return is_respelled_card(gateway_, row.card, false, is_known) ? invalid : lowers;
     }
-    const facts::Valuation valuation = valuer_.value({&fact, nullptr, fact.inputs});
+    const Fact* const first = fact.kind == Fact::Kind::exit ? &entry->fact : nullptr;
+    const facts::Valuation valuation = valuer_.value({&fact, first, fact.inputs});
     if (!valuation.reason.empty() || valuation.is_too_fast) {
         return invalid;
     }
@@ -360,23 +383,39 @@ void RideIntake::store_erased(std::span<OfferedRow> rows) {
         }
     }
     const auto counted = counted_parts(gateway_.db(), erased);
+    std::map<std::string, RowsOfRide> rides;  // by tag
+    for (std::size_t i = 0; i < erased.size(); ++i) {
+        for (auto [part, last] = counted.equal_range(erased[i].part); part != last; ++part) {
+            rides[part->second.tag].add(*stating[i]);
+        }
+    }
     std::vector<ErasedFact> of_rides;
+    std::array<std::set<std::string>, 2> tags;  // by whether they are doubted
     for (std::size_t i = 0; i < erased.size(); ++i) {
         ErasedFact& fact = erased[i];
+        OfferedRow& row = *stating[i];
+        auto& noted = tags.at(page_.repeats_since(row.fact) ? 1 : 0);
         const auto [first, last] = counted.equal_range(fact.part);
         for (auto part = first; part != last; ++part) {
+            const RowsOfRide ride = rides.at(part->second.tag).around(row);
             fact.tag = part->second.tag;
-            fact.effect = effect_on(part->second, *stating[i]);
+            fact.effect = effect_on(part->second, ride.last, ride.entry);
             of_rides.push_back(fact);
+            noted.insert(fact.tag);
         }
         if (first == last) {
             of_rides.push_back(fact);
+            noted.insert(fact.tag);
         }
-        if (fact.effect == ErasedFact::Effect::lowers) {
-            stating[i]->outcome = "erased";
+        // Such a row is named, also if the gateway no longer knows the ride's record.
+        const StoredRide* const known = page_.ride(row.fact.tag);
+        if (!is_repeated_ && known != nullptr && known->state == RideState::erased) {
+            row.outcome = "erased";
         }
     }
     store_erased_facts(gateway_.db(), of_rides);
+    doubt_erased_records(gateway_.db(), as_rows(tags[0]), false);
+    doubt_erased_records(gateway_.db(), as_rows(tags[1]), true);
 }
 
 void RideIntake::store(std::span<OfferedRow> rows) {

@@ -75,7 +75,10 @@ private:
     bool store_uncovered(OfferedRow& row, const CardLink* link);
     void take_back(OfferedRow& row, facts::Fact::Kind kind, const std::string& tag);
     void add_statement(OfferedRow& row, facts::Fact& fact) const;
-    ErasedFact::Effect effect_on(const CountedPart& part, const OfferedRow& row);
+    // `last` has the ride's end, and `entry` is null unless that is an exit.
+    ErasedFact::Effect effect_on(
+        const CountedPart& part, const OfferedRow* last, const OfferedRow* entry
+    );
     // Keeps what these rows say about erased rides (erased_facts.h).
     void store_erased(std::span<OfferedRow> rows);
 

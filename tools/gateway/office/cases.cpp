@@ -235,6 +235,10 @@ void forget_case_at(Gateway& gateway, const std::string& peer, const Row& row) {
     }
 }
 
+void delete_messages_of_account(Database& db, std::string_view account) {
+    db.run("DELETE FROM messages WHERE account = $1", {account});
+}
+
 void delete_cases_of_account(Gateway& gateway, std::string_view account, TimeS before) {
     Database& db = gateway.db();
     for (const Row& row : db.all(
@@ -251,7 +255,11 @@ void delete_cases_of_account(Gateway& gateway, std::string_view account, TimeS b
         // A queued dispute has the citizen's note, and would reach the peer after the erasure.
         gateway.outbox().cancel("dispute " + reference_of_case(row));
     }
-    db.run("DELETE FROM messages WHERE account = $1 AND at < $2", {account, before});
+    // An erasure follows each closure, and must not hide what a thief's closure has done.
+    db.run(
+        "DELETE FROM messages WHERE account = $1 AND at < $2 AND kind <> 'unlinked'",
+        {account, before}
+    );
 }
 
 void delete_peer_case(Database& db, const std::string& peer, const std::string& reference) {

@@ -119,6 +119,8 @@ void forget_case_at(Gateway& gateway, const std::string& peer, const Row& row);
 
 // --- Erasure and retention ---
 
+// Also the one about unlinked cards, which outlasts an erasure.
+void delete_messages_of_account(Database& db, std::string_view account);
 // These also delete the cases' messages. For an account, the peers are asked to delete their
 // copies. REQUIRES: inside a transaction, except for delete_old_cases().
 void delete_cases_of_account(Gateway& gateway, std::string_view account, TimeS before = time_s_max);

@@ -68,11 +68,15 @@ struct ErasedVersion {
 };
 using ErasedPart = std::map<std::string, ErasedVersion>;
 
+ErasedVersion newest_version(const ErasedPart& part) {
+    return std::ranges::max(std::views::values(part), {}, &ErasedVersion::rank);
+}
+
 bool takes_record_back(const ErasedPart& part, const ErasedRecord& record) {
     const auto versions = std::views::values(part);
     const bool has_counted =
         std::ranges::count(versions, ErasedEffect::counted, &ErasedVersion::effect) > 0;
-    const ErasedVersion newest = std::ranges::max(versions, {}, &ErasedVersion::rank);
+    const ErasedVersion newest = newest_version(part);
     if (!newest.rank()) {
         return has_counted;
     }
@@ -96,9 +100,15 @@ std::vector<ErasedRecord> records_taken_back(
     }
     std::vector<ErasedRecord> records = erased_records(db, tags);
     std::erase_if(records, [&](const ErasedRecord& record) {
-        return std::ranges::none_of(parts[record.tag], [&](const auto& part) {
-            return takes_record_back(part.second, record);
-        });
+        bool is_lowered = record.is_lowered;
+        for (const ErasedPart& part : std::views::values(parts[record.tag])) {
+            if (takes_record_back(part, record)) {
+                return false;
+            }
+            const ErasedVersion newest = newest_version(part);
+            is_lowered = is_lowered && (!newest.rank() || newest.effect != ErasedEffect::keeps);
+        }
+        return !is_lowered;
     });
     return records;
 }
@@ -130,6 +140,7 @@ ErasedFact erased_fact(Gateway& gateway, const facts::Fact& fact, const std::str
         .part = gateway.mac({"erased part", name_of_part(fact, digest)}),
         .version = gateway.mac({"erased version", digest, fact.value()}),
         .card = fact.tag.empty() ? "" : erased_card(gateway, fact.tag, digest),
+        .is_whole = fact.kind == facts::Fact::Kind::ride,
     };
     erased.part.resize(erased_hash_digits);
     erased.version.resize(erased_hash_digits);
@@ -156,6 +167,17 @@ std::multimap<std::string, CountedPart> counted_parts(
         const CountedPart part{row.text("tag"), row.text("card"), row.integer("micrograms")};
         parts.emplace(row.text("part"), part);
     }
+    // A restore can lose a ride's facts, while the ledger still names its record.
+    std::map<std::string, Amount> micrograms;  // by tag
+    for (const ErasedRecord& record :
+         erased_records(db, as_rows(std::views::transform(facts, &ErasedFact::tag)))) {
+        micrograms[record.tag] = record.micrograms;
+    }
+    for (const ErasedFact& fact : facts) {
+        if (fact.is_whole && !parts.contains(fact.part) && micrograms.contains(fact.tag)) {
+            parts.emplace(fact.part, CountedPart{fact.tag, "", micrograms.at(fact.tag)});
+        }
+    }
     return parts;
 }
 
@@ -170,6 +192,26 @@ std::vector<ErasedRecord> preview_erased_rides(Database& db, const AssumedDelive
     std::vector<ErasedRecord> records = records_taken_back(db, tags, assumed);
     std::erase_if(records, [&](const ErasedRecord& each) { return !seen.insert(each.tag).second; });
     return records;
+}
+
+std::vector<ErasedRecord> erased_records_in(Database& db, facts::DeliveryId id) {
+    return erased_records(
+        db, distinct_tags(db.all("SELECT tag FROM erased_facts WHERE delivery = $1", {id}))
+    );
+}
+
+std::multimap<std::int64_t, ErasedRecord> doubted_revocations(Database& db) {
+    std::map<std::string, std::int64_t> deliveries;  // by tag
+    for (const Row& row :
+         db.all("SELECT tag, MAX(delivery) AS delivery FROM erased_facts WHERE tag IN"
+                " (SELECT tag FROM erased_records WHERE is_doubted = 1) GROUP BY tag")) {
+        deliveries[row.text("tag")] = row.integer("delivery");
+    }
+    std::multimap<std::int64_t, ErasedRecord> doubted;
+    for (const auto& record : records_taken_back(db, as_rows(std::views::keys(deliveries)), {})) {
+        doubted.emplace(deliveries.at(record.tag), record);
+    }
+    return doubted;
 }
 
 void store_erased_facts(Database& db, std::span<const ErasedFact> facts) {
@@ -200,6 +242,7 @@ void store_erased_facts(Database& db, std::span<const ErasedFact> facts) {
 
 void mark_erased_facts_due(Database& db, facts::DeliveryId id) {
     db.run("UPDATE erased_facts SET is_due = 1 WHERE delivery = $1", {id});
+    end_doubts_if_withdrawn(db, id);
 }
 
 void discard_erased_facts(Database& db, facts::DeliveryId id) {
@@ -216,7 +259,9 @@ bool review_erased_rides(Database& db) {
                " (SELECT tag FROM erased_facts WHERE is_due = 1 LIMIT 1000) RETURNING tag")
     );
     for (const ErasedRecord& record : records_taken_back(db, tags, {})) {
-        queue_revocation(db, record);
+        if (!record.is_doubted) {
+            queue_revocation(db, record);
+        }
     }
     delete_facts_without_record(db, tags);
     return !tags.empty();

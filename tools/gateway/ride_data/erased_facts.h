@@ -6,7 +6,8 @@
 // A ride has *parts*: itself or its two taps, a meter's readings and baseline, and its
 // cancellation. As in derive.h, the newest live version of each part counts. The ledger corrects no
 // erased record, so a ride is revoked whole if that version lowers it, or cannot be valued without
-// the erased facts.
+// the erased facts. After a restore, such a version may be an outdated repeat, so it waits for a
+// person like that of any other ride.
 
 #pragma once
 
@@ -31,6 +32,7 @@ struct ErasedFact {
     std::string part;
     std::string version;
     std::string card;
+    bool is_whole = false;  // it is the ride itself; not stored
     Effect effect = Effect::differs;
     facts::Statement statement = {};
     bool is_due = true;  // the daily run has to look at the ride
@@ -44,7 +46,7 @@ std::string erased_card(Gateway& gateway, const std::string& tag, const std::str
 // A part as it counted at the erasure.
 struct CountedPart {
     std::string tag;
-    std::string card;
+    std::string card;       // empty if it is unknown
     Amount micrograms = 0;  // of the record
 };
 // By ErasedFact::part. A meter's day is a part of each ride whose baseline has it.
@@ -56,6 +58,11 @@ std::multimap<std::string, CountedPart> counted_parts(
 std::vector<ErasedRecord> preview_erased_rides(
     Database& db, const std::map<facts::DeliveryId, facts::Delivery>& assumed
 );
+
+// The records of the rides that this delivery states.
+std::vector<ErasedRecord> erased_records_in(Database& db, facts::DeliveryId id);
+// The revocations that wait for a person, by the last delivery that states their rides.
+std::multimap<std::int64_t, ErasedRecord> doubted_revocations(Database& db);
 
 // --- These REQUIRE a transaction, after lock_facts() ---
 

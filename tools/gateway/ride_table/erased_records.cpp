@@ -12,7 +12,9 @@ constexpr std::string_view is_revocable_sql =
 void create_erased_ride_tables(Database& db) {
     db.upgrade("erased_rides", {R"(
 CREATE TABLE erased_records (batch TEXT, n BIGINT, tag TEXT NOT NULL, scene TEXT,
-    micrograms BIGINT NOT NULL, PRIMARY KEY (batch, n)) WITHOUT ROWID;
+    micrograms BIGINT NOT NULL, is_lowered BIGINT NOT NULL, is_doubted BIGINT NOT NULL,
+    PRIMARY KEY (batch, n)) WITHOUT ROWID;
+CREATE INDEX erased_records_doubted ON erased_records (tag) WHERE is_doubted = 1;
 CREATE INDEX erased_records_by_tag ON erased_records (tag);
 CREATE TABLE erased_facts (part TEXT, version TEXT, delivery BIGINT, tag TEXT,
     card TEXT NOT NULL, effect BIGINT NOT NULL, stamp BIGINT NOT NULL, is_due BIGINT NOT NULL,
@@ -37,9 +39,25 @@ std::vector<ErasedRecord> erased_records(Database& db, std::span<const SqlValues
             .scene = row.text("scene"),
             .micrograms = row.integer("micrograms"),
             .sent_at = row.integer("sent_at"),
+            .is_lowered = row.integer("is_lowered") != 0,
+            .is_doubted = row.integer("is_doubted") != 0,
         });
     }
     return records;
+}
+
+void doubt_erased_records(Database& db, std::span<const SqlValues> tags, bool is_doubted) {
+    constexpr std::string_view sql =
+        "UPDATE erased_records SET is_doubted = $1 WHERE tag IN ({}) RETURNING n";
+    run_in_bulk(db, sql, {is_doubted}, tags);
+}
+
+void end_doubts_if_withdrawn(Database& db, std::int64_t delivery) {
+    db.run(
+        "UPDATE erased_records SET is_doubted = 0 WHERE is_doubted = 1 AND tag IN (SELECT tag FROM"
+        " erased_facts JOIN deliveries ON id = delivery WHERE id = $1 AND state = 'withdrawn')",
+        {delivery}
+    );
 }
 
 void queue_revocation(Database& db, const ErasedRecord& record) {

@@ -24,9 +24,16 @@ struct ErasedRecord {
     std::string scene;
     Amount micrograms = 0;
     TimeS sent_at = 0;  // of the batch
+    // At the erasure, a change that takes it back was waiting for a person (ride_holds.h).
+    bool is_lowered = false;
+    // Its newest statement may be an outdated repeat, so only a person has it revoked.
+    bool is_doubted = false;
 };
 // Those of these rides that can still be revoked. A ride has two if a correction was waiting.
 std::vector<ErasedRecord> erased_records(Database& db, std::span<const SqlValues> tags);
+void doubt_erased_records(Database& db, std::span<const SqlValues> tags, bool is_doubted);
+// A withdrawal is a person's decision about all rides of that delivery.
+void end_doubts_if_withdrawn(Database& db, std::int64_t delivery);
 void queue_revocation(Database& db, const ErasedRecord& record);
 // Deletes the records that can no longer be revoked, and returns their tags.
 std::vector<std::string> delete_old_erased_records(Database& db);

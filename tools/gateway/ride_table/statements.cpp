@@ -43,11 +43,13 @@ std::string recheck_caps_sql(std::string_view column, std::string_view source) {
 }
 
 void erase_selected_rides(Database& db, std::string_view selection, SqlValues values) {
-    // Such a `wanted` is no order to take a record back: it may be outdated, or its pair has it.
-    constexpr std::string_view is_certain =
+    // Otherwise `wanted` is no order to take a record back, or its pair has that record.
+    constexpr std::string_view is_stated =
         "link IS NOT NULL AND state NOT IN ('conflict', 'too_late')"
-        " AND NOT EXISTS (SELECT tag FROM ride_pairs WHERE old_tag = rides.tag)"
-        " AND NOT EXISTS (SELECT tag FROM ride_holds WHERE tag = rides.tag AND (is_doubted = 1"
+        " AND NOT EXISTS (SELECT tag FROM ride_pairs WHERE old_tag = rides.tag)";
+    // Otherwise it may be outdated.
+    constexpr std::string_view is_certain =
+        "NOT EXISTS (SELECT tag FROM ride_holds WHERE tag = rides.tag AND (is_doubted = 1"
         " OR is_contested = 1 OR (wanted IS NOT NULL AND restated <> '')))";
     // Revoking a meter's day above its baseline would pay, and a cap may have left less than
     // wanted.
@@ -57,33 +59,40 @@ void erase_selected_rides(Database& db, std::string_view selection, SqlValues va
     for (const auto& [prefix, record, recorded] :
          {std::tuple("", "COALESCE(sent, counted)", "micrograms_before"),
           std::tuple("old_", "counted", "COALESCE(old_micrograms, micrograms_before)")}) {
+        const std::string is_taken_back = fmt::format(
+            "{1} AND (wanted IS NULL OR {0} = refused OR (wanted <> {0} AND {2})"
+            " OR (substr(wanted, 1, 32) <> substr({0}, 1, 32) AND {0} NOT LIKE '#%'))",
+            record,
+            is_stated,
+            fmt::format(is_lower, recorded)
+        );
         db.run(
             fmt::format(
                 "INSERT INTO ride_revocations (batch, n) SELECT {0}batch, {0}n FROM rides {2}"
-                " AND {0}batch IS NOT NULL AND {1} IS NOT NULL AND {3} AND (wanted IS NULL"
-                " OR {1} = refused OR (wanted <> {1} AND {4})"
-                " OR (substr(wanted, 1, 32) <> substr({1}, 1, 32) AND {1} NOT LIKE '#%'))"
+                " AND {0}batch IS NOT NULL AND {1} IS NOT NULL AND {3} AND {4}"
                 " ON CONFLICT DO NOTHING",
                 prefix,
                 record,
                 selection,
                 is_certain,
-                fmt::format(is_lower, recorded)
+                is_taken_back
             ),
             values
         );
         db.run(
             fmt::format(
-                "INSERT INTO erased_records (batch, n, tag, scene, micrograms)"
-                " SELECT {0}batch, {0}n, tag, scene, CASE WHEN capped IS NOT NULL THEN charged"
-                " WHEN wanted = {1} THEN micrograms ELSE {3} END FROM rides {2}"
+                "INSERT INTO erased_records (batch, n, tag, scene, micrograms, is_lowered,"
+                " is_doubted) SELECT {0}batch, {0}n, tag, scene, CASE WHEN capped IS NOT NULL"
+                " THEN charged WHEN wanted = {1} THEN micrograms ELSE {3} END,"
+                " {4}, {4} FROM rides {2}"
                 " AND {0}batch IS NOT NULL AND {1} IS NOT NULL AND NOT EXISTS (SELECT 1 FROM"
                 " ride_revocations r WHERE r.batch = rides.{0}batch AND r.n = rides.{0}n)"
                 " ON CONFLICT DO NOTHING",
                 prefix,
                 record,
                 selection,
-                recorded
+                recorded,
+                fmt::format("CASE WHEN {} THEN 1 ELSE 0 END", is_taken_back)
             ),
             values
         );

@@ -2,6 +2,7 @@
 
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/ride_data/deliveries.h"
+#include "tools/gateway/ride_data/erased_facts.h"
 #include "tools/gateway/ride_data/ride_holds.h"
 #include "tools/gateway/ride_table/due_rides.h"
 #include "tools/lib/base/format.h"
@@ -106,6 +107,11 @@ Day deadline_of_ride(const DueRide& ride, const RideRules& rules) {
                         : today() + rules.days_left(ride.ended, ride.ended);
 }
 
+std::multimap<std::int64_t, ErasedRecord> held_erased_rides(Gateway& gateway) {
+    return gateway.has("rides") ? doubted_revocations(gateway.db())
+                                : std::multimap<std::int64_t, ErasedRecord>();
+}
+
 std::map<HeldGroup, HeldRides> sum_held_rides(Gateway& gateway, std::optional<Day>& deadline) {
     std::map<HeldGroup, HeldRides> sums;
     std::map<std::string, EarningPeriods> periods;
@@ -118,6 +124,17 @@ std::map<HeldGroup, HeldRides> sum_held_rides(Gateway& gateway, std::optional<Da
             deadline = std::min(deadline.value_or(INT32_MAX), deadline_of_ride(ride, rules));
         }
     });
+    for (const auto& [delivery, record] : held_erased_rides(gateway)) {
+        if (periods.empty()) {
+            periods = earning_periods(gateway);
+        }
+        HeldRides& sum = sums[{RideHold::until_restated, delivery}];
+        ++sum.count;
+        if (const auto terms = periods.find(record.scene); terms != periods.end()) {
+            const Amount grams = record.micrograms / micrograms_per_gram;
+            sum.points_taken += terms->second.points_for(grams, record.sent_at);
+        }
+    }
     return sums;
 }
 
@@ -212,6 +229,14 @@ void release_delivery(Gateway& gateway, std::int64_t delivery) {
                 lock_facts(db);
                 release_rides(db, rides);
             });
+        }
+    });
+    db.transaction([&] {
+        lock_facts(db);
+        for (const auto& [id, record] : held_erased_rides(gateway)) {
+            if (id == delivery) {
+                queue_revocation(db, record);
+            }
         }
     });
 }

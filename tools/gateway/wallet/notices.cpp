@@ -212,6 +212,18 @@ void tell_holder(Gateway& gateway, const User& user, const JsonValue& notice) {
     }
 }
 
+// A holder who stops the closure, which may be a thief's, would otherwise ride for nothing.
+void tell_of_unlinking(Gateway& gateway, const std::string& account) {
+    if (gateway.db().one(
+            "SELECT id FROM user_links WHERE account=$1 AND ended IS NULL LIMIT 1", {account}
+        )) {
+        const Message text =
+            tr("A request to close this account has unlinked all your cards. If you keep the "
+               "account, link them again: until then, your trips earn nothing");
+        add_message(gateway, {.kind = "unlinked", .account = account, .text = text});
+    }
+}
+
 void note_change_of_keys(Gateway& gateway, const std::string& account, const std::string& kind) {
     if (kind == "settled") {
         note_user_ruling(gateway.db(), account);
@@ -227,6 +239,7 @@ void note_change_of_keys(Gateway& gateway, const std::string& account, const std
         forget_refused_logins(gateway.db(), account);
     }
     if (kind == "closing") {
+        tell_of_unlinking(gateway, account);
         end_links_of(gateway, account);
     }
 }
@@ -582,6 +595,7 @@ void delete_office_data(Gateway& gateway, const User& user) {
     release_phone(gateway, user);
     forget_login_changes(gateway, user.account);
     delete_cases_of_account(gateway, user.account);
+    delete_messages_of_account(gateway.db(), user.account);
     delete_support_code(gateway.db(), user.account);
     forget_in_campaigns(gateway, user.account);
 }

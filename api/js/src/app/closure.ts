@@ -1,5 +1,6 @@
-// Closes an account (注销账号). The ledger closes only an empty account, and erases none that is being closed, which
-// fixes the order of the steps. Each attempt starts from the account's state, so a repeat finishes an interrupted one.
+// Closes an account (注销账号). The ledger closes only an empty account, which fixes the order of the steps. The history
+// is erased before the closure, because a phone that is cut off may never return, and again after it, which reaches the
+// forfeited points. Each attempt starts from the account's state, so a repeat finishes an interrupted one.
 import type { Bilingual, Home, Ledger } from '../contract.js';
 import { refuseAgain } from '../outbox.js';
 import { refuse } from '../refusal.js';
@@ -11,8 +12,11 @@ import { whileSuspended } from './suspension.js';
 export const closesAt = (home?: Home): number | null =>
   home?.warnings.find(({ kind }) => kind === 'closing')?.until ?? null;
 
-export const rulesObstacle = async ({ wallet }: Context): Promise<Bilingual | null> =>
-  voteFirst('erasure', (await wallet.internal.call<Ledger>('/v1/ledger')).rules);
+const rulesOf = async ({ wallet }: Context): Promise<number> =>
+  (await wallet.internal.call<Ledger>('/v1/ledger')).rules;
+
+export const rulesObstacle = async (context: Context): Promise<Bilingual | null> =>
+  voteFirst('erasure', await rulesOf(context));
 
 /** The stored profile may predate a lifting, so the ledger has to agree. */
 export const suspensionObstacle = ({ stored }: Context, { warnings }: Home): Bilingual | null =>
@@ -28,13 +32,22 @@ export function obstacleOf({ warnings, credits }: Home): Bilingual | null {
   };
 }
 
-export function closureCalls(context: Context, erase: () => Promise<number>) {
-  const { wallet, save, stored } = context;
+type Erase = () => Promise<number>;
 
-  async function eraseAndClose(): Promise<void> {
-    await erase();
-    await wallet.close({ forfeit: true });
+/** Returns the last step, for when the closure is pending. Concurrent calls share one erasure. */
+export function lastClosureStep(context: Context, erase: Erase): () => Promise<void> {
+  let running: Promise<void> | null = null;
+  async function finish(): Promise<void> {
+    if (!context.stored().isLeaving) return;
+    // Older rules erase nothing while a closure is pending.
+    if ((await rulesOf(context)) >= 7) await erase();
+    await context.save(() => ({ isLeaving: false }));
   }
+  return () => (running ||= finish().finally(() => (running = null)));
+}
+
+export function closureCalls(context: Context, erase: Erase, finish: () => Promise<void>) {
+  const { wallet, save } = context;
 
   async function emptyAndClose(home: Home): Promise<void> {
     const obstacle =
@@ -47,18 +60,8 @@ export function closureCalls(context: Context, erase: () => Promise<number>) {
     for (const credit of home.credits.filter(({ held }) => held !== '0')) {
       await wallet.retire(credit.held, { class: credit.class });
     }
-    if (home.points.length) {
-      // Only a closure forfeits points, and its entry can be erased only once it is cancelled.
-      await eraseAndClose();
-      await wallet.object();
-    }
-    await eraseAndClose();
-  }
-
-  /** The pending closure of an unfinished attempt may be the one that only forfeits. */
-  async function resume(): Promise<void> {
-    await wallet.object();
-    await eraseAndClose();
+    await erase();
+    await wallet.close({ forfeit: true });
   }
 
   return {
@@ -66,9 +69,8 @@ export function closureCalls(context: Context, erase: () => Promise<number>) {
     async closeAccount(): Promise<void> {
       const home = await wallet.home();
       if (!closesAt(home)) await emptyAndClose(home);
-      else if (stored().isLeaving) await resume();
+      await finish();
       await wallet.home();
-      await save(() => ({ isLeaving: false }));
     },
 
     /** Abandons an interrupted closure, or cancels a pending one. What it has deleted does not return. */

@@ -4,7 +4,7 @@ import type { Bilingual, Home } from '../contract.js';
 import type { Gateway, Link, LinkStatus, Me } from '../gateway.js';
 import type { Refusal } from '../refusal.js';
 import { windowGrams } from '../windows.js';
-import { closesAt } from './closure.js';
+import { closesAt, lastClosureStep } from './closure.js';
 import {
   type Context,
   type Mode,
@@ -224,6 +224,7 @@ function lostCardsOf({ me, vanishedLinks = [], linksChecked = 0 }: Stored): stri
 export function overviewCalls(context: Context) {
   const { wallet, stored, save, fromGateway } = context;
   const total = openTotal(context);
+  const finishClosure = lastClosureStep(context, erase);
   let verifying: Promise<unknown> = Promise.resolve();
   let earningAskedAt = 0;
   let wasLate = false;
@@ -330,6 +331,8 @@ export function overviewCalls(context: Context) {
       total.refresh(me?.account === wallet.account() ? me : null),
     );
     const [[home]] = await Promise.all([loaded, refreshed]);
+    // A failure leaves the step to the next overview.
+    if (closesAt(home)) await finishClosure().catch(() => null);
     return overviewOf(wallet.last() || home);
   }
 
@@ -350,6 +353,36 @@ export function overviewCalls(context: Context) {
     const { unsent: rides = 0, unsent_grams: grams = 0 } = { ...status };
     const providerName = rides ? await context.memberName(provider) : untranslated(provider);
     return { provider, providerName, ...(kind === 'meter' && { kind }), rides, grams };
+  }
+
+  async function erase(): Promise<number> {
+    const deadline = await wallet.erase();
+    total.forget();
+    context.opening.end();
+    await save(({ me = null, months, keptGrams: before = 0, undatedGrams = 0 }) => {
+      const keptGrams = me ? before + undatedGrams + totalOf(months) : 0;
+      const left = me && {
+        ...me,
+        lifetime_grams: keptGrams,
+        undated_grams: 0,
+        months: [],
+        groups: [],
+        ahead_of_percent: null,
+        board: null,
+      };
+      return {
+        me: left,
+        keptGrams,
+        undatedGrams: 0,
+        months: {},
+        proven: {},
+        failure: null,
+        shops: {},
+        parts: {},
+        featured: null,
+      };
+    });
+    return deadline;
   }
 
   return {
@@ -382,34 +415,7 @@ export function overviewCalls(context: Context) {
     },
 
     /** `wallet.erase`, which also deletes the months and proofs on this phone. */
-    async erase(): Promise<number> {
-      const deadline = await wallet.erase();
-      total.forget();
-      context.opening.end();
-      await save(({ me = null, months, keptGrams: before = 0, undatedGrams = 0 }) => {
-        const keptGrams = me ? before + undatedGrams + totalOf(months) : 0;
-        const left = me && {
-          ...me,
-          lifetime_grams: keptGrams,
-          undated_grams: 0,
-          months: [],
-          groups: [],
-          ahead_of_percent: null,
-          board: null,
-        };
-        return {
-          me: left,
-          keptGrams,
-          undatedGrams: 0,
-          months: {},
-          proven: {},
-          failure: null,
-          shops: {},
-          parts: {},
-          featured: null,
-        };
-      });
-      return deadline;
-    },
+    erase,
+    finishClosure,
   };
 }

@@ -57,7 +57,6 @@ export function Closure({ account, credits }: { account: string; credits: string
         `retire --amount ${credit.amount}g --purpose voluntary --class ${credit.class} --account ${account} --commitment ${credit.commitment}`,
     ),
     `account close ${account} --forfeit`,
-    `account erase ${account}`,
   ];
   const grams = count(held.reduce((sum, { amount }) => sum + Number(amount), 0));
   return html`<${AccountCommand}

@@ -21,17 +21,10 @@ struct NewAccountKeys {
     std::vector<std::string> files;
 };
 
-// Sends a command whose body is the account and `rest`. Without an account, it is the one that is
-// remembered for --key. Remembers the account for keys that were added.
-void send_personal(
-    const CliContext& tool,
-    const std::string& account,
-    const std::function<Draft(const std::string& id)>& draft_for,
-    const SendOptions& send,
-    const NewAccountKeys& added = {}
+// Without an account, it is the one that is remembered for --key.
+std::string chosen_account(
+    const CliContext& tool, const LedgerInfo& facts, const std::string& account
 ) {
-    Remote remote(tool);
-    const auto facts = fetch_ledger_info(remote);
     std::string id = account;
     if (id.empty()) {
         id = account_of_key(facts.ledger, load_keys(tool, {}).front().id()).value_or("");
@@ -45,6 +38,21 @@ void send_personal(
             tool.key_file
         );
     }
+    return id;
+}
+
+// Sends a command whose body is the account and `rest`. Remembers the account for keys that were
+// added.
+void send_personal(
+    const CliContext& tool,
+    const std::string& account,
+    const std::function<Draft(const std::string& id)>& draft_for,
+    const SendOptions& send,
+    const NewAccountKeys& added = {}
+) {
+    Remote remote(tool);
+    const auto facts = fetch_ledger_info(remote);
+    const std::string id = chosen_account(tool, facts, account);
     SendOptions sending = send;
     sending.other_keys.insert(sending.other_keys.end(), added.files.begin(), added.files.end());
     const auto sent = send_command(tool, remote, facts, draft_for(id), sending);
@@ -295,22 +303,64 @@ void register_thaw_account(Group& group) {
     });
 }
 
+// The erasure comes last, so that it reaches the forfeited points. Before rules 7, the ledger
+// erases nothing while a closure is pending, as that of an account with keys is. Its erasure then
+// comes first, once a dry run has shown that the closure will follow.
+void close_and_erase(
+    const CliContext& tool,
+    const std::string& account,
+    bool forfeit,
+    const std::optional<Hash>& instruction,
+    const SendOptions& send
+) {
+    Remote remote(tool);
+    const auto facts = fetch_ledger_info(remote);
+    const Json::Members holder{{"account", chosen_account(tool, facts, account)}};
+    const Json digest = or_null(instruction);
+    const Draft closure{
+        .type = "account.close",
+        .body = json_object(holder).add("forfeit", forfeit).add("instruction", digest).text(),
+    };
+    const Draft erasure{
+        .type = "account.erase", .body = json_object(holder).add("instruction", digest).text()
+    };
+    SendOptions step;
+    step.other_keys = send.other_keys;
+    const bool erases = send.is_final() && facts.rules >= 3;
+    const bool erases_first = erases && facts.rules < 7 && !instruction;
+    if (erases_first) {
+        SendOptions trial = step;
+        trial.dry_run = true;
+        outcome_of(send_draft(tool, remote, facts, closure, trial));
+        outcome_of(send_draft(tool, remote, facts, erasure, step));
+    }
+    outcome_of(send_command(tool, remote, facts, closure, send));
+    if (erases && !erases_first) {
+        tool.log_info(tr("Erasing its history. If this fails, run tanji account erase"));
+        outcome_of(send_draft(tool, remote, facts, erasure, step));
+    }
+    if (erases) {
+        tool.log_info("All members delete it within 7 days");
+    } else if (!send.envelope.empty()) {
+        tool.log_info(tr("warning: this envelope erases nothing: also sign tanji account erase"));
+    }
+}
+
 void register_close_account(Group& group) {
     Subcommand command =
-        group.add("close", "close an empty account permanently, after the waiting time");
+        group.add("close", "close an empty account after the waiting time, and erase its history");
     command.examples("tanji account close --forfeit --key phone.key");
     const auto& account = command.text("ACCOUNT,--account", account_help);
     const auto& forfeit = command.flag("--forfeit", "give up the points that are left");
     const auto& instruction = command.text("--instruction", order_help);
     const auto& send = command.include(add_send_options);
     command.run([&](CliContext& tool) {
-        const Json digest = or_null(digest_of(instruction));
+        const auto digest = digest_of(instruction);
         if (send.is_final() && tool.is_interactive() &&
-            !tool.confirm("Close this account for good?")) {
+            !tool.confirm("Close this account and erase its history for good?")) {
             fail("not closed");
         }
-        const Json::Members rest{{"forfeit", forfeit}, {"instruction", digest}};
-        send_personal(tool, "account.close", account, rest, send);
+        close_and_erase(tool, account, forfeit, digest, send);
     });
 }
 

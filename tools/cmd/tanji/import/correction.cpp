@@ -30,6 +30,11 @@ bool has_record(const BatchRecords& records, const CommandId& batch, std::uint32
     return found != records.end() && found->second.contains(record);
 }
 
+bool is_erased_line(const ErasedAccounts& erased, const ListedRow& row) {
+    const auto account = UserId::from_hex(row.account);
+    return account && erased.covers(*account, span_of(row).value_or(std::pair(0, 0)).first);
+}
+
 constexpr std::string_view note_name = "import-note.json";
 constexpr std::string_view list_of_import = "rows.csv";
 // Two lines for each file that corrected the list, oldest first: its folder, and the file.
@@ -187,13 +192,21 @@ void Correction::become_newest(const ImportOptions& options, const fs::path& fol
     }
 }
 
-void Correction::open(const fs::path& folder) {
+void Correction::open(const fs::path& folder, const ErasedAccounts& erased) {
     folder_ = fs::absolute(folder);
     lists_.push_back(folder_);
     std::string file;
     std::map<std::string, std::uint32_t> numbers;
     bool is_later = false;
+    if (corrects_) {
+        erased_.open(folder);
+    }
     read_row_list(folder, [&](const ListedRow& row) {
+        // A preview has removed no erased line.
+        if (corrects_ && is_erased_line(erased, row)) {
+            erased_.add(row);
+            return;
+        }
         if (row.file != file) {
             file = row.file;
             is_later = later_files_.contains(whole_path(file).string());
@@ -240,7 +253,7 @@ void Correction::add_line(const ListedRow& row, bool is_later, std::uint32_t fil
 }
 
 void Correction::ask(const CliContext& tool, bool has_key) {
-    std::set<CommandId> batches;
+    std::set<CommandId> batches = erased_.batches();
     for (const auto& [tag, old] : old_) {
         batches.insert(old.batch);
     }
@@ -255,14 +268,12 @@ void Correction::ask(const CliContext& tool, bool has_key) {
     }
     progress.end();
     choose_lines();
+    erased_.keep_if([&](const ErasedRide& ride) { return owns_event(ride.batch, ride.record); });
     for (auto at = old_.begin(); at != old_.end();) {
         auto& [key, old] = *at;
         const Standing standing = standing_of(old.batch);
         const bool is_gone = standing == Standing::revoked || standing == Standing::gone;
         old.is_erased = is_gone && ledger_.is_erased(old.batch, old.record);
-        if (corrects_ && has_key && ledger_.is_erased(old.batch, old.record)) {
-            erased_contents_.insert(old.content);
-        }
         if (!is_gone || old.is_erased) {
             ++at;
             continue;
@@ -275,14 +286,17 @@ void Correction::ask(const CliContext& tool, bool has_key) {
     }
 }
 
+// Also if it only waits for it.
+bool Correction::owns_event(const CommandId& batch, std::uint32_t record) const {
+    const Standing standing = standing_of(batch);
+    return standing != Standing::gone && standing != Standing::revoked &&
+           ledger_.is_replaceable(batch, record);
+}
+
 // A correction that was rejected, or whose record was excluded, has left the old record as it was.
 // So the file is compared with the newest line that owns its event or waits for it.
 void Correction::choose_lines() {
-    const auto holds = [&](const OldRecord& line) {
-        const Standing standing = standing_of(line.batch);
-        return standing != Standing::gone && standing != Standing::revoked &&
-               ledger_.is_replaceable(line.batch, line.record);
-    };
+    const auto holds = [&](const OldRecord& line) { return owns_event(line.batch, line.record); };
     for (auto& [key, line] : std::views::reverse(before_)) {
         OldRecord& chosen = old_.at(key);
         if (line.list != chosen.list && ledger_.corrects(line.batch, chosen.batch)) {
@@ -327,6 +341,7 @@ std::map<Tag, Correction::OldRecord>::iterator Correction::find(const ImportedRe
 }
 
 void Correction::skip(const ImportedRecord& imported) {
+    erased_.skip(imported);
     if (const auto old = find(imported); old != old_.end()) {
         old->second.seen = true;
     }
@@ -350,9 +365,9 @@ Earlier Correction::compare(const ImportedRecord& imported) {
     const std::string content = content_of(record);
     const auto found = find(imported);
     if (found == old_.end()) {
-        if (!erased_contents_.empty() &&
-            erased_contents_.contains(content_digest(record.account.hex(), content))) {
-            return Earlier::erased;  // the same ride under another number
+        if (has_erased_event(imported)) {
+            erased_.move(imported);
+            return Earlier::erased;  // the ledger never frees its event
         }
         const Tag key = key_of(record.tag, content);
         added_count_ += added_.insert(key) ? 1U : 0U;
@@ -495,6 +510,37 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
     name_rows(too_old(), "too_old_to_correct");
     name_rows(outdated(Standing::closed), "too_old_to_correct");
     name_rows(outdated(Standing::waiting), "not_issued_yet");
+}
+
+// They join `old_` without an account, a time or a successor, so they are revoked at once.
+void Correction::settle_erased(const ImportRules& rules, ImportWarnings& warnings) {
+    std::uint64_t revoked = 0;
+    std::uint64_t retained = 0;
+    for (const auto& [ride, has_row] : erased_.find_losses(rules)) {
+        const Hash position = sha256(fmt::format("{} {}", ride.batch.hex(), ride.record));
+        OldRecord& old = old_[Tag::from(position.view()).value()];
+        old.batch = ride.batch;
+        old.record = ride.record;
+        old.start = time_s_max;
+        old.file = UINT32_MAX;
+        old.is_later = !later_files_.empty();
+        old.seen = old.changed = has_row;
+        revoked += is_revoked_at_once(old) ? 1U : 0U;
+        retained += is_outdated(old) ? 0U : 1U;
+    }
+    if (revoked > 0) {
+        warnings.add(
+            "{} erased records are revoked for good, because this file lacks, lowers or moves them",
+            revoked
+        );
+    }
+    if (retained > 0) {
+        warnings.add(
+            "{} erased records have no valid row and still count, because a rejected row may be "
+            "theirs. Repair the rejected rows, or add --revoke-missing",
+            retained
+        );
+    }
 }
 
 BatchRecords Correction::records_that(const std::function<bool(const OldRecord&)>& holds) const {

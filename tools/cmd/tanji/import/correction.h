@@ -3,14 +3,17 @@
 // sending. The ledger replaces a changed record when the verifier accepts the
 // correction, so the list keeps both lines until the ledger has decided. Where that is impossible,
 // the old record is revoked when the new one is about to be sent. An erased record is never sent
-// again. Batches that the ledger does not let it correct are left out, and the next run tries them
-// again. It overwrites nothing that came after the file that it corrects.
+// again, but can be revoked (erased_rides.h). Batches that the ledger does not let it correct are
+// left out, and the next run tries them again. It overwrites nothing that came after the file that
+// it corrects.
 
 #pragma once
 
 #include "ledger/base/time.h"
 #include "ledger/carbon/methodology/methodology.h"
 #include "tools/cmd/tanji/activities/row_list.h"
+#include "tools/cmd/tanji/import/erased_accounts.h"
+#include "tools/cmd/tanji/import/erased_rides.h"
 #include "tools/cmd/tanji/import/proposed_map.h"
 #include "tools/cmd/tanji/import/revocations.h"
 #include "tools/cmd/tanji/import/sent_events.h"
@@ -57,7 +60,7 @@ public:
     // Notes that these files, with their batches in `folder`, are the newest correction.
     void become_newest(const ImportOptions& options, const std::filesystem::path& folder) const;
     // Reads the list in this folder, which goes on with the corrected rows.
-    void open(const std::filesystem::path& folder);
+    void open(const std::filesystem::path& folder, const ErasedAccounts& erased = {});
     // Also compares a line of another list, as of a gate ride across two files. REQUIRES: called
     // between open() and ask().
     void adopt(const std::filesystem::path& list, const ListedRow& row);
@@ -69,6 +72,7 @@ public:
     // If the record has no valid row, it stays, because a rejected one is probably its own.
     void retain(const CommandId& batch, std::uint32_t record) { retained_[batch].insert(record); }
     void retain(const UserId& account) { retained_accounts_.insert(account); }
+    void retain_erased() { retain(UserId()); }
     // Asks which batches of the list can be corrected. Otherwise all count as such. If the ledger
     // has nothing of a batch any more, its rows are unknown. REQUIRES: called before compare().
     void ask(const CliContext& tool, bool has_key);
@@ -92,6 +96,11 @@ public:
     void skip(const ImportedRecord& record);
     // The same for a row of a closed account. If another account has its record, that is revoked.
     void skip_closed(const ImportedRecord& record);
+    bool has_erased_event(const ImportedRecord& record) const {
+        return !by_interval_ && erased_.has(record);
+    }
+    // A row of a person who has erased. It is not sent, and only keeps an erased record.
+    void take_erased(const ImportedRecord& record) { erased_.take(record); }
     // A new gate ride overlaps these records, so they are revoked even if rows were rejected.
     void displace(const CommandId& batch, const std::set<std::uint32_t>& records) {
         displaced_[batch].insert(records.begin(), records.end());
@@ -106,6 +115,11 @@ public:
     // date or number.
     void settle(bool retains_missing, ImportWarnings& warnings);
 
+    // Adds the erased records that the file takes back. REQUIRES: after settle().
+    void settle_erased(const ImportRules& rules, ImportWarnings& warnings);
+
+    // Whether a row has an event that the ledger lacks.
+    bool has_new_rows() const { return added_count_ > 0; }
     // Whether anything was counted that the new file does not say. REQUIRES: compare() has seen all
     // records.
     bool has_outdated() const { return !outdated().empty(); }
@@ -169,6 +183,7 @@ private:
     Standing standing_of(const CommandId& batch) const;
     std::map<Tag, OldRecord>::iterator find(const ImportedRecord& imported);
     void add_line(const ListedRow& row, bool is_later, std::uint32_t file);
+    bool owns_event(const CommandId& batch, std::uint32_t record) const;
     void choose_lines();
     void drop_exempt(ImportWarnings& warnings);
     bool is_retained(const OldRecord& old) const;
@@ -200,7 +215,7 @@ private:
     std::set<UserId> retained_accounts_;
     std::vector<std::string> files_;  // that the lines of its own list name
     std::map<std::string, BatchRecords> exempt_;
-    std::set<Hash> erased_contents_;
+    ErasedRides erased_;
     TimeS oldest_start_ = 0;
     TimeS horizon_start_ = 0;
     SeenTags added_;

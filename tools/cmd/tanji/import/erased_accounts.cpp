@@ -2,6 +2,7 @@
 
 #include "tools/cmd/tanji/command/delivery.h"
 #include "tools/cmd/tanji/import/correction.h"
+#include "tools/cmd/tanji/import/erased_rides.h"
 #include "tools/cmd/tanji/import/gate_history.h"
 #include "tools/cmd/tanji/import/queued_records.h"
 #include "tools/lib/base/files.h"
@@ -54,23 +55,81 @@ void read_rides_of(const fs::path& folder, const auto& take) {
     });
 }
 
-// The accounts that have erased records in the provider's lists.
-ErasedUntil find_erased(
-    Revocations& ledger, const std::set<fs::path>& folders, const std::string& provider
-) {
-    ErasedUntil erased;
-    const auto note_if_erased = [&](const ListedRow& row, UserId account, TimeS start, TimeS end) {
-        if (ledger.is_erased(row.batch, row.record)) {
-            erased[account] = std::max({erased[account], start + 1, end});
+// Places in the public log, as IDs of events.
+struct ErasureCursor {
+    std::string last;  // at or after the last erasure; empty if the node does not say
+    std::string next;  // no other one came before it
+};
+
+// If the events since the last import cannot be read, an erasure may be among them.
+ErasureCursor follow_erasures(Remote& remote, const fs::path& file) {
+    constexpr int pages_max = 100;
+    ErasureCursor cursor;
+    std::ifstream(file) >> cursor.last >> cursor.next;
+    for (int i = 0; i < pages_max && !cursor.next.empty(); ++i) {
+        const auto page = remote.try_json(
+            "/v1/events?types=account.erase&limit=1&after=" + query_value(cursor.next)
+        );
+        if (!page || !list_of(*page, "events").empty()) {
+            break;
         }
-    };
-    for (const fs::path& folder : folders) {
-        const std::string owner = read_note(folder).value_or(ImportMetadata{}).provider;
-        if (owner.empty() || owner == provider) {
-            read_rides_of(folder, note_if_erased);
+        cursor.next = text_of(*page, "next");
+        if (flag_of(*page, "caught_up")) {
+            return cursor;
         }
     }
-    return erased;
+    const auto end = remote.try_json("/v1/events?after=now");
+    const std::string now = end ? text_of(*end, "next") : "";
+    return {.last = now, .next = now};
+}
+
+constexpr std::string_view followed_erasure_name = "last-erasure";
+
+struct FoundErasures {
+    ErasedUntil accounts;
+    // A waiting batch is erased at its verdict, so its list is not among these.
+    std::vector<fs::path> finished_lists;
+};
+
+// A time between the ride and its erasure that does not give the ride's own time away: the end of
+// its day, or the signing of its batch, with which the batch's ID begins.
+TimeS time_before_erasure(const CommandId& batch, TimeS end) {
+    const auto signed_at = static_cast<TimeS>(read_u64(batch.view()) >> 16U) / ms_per_s;
+    return std::max(end, std::min((end / day_s + 1) * day_s, signed_at));
+}
+
+// Reads the provider's lists that have not followed this erasure yet.
+FoundErasures find_erased(
+    Revocations& ledger,
+    const std::set<fs::path>& folders,
+    const std::string& provider,
+    const std::string& last_erasure
+) {
+    FoundErasures found;
+    for (const fs::path& folder : folders) {
+        if (!last_erasure.empty() &&
+            try_read_file(folder / followed_erasure_name, 4'096) == last_erasure) {
+            continue;
+        }
+        const std::string owner = read_note(folder).value_or(ImportMetadata{}).provider;
+        if (!owner.empty() && owner != provider) {
+            continue;
+        }
+        std::set<CommandId> batches;
+        read_rides_of(folder, [&](const ListedRow& row, UserId account, TimeS start, TimeS end) {
+            batches.insert(row.batch);
+            if (ledger.is_erased(row.batch, row.record)) {
+                TimeS& until = found.accounts[account];
+                until = std::max(until, time_before_erasure(row.batch, std::max(start + 1, end)));
+            }
+        });
+        const auto is_waiting = std::bind_front(&Revocations::is_waiting, &ledger);
+        if (!last_erasure.empty() && !batches.empty() &&
+            std::ranges::none_of(batches, is_waiting)) {
+            found.finished_lists.push_back(folder);
+        }
+    }
+    return found;
 }
 
 // Nothing needs to stay of an account that has sent no later record.
@@ -154,6 +213,16 @@ BatchRecords erased_rows_in(const fs::path& folder, const ErasedUntil& erased) {
     return records;
 }
 
+void keep_revocable(const fs::path& folder, const BatchRecords& records) {
+    std::vector<ListedRow> rows;
+    read_intact_rows(folder, [&](const ListedRow& row) {
+        if (records.contains(row.batch) && records.at(row.batch).contains(row.record)) {
+            rows.push_back(row);
+        }
+    });
+    save_erased_rides(folder, rows);
+}
+
 // All but the folder's list, whose erased rows it returns.
 BatchRecords clean_folder(const fs::path& folder, const ErasedUntil& erased, RemovedTraces& all) {
     if (const auto joined = erased_rows_in(folder / "joined", erased); !joined.empty()) {
@@ -166,6 +235,27 @@ BatchRecords clean_folder(const fs::path& folder, const ErasedUntil& erased, Rem
     all.files += files + (rows + files > 0 && fs::remove(folder / "rejects.csv") ? 1U : 0U);
     all.rows += rows;
     return listed;
+}
+
+// Returns whether it could. One damaged or read-only folder must not keep today's rides from their
+// deadline.
+bool try_removal(
+    const CliContext& tool,
+    const ErasedUntil& erased,
+    const std::set<fs::path>& folders,
+    const fs::path& waiting
+) {
+    const auto removed = try_call([&] {
+        return remove_traces(extend_if_unused(erased, folders), folders, waiting, Revocable::yes);
+    });
+    tool.log_info(
+        removed ? tr("{} people have had their history erased, so it was removed from the "
+                     "importer's files",
+                     erased.size())
+                : tr("warning: erased rides are still in the importer's files: {}",
+                     removed.error().translatable())
+    );
+    return removed.has_value();
 }
 
 }  // namespace
@@ -198,32 +288,30 @@ void ErasedAccounts::catch_up(
     }
     const auto folders = folders_to_clean({(fs::current_path() / home_of(options)).string()});
     Revocations ledger(tool, remote, facts);
-    const ErasedUntil erased = find_erased(ledger, folders, provider);
     const fs::path file = state_folder() / "erased" / facts.ledger.hex();
+    const fs::path cursor_file = file.string() + ".cursor";
+    const ErasureCursor cursor = follow_erasures(remote, cursor_file);
+    const std::string last_erasure =
+        cursor.last.empty() ? "" : fmt::format("{} {}\n", facts.ledger.hex(), cursor.last);
+    const auto [erased, finished_lists] = find_erased(ledger, folders, provider, last_erasure);
     until_ = read_digests(file);
     for (const auto& [account, time] : erased) {
         TimeS& until = until_[sha256(account.view()).hex()];
         until = std::max(until, time);
     }
-    if (may_remove && !erased.empty()) {
+    if (!may_remove) {
+        return;
+    }
+    save_file(cursor_file, fmt::format("{} {}\n", cursor.last, cursor.next), true);
+    if (!erased.empty()) {
         save_digests(file, until_);
-        // One damaged or read-only folder must not keep today's rides from their deadline.
-        const auto removed = try_call([&] {
-            return remove_traces(
-                extend_if_unused(erased, folders), folders, waiting_folder(options)
-            );
-        });
-        tool.log_info(
-            removed ? tr("{} people have had their history erased, so it was removed from the "
-                         "importer's files. Remove it from your source files too",
-                         erased.size())
-                    : tr("warning: erased rides are still in the importer's files: {}",
-                         removed.error().translatable())
-        );
     }
-    if (may_remove) {
-        flock(fileno(lock_.get()), LOCK_SH);
+    if (erased.empty() || try_removal(tool, erased, folders, waiting_folder(options))) {
+        for (const fs::path& list : finished_lists) {
+            std::ofstream(list / followed_erasure_name) << last_erasure;  // a lost note costs time
+        }
     }
+    flock(fileno(lock_.get()), LOCK_SH);
 }
 
 std::set<fs::path> folders_to_clean(const std::vector<std::string>& named) {
@@ -250,7 +338,10 @@ std::set<fs::path> folders_to_clean(const std::vector<std::string>& named) {
 }
 
 RemovedTraces remove_traces(
-    const ErasedUntil& erased, const std::set<fs::path>& folders, const fs::path& waiting
+    const ErasedUntil& erased,
+    const std::set<fs::path>& folders,
+    const fs::path& waiting,
+    Revocable revocable
 ) try {
     RemovedTraces removed;
     std::error_code error;
@@ -270,9 +361,13 @@ RemovedTraces remove_traces(
         listed[folder] = clean_folder(folder, erased, removed);
     }
     for (const auto& [folder, records] : listed) {
-        if (!records.empty()) {
-            drop_rows(folder, records);
+        if (records.empty()) {
+            continue;
         }
+        if (revocable == Revocable::yes) {
+            keep_revocable(folder, records);
+        }
+        drop_rows(folder, records);
     }
     return removed;
 } catch (const fs::filesystem_error& error) {

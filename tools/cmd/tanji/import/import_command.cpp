@@ -206,8 +206,9 @@ void forget_account(CliContext& tool, const ForgetOptions& options) {
                          "earn nothing. Remove them?"))) {
         fail(Exit::usage, tr("nothing was removed: answer y, or add -y in a script"));
     }
-    const auto [rows, waiting, files] =
-        remove_traces({{*account, time_s_max}}, folders, waiting_folder(options.import));
+    const auto [rows, waiting, files] = remove_traces(
+        {{*account, time_s_max}}, folders, waiting_folder(options.import), Revocable::no
+    );
     tool.print(
         tool.json
             ? Message(fmt::format(R"({{"rows":{},"waiting":{},"files":{}}})", rows, waiting, files))

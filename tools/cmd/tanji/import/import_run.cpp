@@ -138,6 +138,9 @@ public:
             return name;
         }
         stop_if_sent_otherwise(remote_, options_, setup_, note_);
+        if (is_correction() && earlier_->has_new_rows()) {
+            stop_if_gateway_reports(tool_, remote_, options_, setup_);
+        }
         if (is_correction()) {
             earlier_->stop_if_stale();
         }
@@ -318,7 +321,7 @@ private:
         earlier_->find_later_files(list_, options_);
         // There is no list if all of it waited, or was unpaired.
         if (!error || (!waited && !has_gate_rows(list_))) {
-            earlier_->open(list_);
+            earlier_->open(list_, setup_.erased);
         }
     }
 
@@ -342,6 +345,19 @@ private:
         return start_of_day(setup_.methodology->by_interval ? new_year : limit + 1, zone);
     }
 
+    UserId account_for(const std::string& card) const {
+        const auto listed = setup_.rules.cards.find(card);
+        return listed != setup_.rules.cards.end() ? listed->second
+                                                  : account_of(setup_.rules.account_salt, card);
+    }
+
+    // A correction can move an erased ride's time past the erasure.
+    bool is_erased_row(const ImportedRecord& row) const {
+        const ledger::Record& record = row.record;
+        return setup_.erased.covers(record.account, record.start) ||
+               (earlier_ && earlier_->has_erased_event(row) && setup_.erased.has(record.account));
+    }
+
     // Reads the rows, without those of other cards, of closed accounts and of erased times.
     void read_rows(const RowHandler& handler) {
         valid_rows_ = unlisted_ = closed_ = erased_ = rejected_gate_rows_ = 0;
@@ -361,21 +377,19 @@ private:
                 gates_.retain_rides(row.card);
             }
             if (row.void_day != 0 && is_correction() && earlier_) {
-                const ImportRules& rules = setup_.rules;
-                const auto listed = rules.cards.find(row.card);
-                earlier_->displace_day(
-                    listed != rules.cards.end() ? listed->second
-                                                : account_of(rules.account_salt, row.card),
-                    row.void_day
-                );
+                earlier_->displace_day(account_for(row.card), row.void_day);
+            }
+            // The other row of an erased ride may have been in another file.
+            if (has_card && is_correction() && earlier_ && !options_.revoke_missing &&
+                setup_.erased.has(account_for(row.card))) {
+                earlier_->retain_erased();
             }
             handler.reject(file, row);
         };
         const auto take = [&](const ImportedRecord& record, const SourceRow& source) {
             const bool is_listed =
                 options_.only_cards.empty() || setup_.rules.cards.contains(source.subject);
-            const bool is_erased =
-                is_listed && setup_.erased.covers(record.record.account, record.record.start);
+            const bool is_erased = is_listed && is_erased_row(record);
             if (is_erased) {
                 ++erased_;
                 warnings_->name_row(options_.files[record.row.file], record.row.line, "erased");
@@ -396,6 +410,9 @@ private:
                 return;
             }
             ++(is_listed ? closed_ : unlisted_);
+            if (earlier_ && is_erased) {
+                earlier_->take_erased(record);
+            }
             if (earlier_) {
                 is_listed ? earlier_->skip_closed(record) : earlier_->skip(record);
             }
@@ -426,9 +443,7 @@ private:
         }
         if (erased_ > 0) {
             warnings_->add(
-                "{} rows are skipped, because their people have had that time erased: remove them "
-                "from your files",
-                erased_
+                "{} rows are skipped, because their people have had that time erased", erased_
             );
         }
         if (const std::uint64_t removed = gates_.removed_rows(); removed > 0) {
@@ -577,6 +592,7 @@ private:
             earlier_->settle(
                 shown.rejected() > rejected_gate_rows_ && !options_.revoke_missing, *warnings_
             );
+            earlier_->settle_erased(setup_.rules, *warnings_);
         }
         if (record_pool_) {
             record_pool_->plan(

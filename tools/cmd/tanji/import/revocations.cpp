@@ -96,10 +96,14 @@ Standing Revocations::standing_of(const CommandId& batch) {
 // Another Remote, because the caller's may send the token of another member. Without the key's
 // grant, the answer would name no erased record.
 JsonValue Revocations::read_own(const CommandId& batch) {
-    Remote own(tool_);
-    const Fields grant =
-        tool_.key_file.empty() ? Fields() : access_of_member(tool_, remote_).fields;
-    return own.get_json("/v1/activities/" + batch.hex(), grant);
+    if (!own_) {
+        own_.emplace(tool_);
+    }
+    if (!tool_.key_file.empty() && now_ms() >= grant_due_) {
+        grant_ = access_of_member(tool_, remote_).fields;
+        grant_due_ = now_ms() + grant_ttl_s_max * ms_per_s / 2;
+    }
+    return own_->get_json("/v1/activities/" + batch.hex(), grant_);
 }
 
 void Revocations::read_records(const CommandId& batch) {
@@ -112,6 +116,9 @@ void Revocations::read_records(const CommandId& batch) {
     }
     const JsonValue said = unwrap(std::move(facts));
     corrected_[batch] = text_of(said, "corrects");
+    if (text_of(said, "state") == "submitted") {
+        waiting_.insert(batch);
+    }
     for (const auto& [name, records] :
          {std::pair("erased", &erased_[batch]), std::pair("released", &released_[batch])}) {
         for (const JsonValue& index : list_of(said, name)) {

@@ -56,6 +56,8 @@ public:
     Standing state_of(const CommandId& batch);
     // Whether the person has had this record erased.
     bool is_erased(const CommandId& batch, std::uint32_t record);
+    // Whether the batch awaited its verdict when is_erased() first asked about it.
+    bool is_waiting(const CommandId& batch) const { return waiting_.contains(batch); }
     // Whether a correction can replace this record at its attestation, as far as
     // the record decides. False if it was excluded, revoked or replaced.
     bool is_replaceable(const CommandId& batch, std::uint32_t record);
@@ -83,7 +85,7 @@ private:
 
     // The batch as its provider sees it.
     JsonValue read_own(const CommandId& batch);
-    // Fills `erased_`, `released_` and `corrected_`, once for each batch.
+    // Fills `waiting_`, `erased_`, `released_` and `corrected_`, once for each batch.
     void read_records(const CommandId& batch);
     struct Holder {
         Int128 micrograms = 0;  // of the records
@@ -107,7 +109,12 @@ private:
     std::optional<LedgerInfo> facts_;
     bool prints_;
     std::string token_file_;  // for balances only
+    // For read_own(), which an import can call for every batch that it has ever sent.
+    std::optional<Remote> own_;
+    Fields grant_;
+    TimeMs grant_due_ = 0;
     std::map<CommandId, Standing> standings_;
+    std::set<CommandId> waiting_;
     BatchRecords erased_;
     BatchRecords released_;  // they no longer own their events
     std::map<CommandId, std::string> corrected_;

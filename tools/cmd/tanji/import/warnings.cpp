@@ -54,6 +54,22 @@ bool is_for_venues(Remote& remote, const ImportOptions& options, const ImportSet
 
 }  // namespace
 
+void stop_if_gateway_reports(
+    const CliContext& tool, Remote& remote, const ImportOptions& options, const ImportSetup& setup
+) {
+    // A preview without a key sends nothing.
+    if (setup.key && !options.demo && may_have_gateway(tool, remote, setup) &&
+        !is_for_venues(remote, options, setup)) {
+        stop_beside_gateway(
+            tool,
+            setup.facts->ledger,
+            setup.header.provider,
+            setup.methodology->ref,
+            options.gateway
+        );
+    }
+}
+
 void ImportWarnings::name_rows(
     const fs::path& list, const BatchRecords& records, const std::string& reason
 ) {
@@ -94,12 +110,9 @@ void ImportWarnings::look_around(
     if (provider.empty()) {
         return;
     }
-    // Only the importer can correct what it has sent, and a preview without a key sends nothing.
-    if (setup.key && !options.demo && options.corrects.empty() &&
-        may_have_gateway(tool_, remote, setup) && !is_for_venues(remote, options, setup)) {
-        stop_beside_gateway(
-            tool_, setup.facts->ledger, provider, setup.methodology->ref, options.gateway
-        );
+    // Only the importer can correct what it has sent, so a correction asks only for its new rows.
+    if (options.corrects.empty()) {
+        stop_if_gateway_reports(tool_, remote, options, setup);
     }
     find_rejected(remote, provider, ledger, list);
     for (const RecordQueue& other : load_queues(

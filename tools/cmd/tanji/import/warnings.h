@@ -16,6 +16,11 @@
 
 namespace tanji::tools {
 
+// Fails if a gateway of the provider may report these rides, because only it knows their consents.
+void stop_if_gateway_reports(
+    const CliContext& tool, Remote& remote, const ImportOptions& options, const ImportSetup& setup
+);
+
 class ImportWarnings {
 public:
     // REQUIRES: the references outlive this object.
