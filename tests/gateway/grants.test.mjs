@@ -171,14 +171,16 @@ describe('grants', () => {
     await pay();
     assert.deepEqual(alarms('grants_over_budget'), []);
     await give(extra, withdrawn);
+    assert.deepEqual(await give({ ...second, points: 40, revoked: true }), ['conflict']);
     assert.deepEqual(await revoke(first, withdrawn, grant(account, 1)), ['revoking', 'revoked', 'not_found']);
+    assert.deepEqual(await give(first), ['revoked']);
     const leaves = await city.leaves();
     await pay();
     await pay();
     assert.deepEqual([await states(first, second, extra), await pointsOf(account)], [['revoked', 'issued', 'waiting'], 400]);
     assert.equal(await city.leaves(), leaves + 1);
     assert.ok(chat.of('wallet').some((line) => /1 grants with 1 points wait .* 1000 points a day/.test(line)));
-    assert.deepEqual([await give(first, withdrawn), await revoke(first)], [['known', 'known'], ['revoked']]);
+    assert.deepEqual([await give(first, withdrawn), await revoke(first)], [['revoked', 'revoked'], ['revoked']]);
     await newDay(1000);
     assert.equal(await pointsOf(account), 401);
   });

@@ -187,7 +187,7 @@ class Office:
         for login in STAFF:
             self.log_in(login)
 
-        assert [self.grant("paid"), self.grant("revoking")] == ["known", "known"]
+        assert [self.grant("paid"), self.grant("revoking")] == ["known", "revoked"]
         assert self.call("clerk", "/v1/offers/city.pass/codes", {"codes": CODES})["known"] == len(CODES)
         self.upload(14)  # it stays withdrawn
         self.expect_points(recorded["points"])

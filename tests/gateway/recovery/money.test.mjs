@@ -358,7 +358,7 @@ describe('money after a successor', () => {
     await shopPays();
     assert.deepEqual(await pointsOf(revoked, unattested, repeated, welcomed, complainer), [0, 30, 0, 60, 70]);
     assert.match(await wallet.tool('recover'), /grants with \d+ points of batch/);
-    assert.deepEqual([await shopGives(grants.withItsBatch), ...(await give(welcome(welcomed, 1)))], ['known', 'already_welcomed']);
+    assert.deepEqual([await shopGives(grants.withItsBatch), ...(await give(welcome(welcomed, 1)))], ['revoked', 'already_welcomed']);
     await succeed(wallet);
     ok(await newcomer.open());
     await pay(grants.lost, grants.ofNewcomer);

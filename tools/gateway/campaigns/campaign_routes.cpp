@@ -167,7 +167,7 @@ void pay_campaign_list(
         }
         const std::string_view result = give_grant(gateway, terms, grant, left);
         need(
-            result == "accepted" || result == "known",
+            result == "accepted" || state_of_grant(gateway, account, id).has_value(),
             409,
             "list_changed",
             tr("an account of the list cannot be paid: upload the list again")

@@ -122,6 +122,38 @@ TimeS read_deed_time(FieldReader& in) {
     return time;
 }
 
+// A grant is revoked whole. Other points than its own ask for a part.
+std::string_view revoke_grant(Gateway& gateway, const Grant& grant) {
+    gateway.db().lock("grants");
+    const auto stored = state_of_grant(gateway, grant.account, grant.id);
+    if (grant.points != 0 && stored && stored->points != 0 && stored->points != grant.points) {
+        return "conflict";
+    }
+    return request_grant_revocation(gateway.db(), tag_of_grant(gateway, grant));
+}
+
+// `known` promises that the grant is or will be paid.
+std::string_view result_of_repeat(const Row& stored) {
+    using enum GrantState;
+    switch (stored.integer("revokes") == 1 ? revoked : grant_states().parse(stored.text("state"))) {
+        case revoked:
+            return "revoked";
+        case account_unknown:
+            return "account_unknown";
+        case account_closed:
+            return "account_closed";
+        case invalid:
+            return "invalid";
+        case waiting:
+        case held:
+        case sent:
+        case issued:
+        case duplicate:
+            break;
+    }
+    return "known";
+}
+
 Json take_grants(Gateway& gateway, const Call& call) {
     FieldReader body = call.fields();
     const std::size_t count = list_of(call.body, "grants").size();
@@ -136,7 +168,8 @@ Json take_grants(Gateway& gateway, const Call& call) {
         NamedGrant& named = grants.emplace_back(read_grant_name(gateway, in));
         named.is_revoked = in.boolean("revoked", false);
         if (named.is_revoked) {
-            for (const char* ignored : {"points", "reason", "time"}) {
+            named.grant.points = in.integer("points", 0, FieldReader::integer_max, 0);
+            for (const char* ignored : {"reason", "time"}) {
                 if (in.has(ignored)) {
                     in.value(ignored);
                 }
@@ -162,9 +195,8 @@ Json take_grants(Gateway& gateway, const Call& call) {
             named.grant.is_restored = lost && named.grant.time < lost->until;
             results.push_back(
                 !named.find_account(gateway) ? "account_unknown"
-                : named.is_revoked
-                    ? request_grant_revocation(gateway.db(), tag_of_grant(gateway, named.grant))
-                    : give_grant(gateway, *terms, named.grant, room)
+                : named.is_revoked           ? revoke_grant(gateway, named.grant)
+                                             : give_grant(gateway, *terms, named.grant, room)
             );
         }
     });
@@ -287,7 +319,7 @@ std::string_view give_grant(
     Database& db = gateway.db();
     db.lock("grants");
     const std::string tag = tag_of_grant(gateway, grant);
-    const auto known = db.one("SELECT points, state, recipient FROM grants WHERE tag = $1", {tag});
+    const auto known = db.one("SELECT * FROM grants WHERE tag = $1", {tag});
     if (known && grant_states().parse(known->text("state")) == GrantState::account_unknown &&
         user_of_account(gateway, grant.account)) {
         delete_undeliverable_grant(db, tag);  // a user whom the ledger had lost can sign up again
@@ -299,7 +331,7 @@ std::string_view give_grant(
         if (!known->is_null("recipient")) {
             set_grant_recipient(db, tag, grant.recipient);  // its request has claimed it
         }
-        return "known";
+        return result_of_repeat(*known);
     }
     const int offset = terms.pack.utc_offset_minutes;
     if (local_day(now(), offset) - local_day(grant.time, offset) >
