@@ -380,6 +380,18 @@ describe('shop', () => {
     assert.equal(refusal(await wallet.get(`/v1/images/${photo}`)), '404 not_found');
   });
 
+  test('a photograph keeps the encoding of its colours, and of its Exif block only the orientation', async () => {
+    const [offer, adobe] = [await publish(), '\xff\xee\0\x0eAdobe\0\x64\0\0\0\0\x02'];
+    const turned = '\xff\xe1\0\x2aExif\0\0II*\0\x08\0\0\0\x01\0\x12\x01\x03\0\x01\0\0\0\x06\0\0\0\0\0\0\0GPS 22.5';
+    const served = async (image) => {
+      assert.equal((await setPhoto(offer, image)).status, 200);
+      return (await wallet.get(`/v1/images/${await photoOf(offer)}`, { as: null })).bytes;
+    };
+    const orientation = '\xff\xe1\0\x22Exif\0\0MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0';
+    const plain = await served(sample('jpeg'));
+    assert.deepEqual(await served(spliced(plain, 2, turned + adobe)), spliced(plain, 2, orientation + adobe));
+  });
+
   test('a false, huge, scripted or unsigned photograph is refused with the reason', async () => {
     const [offer, jpeg, png, script] = [await publish(), sample('jpeg'), sample('png'), '<script>alert(1)</script>'];
     for (const [image, reason] of [

@@ -2,12 +2,18 @@
 
 #include "tools/gateway/core/fields.h"
 
+#include <algorithm>
+#include <array>
+
 namespace tanji::gateway {
 namespace {
 
 constexpr std::string_view png_signature = "\x89PNG\r\n\x1a\n";
 constexpr std::string_view jpeg_start = "\xff\xd8";
 constexpr std::string_view jpeg_end = "\xff\xd9";
+constexpr auto drawing_chunks = std::to_array<std::string_view>(
+    {"IHDR", "PLTE", "tRNS", "IDAT", "IEND", "cHRM", "gAMA", "iCCP", "sRGB"}
+);
 // A small file can unpack to more pixels than a phone has memory for.
 constexpr std::size_t image_side_max = 1'024;
 
@@ -58,7 +64,7 @@ std::string clean_png(std::string_view rest) {
             need_image_size(big_endian_at(chunk, 8, 4), big_endian_at(chunk, 12, 4));
         }
         has_pixels = has_pixels || type == "IDAT";
-        if (is_first || type == "PLTE" || type == "tRNS" || type == "IDAT" || type == "IEND") {
+        if (std::ranges::count(drawing_chunks, type) > 0) {
             image += chunk;
         }
     }
@@ -74,6 +80,44 @@ std::size_t jpeg_scan_length(std::string_view rest) {
             return at;
         }
     }
+}
+
+// The tag 274 of the first directory. 1 means upright, as does an Exif block that cannot be read.
+std::size_t orientation_in(std::string_view tiff) {
+    const auto number_at = [&](std::size_t at, std::size_t length) -> std::size_t {
+        std::string bytes(tiff.substr(std::min(at, tiff.size()), length));
+        if (tiff.starts_with("II")) {
+            std::ranges::reverse(bytes);
+        }
+        return big_endian_at(bytes, 0, bytes.size());
+    };
+    const std::size_t directory = std::max<std::size_t>(number_at(4, 4), 8);
+    const std::size_t end = directory + 2 + (12 * number_at(directory, 2));
+    for (std::size_t entry = directory + 2; entry < end && end + 4 <= tiff.size(); entry += 12) {
+        if (number_at(entry, 2) == 274) {
+            return number_at(entry + 8, 2);
+        }
+    }
+    return 1;
+}
+
+// What a decoder needs of an application segment: the colours' encoding and profile, and which
+// side is up.
+std::string drawing_part(std::size_t marker, std::string_view segment) {
+    using namespace std::string_literals;
+    const std::string_view content = segment.substr(4);
+    if ((marker == 0xffee && content.starts_with("Adobe") && content.size() == 12) ||
+        (marker == 0xffe2 && content.starts_with("ICC_PROFILE"))) {
+        return std::string(segment);
+    }
+    const bool is_exif = marker == 0xffe1 && content.starts_with("Exif\0\0"s);
+    const std::size_t orientation = is_exif ? orientation_in(content.substr(6)) : 1;
+    if (orientation < 2 || orientation > 8) {
+        return "";
+    }
+    const std::string header = "\xff\xe1\0\x22"s + "Exif\0\0MM\0*\0\0\0\x08"s;
+    const std::string entry = "\x01\x12\0\x03\0\0\0\x01\0"s + static_cast<char>(orientation);
+    return header + "\0\x01"s + entry + std::string(6, '\0');
 }
 
 // The markers are those of ITU-T T.81, table B.1.
@@ -93,9 +137,7 @@ std::string clean_jpeg(std::string_view rest) {
             need_image_size(big_endian_at(segment, 7, 2), big_endian_at(segment, 5, 2));
             has_frame = true;
         }
-        if (!is_metadata) {
-            image += segment;
-        }
+        image += is_metadata ? drawing_part(marker, segment) : std::string(segment);
         if (is_scan) {
             image += take_segment(rest, jpeg_scan_length(rest));
             has_pixels = true;
