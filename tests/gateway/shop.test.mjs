@@ -30,7 +30,7 @@ describe('shop', () => {
     const points = await buyer.points();
     const { code, redemption } = await buyer.buy('shop.coffee', 2);
     assert.equal((await show({ redemption })).state, 'reserved');
-    const sale = (await confirm({ code: code.toLowerCase(), offer: 'coffee', invoice: '发票 "7"' }, { as: 'sell' })).body;
+    const sale = (await confirm({ code: code.toLowerCase().replace(/.{4}(?!$)/g, '$& '), offer: 'coffee', invoice: '发票 "7"' }, { as: 'sell' })).body;
     assert.deepEqual([sale.redemption, sale.state, sale.offer, sale.quantity, sale.points], [redemption, 'confirmed', 'shop.coffee', 2, 400]);
     assert.ok(Math.abs(sale.time - Date.now() / 1000) < 600);
     assert.equal((await city.get(`/v1/commands/${sale.command}`)).certified, true);
@@ -249,6 +249,18 @@ describe('shop', () => {
     assert.equal((await change({ close: true })).body.state, 'closed');
     assert.equal((await change({ price: 1 })).body.code, 'offer_closed');
     for (const other of ['tea', 'metro.ticket']) assert.equal(refusal(await shop.post(`/v1/offers/${other}`, { price: 1 })), '404 offer_unknown');
+  });
+
+  test('a new title leaves no old one behind, unless that is its translation', async () => {
+    for (const [first, second, expected] of [
+      [{ zh: '满20减5元' }, { zh: '满20减2元' }, { zh: '满20减2元', en: '满20减2元' }],
+      [{ en: '5 off' }, { en: '2 off' }, { zh: '2 off', en: '2 off' }],
+      [{ zh: '茶', en: 'Tea' }, { zh: '热茶' }, { zh: '热茶', en: 'Tea' }],
+    ]) {
+      const offer = await publish({ title: first });
+      await shop.ok(`/v1/offers/${offer}`, { title: second });
+      assert.deepEqual((await city.get(`/v1/offers/${offer}`)).title, expected);
+    }
   });
 
   test("another merchant's purchase looks like an unknown one", async () => {

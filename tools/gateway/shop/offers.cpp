@@ -5,7 +5,9 @@
 #include "ledger/carbon/points/offer.h"
 #include "tools/gateway/shop/coupons.h"
 #include "tools/gateway/shop/shop.h"
+#include "tools/lib/base/format.h"
 #include "tools/lib/client/offer_pause.h"
+#include "tools/lib/client/offer_title.h"
 
 #include <algorithm>
 #include <array>
@@ -51,8 +53,8 @@ bool read_term_changes(FieldReader& in, bool removes_limit, client::OfferRevise&
         return reader.has(name);
     };
     FieldReader title = in.object("title");
-    terms.title_zh = names(title, "zh") ? title.text("zh", offer_title_bytes) : terms.title_zh;
-    terms.title_en = names(title, "en") ? title.text("en", offer_title_bytes) : terms.title_en;
+    const std::string zh = names(title, "zh") ? title.text("zh", offer_title_bytes) : "";
+    retitle(terms, zh, names(title, "en") ? title.text("en", offer_title_bytes) : "");
     if (names(in, "price")) {
         terms.price = in.integer("price", 1, FieldReader::integer_max);
     }
@@ -127,14 +129,13 @@ Json publish_own_offer(Gateway& gateway, Call& call, const std::string& programm
     in.finish();
     const bool is_for_coupons = stock == 0 && given.pickup == false && terms.quantity_max == 1;
     need_offer_role(call, [&] { return is_for_coupons; });
-    // One title stands for both languages.
-    terms.title_zh = terms.title_zh.empty() ? terms.title_en : terms.title_zh;
-    terms.title_en = terms.title_en.empty() ? terms.title_zh : terms.title_en;
     const auto units = stock < 0 ? std::nullopt : std::optional(stock);
     const client::OfferPublish publish{offer, terms, programme, units, given.pickup.value_or(true)};
-    return send_offer_command(gateway, call, "offer.publish", [&] {
-        return publish.draft(gateway.node().rules());
-    });
+    need_end_before_expiry(terms, valid_until);
+    const auto draft = [&] { return publish.draft(gateway.node().rules()); };
+    return send_offer_command(
+        gateway, call, "offer.publish", draft, storing_expiry(gateway, offer, valid_until)
+    );
 }
 
 Json change_own_offer(Gateway& gateway, Call& call) {

@@ -6,6 +6,7 @@
 #include "tools/gateway/core/daily_limits.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/users/users.h"
+#include "tools/lib/text/edited_text.h"
 
 #include <algorithm>
 #include <array>
@@ -103,7 +104,7 @@ Json show_own_redemption(Gateway& gateway, const Call& call) {
 
 Json confirm_by_code(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
-    const auto code = ledger::read_pickup_code(in.text("code"));
+    const auto code = ledger::read_pickup_code(without_blanks(in.text("code")));
     if (!code) {
         in.error("code", tr("is not a pickup code: 44 letters and digits that begin with TJ"));
     }

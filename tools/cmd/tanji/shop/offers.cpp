@@ -10,6 +10,7 @@
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/client/offer_pause.h"
+#include "tools/lib/client/offer_title.h"
 
 #include <algorithm>
 #include <array>
@@ -71,7 +72,7 @@ std::size_t characters_in(std::string_view text) {
 }
 
 std::string read_title(InputErrors& errors, std::string_view option, const std::string& text) {
-    if (!is_plain_text(text)) {
+    if (!text.empty() && !is_plain_text(text)) {
         errors.add("{}: a title is one line of text", option);
     } else if (text.size() > max_title_bytes) {
         // A character that the limit cuts begins before it, and does not fit.
@@ -101,15 +102,8 @@ TimeMs read_last_day(InputErrors& errors, const std::string& text, int utc_offse
 
 // Changes what the options give.
 void fill_terms(InputErrors& errors, const OfferTerms& options, TermsDraft& draft) {
-    if (!options.title.empty()) {
-        // One title stands for both languages until the other one is given.
-        const bool same = draft.title_en.empty() || draft.title_en == draft.title_zh;
-        draft.title_zh = read_title(errors, "--title", options.title);
-        draft.title_en = same ? draft.title_zh : draft.title_en;
-    }
-    if (!options.title_en.empty()) {
-        draft.title_en = read_title(errors, "--title-en", options.title_en);
-    }
+    const std::string title = read_title(errors, "--title", options.title);
+    retitle(draft, title, read_title(errors, "--title-en", options.title_en));
     if (!options.price.empty()) {
         draft.price = read_count(errors, "--price", options.price);
     }

@@ -12,6 +12,7 @@
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/node_urls.h"
+#include "tools/lib/text/edited_text.h"
 
 #include <algorithm>
 #include <chrono>
@@ -280,8 +281,7 @@ void list_sales(CliContext& tool, const SalesOptions& options) {
 }  // namespace
 
 PresentedCode parse_presented_code(const std::string& code_or_id) {
-    std::string id = code_or_id;
-    std::erase(id, ' ');  // the wallet shows groups of four
+    std::string id = without_blanks(code_or_id);  // the wallet shows groups of four
     if (const auto code = ledger::read_pickup_code(id)) {
         return PresentedCode{.redemption = code->redemption, .secret = code->secret};
     }
