@@ -101,6 +101,8 @@ assert.ok(spellingsOf(withPartner(cards.codes, cards.partner, false).cells)[0].o
 assert.equal((await columnIn('券码,核销时间\nA1001,2026-06-04\nA1002,')).statuses[0].heading, '核销时间');
 const dated = await columnIn('券码,有效期\nA1001,2020/1/5\nA1002,2020-01-01至2099-01-01');
 assert.deepEqual(dated.codes.map((cell) => statusOf(dated, cell)), ['expired', 'valid']);
+const [brief] = await columnsIn(new Blob(['券码,有效期\nA1001,2098-12-31\nA1002,2099-01-01']), '2099-01-01');
+assert.deepEqual(brief.codes.map((cell) => statusOf(brief, cell)), ['expires before the last day', 'valid']);
 assert.deepEqual(texts((await columnIn('卡号,密码\n88001,4001\n88002,402\n88003,4003')).unusual), ['88002']);
 assert.ok((await columnIn('88001,4001\n88002,4002')).partner.isGuess);
 

@@ -44,6 +44,18 @@ describe('coupons', () => {
 
   const countsOf = async (offer) => (await data.ok('/v1/coupons')).data.find((each) => each.offer === offer);
 
+  /** The customer cancels while the confirmation is on its way. */
+  async function burnCode(offer) {
+    let cancelling;
+    shop.node.intercept = async (asked, forward) => {
+      if (asked.method === 'POST' && !asked.path.includes('dry_run') && isCommand('redemption.confirm')(asked)) await (cancelling ??= cancelled.then(me.wallet.cancel));
+      return forward();
+    };
+    const cancelled = reserve(offer);
+    await until(async () => (await countsOf(offer)).burned === 1);
+    shop.node.reset();
+  }
+
   before(async () => {
     await city.addServiceKey('shop', `${shop.folder}/coupons.key`, [...members.shop.types, 'voucher.send']);
     data = await staffOf(shop, 'data');
@@ -60,6 +72,9 @@ describe('coupons', () => {
     await page.fill('[name=use]', '在 App「卡券」中输入');
     await page.fill('[name=price]', '300');
     await page.fill('[name=closes_at]', new Date(Date.now() + 90 * 86_400_000).toISOString().slice(0, 10));
+    await page.fill('[name=valid_until]', new Date(Date.now() + 80 * 86_400_000).toISOString().slice(0, 10));
+    await press(window, 'Create');
+    await shows(page, 'dialog', /so the offer cannot end later/);
     await page.fill('[name=valid_until]', new Date(Date.now() + 200 * 86_400_000).toISOString().slice(0, 10));
     await press(window, 'Create');
 
@@ -102,7 +117,8 @@ describe('coupons', () => {
     await shop.runJobs('coupons');
     await customer.page.goto(`${city.url}/#/wallet/rewards/${offer}`);
     await shows(customer.page, '.w-aside', /no longer available/);
-    await page.fill('[name=codes]', `卡号,密码,状态\n${codes[1]},4001,已使用\n${codes[2]},4002,未使用`);
+    const expiry = new Date(Date.now() + 150 * 86_400_000).toISOString().slice(0, 10);
+    await page.fill('[name=codes]', `卡号,密码,状态,有效期\n${codes[1]},4001,已使用,${expiry}\n${codes[2]},4002,未使用,${expiry}`);
     await press(window, 'Read');
     await page.waitForSelector('.counts');
     await look(window, 'coupons-columns');
@@ -110,6 +126,17 @@ describe('coupons', () => {
     await shows(page, '[data-news]', /imported/);
     assert.equal((await data.ok(`/v1/offers/${offer}/codes`, { codes: [`${codes[2]} / 4002`] })).known, 1);
     await press(window, '单车 7 天卡');
+    await press(window, 'Change');
+    await page.fill('[name=closes_at]', new Date(Date.now() + 160 * 86_400_000).toISOString().slice(0, 10));
+    await press(window, 'Save');
+    await shows(page, 'dialog', new RegExp(`valid until ${expiry}`));
+    await shop.ok(`/v1/offers/${offer}`, { price: 350 });
+    const lastDay = new Date(Date.now() + 100 * 86_400_000).toISOString().slice(0, 10);
+    await page.fill('[name=closes_at]', lastDay);
+    await press(window, 'Save');
+    await page.waitForSelector('[name=closes_at]', { state: 'detached' });
+    const changed = await city.get(`/v1/offers/${offer}`);
+    assert.deepEqual([changed.price, changed.closes_at], ['350', Date.parse(`${lastDay}T24:00:00+08:00`)]);
     await press(window, 'Close the offer');
     await press(window, 'Close it for good');
     await shows(page, 'tr', /单车 7 天卡.*Closed/s);
@@ -158,6 +185,16 @@ describe('coupons', () => {
     assert.equal(codeIn(order, box), codes[2]);
     assert.deepEqual(await countsOf(offer), { offer, imported: 4, sent: 3, burned: 0, left: 1, low: false });
     assert.ok((await data.ok('/v1/cases?source=alarm')).data.some(({ kind }) => kind === 'coupons_restored'));
+  });
+
+  test('a restored backup sells no code that was burned since', async () => {
+    const [offer, codes] = [await publish(), newCodes(3)];
+    await data.ok(`/v1/offers/${offer}/codes`, { codes });
+    await shop.runJobs('coupons');
+    const backup = await shop.backup();
+    await burnCode(offer);
+    await shop.restore(backup);
+    assert.equal(codeIn(await ended(me, await reserve(offer)), box), codes[1]);
   });
 
   test('withdrawn codes are not sold, and can be imported again', async () => {
@@ -276,14 +313,7 @@ describe('coupons', () => {
     await shop.runJobs('coupons');
     assert.equal((await ended(me, await reserve(offer, null))).state, 'released');
 
-    let cancelling;
-    shop.node.intercept = async (asked, forward) => {
-      if (asked.method === 'POST' && !asked.path.includes('dry_run') && isCommand('redemption.confirm')(asked)) await (cancelling ??= cancelled.then(me.wallet.cancel));
-      return forward();
-    };
-    const cancelled = reserve(offer);
-    await until(async () => (await countsOf(offer)).burned === 1);
-    shop.node.reset();
+    await burnCode(offer);
     const id = await reserve(offer);
     assert.equal(codeIn(await ended(me, id), box), codes[1]);
     assert.deepEqual((await data.ok('/v1/coupons/sent')).data.slice(0, 2).map((each) => each.ending), [codes[1].slice(-2), codes[0].slice(-2)]);
@@ -304,5 +334,24 @@ describe('coupons', () => {
     await shop.runJobs('coupons');
     assert.equal((await stockOf(offer)).remaining, '3');
     assert.equal((await data.post(`/v1/offers/${offer}`, { close: true }, { 'idempotency-key': fresh() })).status, 200);
+  });
+
+  test('an offer ends before its codes expire, and sells none afterwards even if a till extends it', async () => {
+    const [offer, expiry] = [await publish(), Math.floor(Date.now() / 1000) + 3600];
+    const change = (body) => data.post(`/v1/offers/${offer}`, body, { 'idempotency-key': fresh() });
+    assert.equal(refusal(await change({ valid_until: expiry })), '409 codes_expire');
+    assert.equal((await change({ valid_until: expiry, closes_at: expiry })).status, 200);
+    assert.equal(refusal(await change({ closes_at: expiry + 1 })), '409 codes_expire');
+    const add = (valid_until) => data.post(`/v1/offers/${offer}/codes`, { codes: newCodes(2), valid_until });
+    assert.deepEqual([refusal(await add(expiry - 1)), (await add(expiry + 86_400)).body.added], ['409 codes_expire', 2]);
+    await shop.runJobs('coupons');
+    await shop.stop();
+    await city.tanji(`offer revise ${offer} --until 2099-01-01`, { by: 'shop' });
+    await city.advance(3600);
+    const order = await reserve(offer);
+    await shop.start();
+    assert.equal((await ended(me, order)).state, 'released');
+    await shop.runJobs('coupons');
+    assert.equal((await city.get(`/v1/offers/${offer}`)).open, false);
   });
 });

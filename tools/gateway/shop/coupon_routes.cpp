@@ -68,6 +68,15 @@ std::string unwrap_coupon(Gateway& gateway, const std::string& code) {
     return is_wrapped && !has_any_coupon(gateway, {code}) ? std::string(bare) : code;
 }
 
+// An offer has one expiry: that of the code which expires first.
+void note_coupon_expiry(Database& db, const std::string& offer, TimeS valid_until) {
+    db.transaction([&] {
+        db.lock(coupon_purpose);
+        const Mark<TimeS> expiry = coupon_expiry(offer);
+        expiry.write(db, std::min(valid_until, expiry.read(db).value_or(time_s_max)));
+    });
+}
+
 Json import_coupons(Gateway& gateway, Call& call) {
     const bool is_dry_run = word_parameter(call, "dry_run", {"false", "true"}) == "true";
     FieldReader in = call.fields();
@@ -77,15 +86,18 @@ Json import_coupons(Gateway& gateway, Call& call) {
         spellings[each.text("code")] = each.texts("others");
     }
     const std::vector<std::string> codes = read_coupon_codes(in);
+    const auto valid_until = read_valid_until(in);
     in.finish();
     need_command_type(gateway, "offer.restock");
     const std::string offer = offer_in_path(gateway, call);
+    const client::Offer published = read_offer(gateway, offer);
     need(
-        suits_coupons(read_offer(gateway, offer)),
+        suits_coupons(published),
         409,
         "offer_unsuitable",
         tr("coupons need an offer with a stock, one unit per order, and no pickup code")
     );
+    need_end_before_expiry(published.terms, valid_until);
     std::set<std::string> distinct;
     std::vector<NewCoupon> fresh;
     std::int64_t respelled = 0;
@@ -102,6 +114,9 @@ Json import_coupons(Gateway& gateway, Call& call) {
         }
         const Blob encrypted = is_dry_run ? Blob() : gateway.encrypt(coupon_purpose, code);
         fresh.push_back({gateway.mac({coupon_purpose, code}), encrypted, ending_of_coupon(code)});
+    }
+    if (valid_until && !is_dry_run) {
+        note_coupon_expiry(gateway.db(), offer, *valid_until);
     }
     const std::int64_t added =
         is_dry_run || fresh.empty() ? std::ssize(fresh) : store_coupons(gateway.db(), offer, fresh);

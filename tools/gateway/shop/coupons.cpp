@@ -1,7 +1,8 @@
 // Each round confirms the reservations of coupon offers with one code each, raises the ledger's
 // stock to the codes that are left, and sends codes again to new phones. A code's commitment
-// depends only on the code, so the ledger refuses to sell it twice even after a restored backup.
-// Orders wait during a recovery, because the backup may have codes that staff withdrew since.
+// depends only on the code, and so does the ID of its confirmation. So even after a restored
+// backup, the ledger refuses a code that was sold or burned. Orders wait during a recovery, because
+// the backup may have codes that staff withdrew since.
 
 #include "tools/gateway/shop/coupons.h"
 
@@ -46,6 +47,15 @@ SealedCoupon seal_coupon(const Gateway& gateway, const Row& coupon, const std::s
     return {commit("voucher", salt, code), sealed ? to_base64(*sealed) : ""};
 }
 
+std::string confirmation_id(const Gateway& gateway, const Row& coupon) {
+    return gateway.mac({"coupon confirmation", coupon.text("digest")}).substr(0, 32);
+}
+
+// A till or the command line can move the offer's end beyond the expiry.
+bool have_coupons_expired(Database& db, const std::string& offer) {
+    return coupon_expiry(offer).read(db).value_or(time_s_max) <= now();
+}
+
 constexpr std::string_view next_coupon_query =
     "SELECT digest, code FROM coupons WHERE offer = $1"
     " AND n = (SELECT taken FROM coupon_offers WHERE offer = $1)";
@@ -77,9 +87,10 @@ bool skip_sold_coupons(Gateway& gateway, const JsonValue& order) {
     client::RedemptionConfirm confirm{order.text_in("id"), required_amount(order, "points")};
     while (const auto next = gateway.db().one(next_coupon_query, {offer})) {
         confirm.voucher = seal_coupon(gateway, *next, "").commitment;
-        const std::string command = node.command(random_id(), confirm.draft(node.rules()));
+        const std::string command =
+            node.command(confirmation_id(gateway, *next), confirm.draft(node.rules()));
         const Answer trial = node.dry_run("/v1/commands", command);
-        if (trial.code() != "voucher_reused") {
+        if (trial.code() != "id_reused" && trial.code() != "voucher_reused") {
             return trial.ok();
         }
         skip_coupon(gateway, offer, *next);
@@ -87,7 +98,10 @@ bool skip_sold_coupons(Gateway& gateway, const JsonValue& order) {
     return false;
 }
 
-void queue_coupon_sale(Gateway& gateway, const JsonValue& order, const SealedCoupon& coupon) {
+void queue_coupon_sale(
+    Gateway& gateway, const JsonValue& order, const Row& row, const SealedCoupon& coupon
+) {
+    NodeClient& node = gateway.node();
     const std::string id = order.text_in("id");
     const std::string offer = order.text_in("offer");
     const client::RedemptionConfirm confirm{
@@ -98,7 +112,7 @@ void queue_coupon_sale(Gateway& gateway, const JsonValue& order, const SealedCou
     };
     gateway.outbox().queue(
         "coupon confirm " + id,
-        {.body = gateway.node().command(random_id(), confirm.draft(gateway.node().rules())),
+        {.body = node.command(confirmation_id(gateway, row), confirm.draft(node.rules())),
          .completion = {"coupon_confirmed", json_object({{"redemption", id}, {"offer", offer}})}}
     );
 }
@@ -127,7 +141,7 @@ bool assign_coupon(Gateway& gateway, const JsonValue& order, bool may_sell) {
         {next->text("digest"), next_number(db, "coupon"), id, points, now()}
     );
     db.run("UPDATE coupon_offers SET taken = taken + 1 WHERE offer = $1", {offer});
-    queue_coupon_sale(gateway, order, coupon);
+    queue_coupon_sale(gateway, order, *next, coupon);
     return true;
 }
 
@@ -166,7 +180,8 @@ void serve_coupon_order(Gateway& gateway, CouponOffer& offer, const JsonValue& o
             alarm_waiting_coupon(gateway, order);
         }
     } else if (wants_coupon(order)) {
-        const bool may_sell = skip_sold_coupons(gateway, order);
+        const bool may_sell = !have_coupons_expired(gateway.db(), order.text_in("offer")) &&
+                              skip_sold_coupons(gateway, order);
         gateway.db().transaction([&] { is_served = assign_coupon(gateway, order, may_sell); });
         offer.has_served = offer.has_served || is_served;
         if (!is_served) {
@@ -249,6 +264,7 @@ void update_coupon_stock(Gateway& gateway, const std::string& id, const CouponOf
 void update_coupon_pause(Gateway& gateway, const std::string& id, const JsonValue& published) {
     Database& db = gateway.db();
     const bool has_codes =
+        !have_coupons_expired(db, id) &&
         db.one("SELECT offer FROM coupon_offers WHERE offer = $1 AND taken < imported", {id})
             .has_value();
     const auto is_due = [&](const client::Offer& offer) {
@@ -356,9 +372,8 @@ void repeat_lost_coupon_sale(Gateway& gateway, const Row& coupon) {
         if (is_held) {
             db.run("UPDATE coupons SET state = 'sending' WHERE redemption = $1", {id});
             gateway.outbox().forget("coupon confirm " + id);
-            queue_coupon_sale(
-                gateway, order.json, seal_coupon(gateway, coupon, order.json.text_in("box"))
-            );
+            const SealedCoupon sealed = seal_coupon(gateway, coupon, order.json.text_in("box"));
+            queue_coupon_sale(gateway, order.json, coupon, sealed);
         } else {
             finish_coupon(db, offer, id, false);
             note_loss(
@@ -382,10 +397,16 @@ bool is_coupon_sold(Gateway& gateway, const Row& coupon) {
     return voucher.ok();
 }
 
-// Skips sold codes without waiting for an order, because the ledger forgets old sales.
+// Whether the log has a confirmation with this code, also one that the ledger has refused.
+bool is_coupon_revealed(Gateway& gateway, const Row& coupon) {
+    const Answer logged = gateway.node().get("/v1/commands/" + confirmation_id(gateway, coupon));
+    return logged.json.find("leaf_index") != nullptr || is_coupon_sold(gateway, coupon);
+}
+
+// Skips sold and burned codes without waiting for an order, because the ledger forgets old sales.
 void skip_coupons_on_ledger(Gateway& gateway, const std::string& offer) {
     while (const auto next = gateway.db().one(next_coupon_query, {offer})) {
-        if (gateway.is_stopping() || !is_coupon_sold(gateway, *next)) {
+        if (gateway.is_stopping() || !is_coupon_revealed(gateway, *next)) {
             break;
         }
         skip_coupon(gateway, offer, *next);

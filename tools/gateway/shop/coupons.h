@@ -9,6 +9,7 @@
 #pragma once
 
 #include "tools/gateway/core/gateway.h"
+#include "tools/gateway/core/marks.h"
 
 #include <string_view>
 
@@ -23,6 +24,11 @@ inline std::int64_t coupons_left(const Row& offer) {
 }
 inline bool are_coupons_low(const Row& offer) {
     return coupons_left(offer) <= offer.integer("low_at");
+}
+
+// When the offer's codes stop working, if the merchant has said so. The ledger does not know it.
+inline Mark<TimeS> coupon_expiry(const std::string& offer) {
+    return Mark<TimeS>("coupons.valid_until").of(offer);
 }
 
 std::vector<std::string_view> coupon_schema();

@@ -36,6 +36,8 @@ constexpr std::array<TermRange, 4> term_ranges{{
 constexpr TimeS offer_time_max = 32'503'680'000;  // the year 3000, so milliseconds are refused
 constexpr std::size_t offer_title_bytes = 128;
 constexpr std::size_t offer_terms_bytes = 100'000;
+constexpr auto data_staff_fields =
+    std::to_array<std::string_view>({"price", "closes_at", "valid_until", "refund_days", "close"});
 
 // A client that sends other nulls too writes every unset field as null, as Java's do.
 bool asks_to_remove_limit(const JsonValue& body) {
@@ -93,18 +95,33 @@ std::string own_offer(const Gateway& gateway, const std::string& name) {
     return ledger::is_offer_id(offer) ? offer : "";
 }
 
+// `alongside` runs once, and only if the dry run has passed.
 Json send_offer_command(
-    Gateway& gateway, Call& call, std::string_view type, const std::function<tools::Draft()>& draft
+    Gateway& gateway,
+    Call& call,
+    std::string_view type,
+    const std::function<tools::Draft()>& draft,
+    const std::function<void()>& alongside = {}
 ) {
     need_command_type(gateway, type);
     const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
-        return Submission{.body = gateway.node().command(id, draft())};
+        return Submission{.body = gateway.node().command(id, draft()), .alongside = alongside};
     });
     Json answer = logged_as(outcome);
     for (const std::string_view name : {"offer", "revision", "state"}) {
         answer.add(name, member_of(member_of(outcome, "result"), name));
     }
     return answer;
+}
+
+std::function<void()> storing_expiry(
+    Gateway& gateway, const std::string& offer, std::optional<TimeS> valid_until
+) {
+    return [&gateway, offer, valid_until] {
+        if (valid_until) {
+            coupon_expiry(offer).write(gateway.db(), *valid_until);
+        }
+    };
 }
 
 Json publish_own_offer(Gateway& gateway, Call& call, const std::string& programme) {
@@ -126,6 +143,7 @@ Json publish_own_offer(Gateway& gateway, Call& call, const std::string& programm
         in.error("title", tr("needs zh, en or both"));
     }
     const std::int64_t stock = in.integer("stock", 0, FieldReader::integer_max, -1);
+    const auto valid_until = read_valid_until(in);
     in.finish();
     const bool is_for_coupons = stock == 0 && given.pickup == false && terms.quantity_max == 1;
     need_offer_role(call, [&] { return is_for_coupons; });
@@ -142,7 +160,8 @@ Json change_own_offer(Gateway& gateway, Call& call) {
     const bool removes_limit = asks_to_remove_limit(call.body);
     FieldReader in = call.fields();
     client::OfferRevise checked;
-    const bool revises = read_term_changes(in, removes_limit, checked);
+    const auto valid_until = read_valid_until(in);
+    const bool revises = read_term_changes(in, removes_limit, checked) || valid_until;
     const std::int64_t units = in.integer("restock", 1, FieldReader::integer_max, 0);
     const bool closes = in.boolean("close", false);
     if ((closes && units > 0) || ((closes || units > 0) && revises)) {
@@ -157,8 +176,8 @@ Json change_own_offer(Gateway& gateway, Call& call) {
     );
     const std::string offer = offer_in_path(gateway, call);
     const bool is_basic = std::ranges::all_of(*call.body.object(), [&](const JsonMember& field) {
-        return field.name == "price" || field.name == "closes_at" || field.name == "refund_days" ||
-               field.name == "close" || (field.value.is_null() && !removes_limit);
+        return std::ranges::count(data_staff_fields, field.name) > 0 ||
+               (field.value.is_null() && !removes_limit);
     });
     need_offer_role(call, [&] { return is_basic && suits_coupons(read_offer(gateway, offer)); });
     if (!revises) {
@@ -167,16 +186,22 @@ Json change_own_offer(Gateway& gateway, Call& call) {
         };
         return send_offer_command(gateway, call, draft().type, draft);
     }
+    const auto revision = [&] {
+        const client::Offer current = read_offer(gateway, offer);
+        client::OfferRevise revise{offer, current.terms, current.pickup};
+        FieldReader again = call.fields();
+        read_term_changes(again, removes_limit, revise);
+        need_end_before_expiry(
+            revise.terms, valid_until ? valid_until : coupon_expiry(offer).read(gateway.db())
+        );
+        return revise.draft();
+    };
     // Two revisions that both read the current terms would undo each other's change.
     Json answer = nullptr;
     gateway.db().exclusively("offers", true, [&] {
-        answer = send_offer_command(gateway, call, "offer.revise", [&] {
-            const client::Offer current = read_offer(gateway, offer);
-            client::OfferRevise revise{offer, current.terms, current.pickup};
-            FieldReader again = call.fields();
-            read_term_changes(again, removes_limit, revise);
-            return revise.draft();
-        });
+        answer = send_offer_command(
+            gateway, call, "offer.revise", revision, storing_expiry(gateway, offer, valid_until)
+        );
     });
     return answer;
 }
@@ -228,6 +253,20 @@ TimeMs offer_opening_now() {
 
 bool suits_coupons(const client::Offer& offer) {
     return offer.has_stock && offer.pickup == false && offer.terms.quantity_max == 1;
+}
+
+std::optional<TimeS> read_valid_until(FieldReader& in) {
+    return in.has("valid_until") ? std::optional(in.integer("valid_until", 0, offer_time_max))
+                                 : std::nullopt;
+}
+
+void need_end_before_expiry(const client::OfferTerms& terms, std::optional<TimeS> valid_until) {
+    if (valid_until && terms.closes_at > *valid_until * ms_per_s) {
+        const Message reason =
+            tr("the coupon codes are valid until {}, so the offer cannot end later",
+               tools::local_time_text((*valid_until - 1) * ms_per_s));
+        throw Problem(409, "codes_expire", reason);
+    }
 }
 
 void need_offer_role(const Call& call, const std::function<bool()>& is_about_coupons) {

@@ -36,6 +36,10 @@ client::Offer read_offer(Gateway& gateway, const std::string& offer);
 // ledger.
 TimeMs offer_opening_now();
 bool suits_coupons(const client::Offer& offer);
+// The expiry of coupon codes, if the request states it.
+std::optional<TimeS> read_valid_until(FieldReader& in);
+// Throws 409 `codes_expire`.
+void need_end_before_expiry(const client::OfferTerms& terms, std::optional<TimeS> valid_until);
 // Throws 403 `role_missing` if data staff ask for something that is not about coupons.
 void need_offer_role(const Call& call, const std::function<bool()>& is_about_coupons);
 

@@ -6,7 +6,7 @@ import { count, day, say, time, titleOf } from '../../text.js';
 import { type View, html, useEffect, useState } from '../../view.js';
 import { getPages, useLoaded, usePages } from '../api.js';
 import { CouponImport } from './import.js';
-import { NewOffer, offerActions } from './offer.js';
+import { NewOffer, lastDayOf, offerActions } from './offer.js';
 import {
   type Column,
   type OfficeContext,
@@ -206,6 +206,7 @@ export function Coupons({ about }: OfficeContext): View {
       <${CouponImport}
         offer=${chosen}
         left=${current.left}
+        lastDay=${lastDayOf(current)}
         done=${(text: string) => choose('', text)}
       />
     </section>`}

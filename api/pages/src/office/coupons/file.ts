@@ -3,7 +3,7 @@ import { utf8 } from '../../../../js/src/bytes.js';
 import { linesText, sheetsOf, shownText, unguarded } from '../../parts/table_file.js';
 import type { TableRow } from '../../parts/workbook.js';
 import { say } from '../../text.js';
-import { localTime } from '../../zone.js';
+import { dayMs, localTime, startOfDay } from '../../zone.js';
 
 export interface Cell {
   line: number;
@@ -24,6 +24,9 @@ export interface CodeColumn {
   hiddenRows: number;
   /** The columns that say whether a code is still valid. */
   statuses: SideColumn[];
+  expiries: SideColumn[];
+  /** The last day on which its codes would be sold. */
+  lastDay: string;
   /** The other half of a card number and its PIN. */
   partner?: SideColumn & { isPin: boolean; isGuess?: boolean };
 }
@@ -131,29 +134,44 @@ function partnerOf(own: Cell[], others: Cell[][]): CodeColumn['partner'] {
   return guess && { ...sideColumn(guess), isPin: true, isGuess: true };
 }
 
-/** Whether the last date in the text is before today. */
-function isPast(text: string): boolean {
+const today = (): string => localTime(Date.now()).slice(0, 10);
+
+function lastDateIn(text = ''): string | undefined {
   const [, year, month = '', day = ''] =
     [...text.matchAll(/(20\d\d)[-/.年]?(\d\d?)[-/.月]?(\d\d?)/g)].pop() ?? [];
-  const date = `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
-  return year !== undefined && date < localTime(Date.now()).slice(0, 10);
+  return year && `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
 }
 
-const isStatusColumn = (cells: Cell[]): boolean =>
+const isBefore = (text: string, limit: string): boolean => (lastDateIn(text) ?? limit) < limit;
+
+/** When the first of these codes expires, in seconds. A date before the last day is one that staff have overruled. */
+export function expiryOf({ expiries, lastDay }: CodeColumn, cells: Cell[]): number | undefined {
+  const [first] = expiries
+    .flatMap(({ byLine }) => cells.map(({ line }) => lastDateIn(byLine.get(line)?.text) ?? ''))
+    .filter((day) => day >= lastDay && Date.parse(day))
+    .sort();
+  return first ? (startOfDay(first) + dayMs) / 1000 : undefined;
+}
+
+const isStatusColumn = (cells: Cell[], lastDay: string): boolean =>
   headingAt(cells, statusHeading, useTimeHeading) >= 0 ||
-  (headingAt(cells, expiryHeading) >= 0 && cells.some(({ text }) => isPast(text))) ||
+  (headingAt(cells, expiryHeading) >= 0 && cells.some(({ text }) => isBefore(text, lastDay))) ||
   cells.some(({ text }) => spentStatus.test(text));
 
-function statusIn({ heading, byLine }: SideColumn, line: number): string {
+function statusIn({ heading, byLine }: SideColumn, line: number, lastDay: string): string {
   const text = byLine.get(line)?.text;
   if (!text) return say('（空）', '(empty)');
-  if (expiryHeading.test(heading) && /20\d\d/.test(text))
-    return isPast(text) ? say('已过期', 'expired') : say('有效', 'valid');
+  if (expiryHeading.test(heading) && /20\d\d/.test(text)) {
+    if (isBefore(text, today())) return say('已过期', 'expired');
+    return isBefore(text, lastDay)
+      ? say('在最后兑换日之前过期', 'expires before the last day')
+      : say('有效', 'valid');
+  }
   return useTimeHeading.test(heading) && /\d/.test(text) ? say('（有日期）', '(a date)') : text;
 }
 
-export const statusOf = ({ statuses }: CodeColumn, { line }: Cell): string =>
-  statuses.map((column) => statusIn(column, line)).join(' / ');
+export const statusOf = ({ statuses, lastDay }: CodeColumn, { line }: Cell): string =>
+  statuses.map((column) => statusIn(column, line, lastDay)).join(' / ');
 
 /** A shorter PIN could equal an unrelated code. */
 const distinctPinLength = 8;
@@ -185,7 +203,7 @@ export function withPartner(
 }
 
 function columnOf(
-  where: Pick<CodeColumn, 'place' | 'sheet' | 'isHidden' | 'hiddenRows'>,
+  where: Pick<CodeColumn, 'place' | 'sheet' | 'isHidden' | 'hiddenRows' | 'lastDay'>,
   all: Cell[],
   others: Cell[][],
 ): CodeColumn {
@@ -212,14 +230,17 @@ function columnOf(
     codes: cells.filter(isUsual),
     unusual: cells.filter((cell, n) => !isUsual(cell, n)),
     statuses: others
-      .filter(isStatusColumn)
+      .filter((each) => isStatusColumn(each, where.lastDay))
       .map((each) => sideColumn(each, statusHeading, useTimeHeading, expiryHeading)),
+    expiries: others
+      .filter((each) => headingAt(each, expiryHeading) >= 0)
+      .map((each) => sideColumn(each, expiryHeading)),
     partner,
   };
 }
 
 /** The file's columns, starting with the one that most likely contains the codes. */
-export async function columnsIn(file: Blob): Promise<CodeColumn[]> {
+export async function columnsIn(file: Blob, lastDay = today()): Promise<CodeColumn[]> {
   const columns: CodeColumn[] = [];
   const sheets = await sheetsOf(file);
   for (const sheet of sheets) {
@@ -232,7 +253,8 @@ export async function columnsIn(file: Blob): Promise<CodeColumn[]> {
       const others = table.filter((each) => each !== cells);
       const place = sheets.length > 1 ? `${sheet.name} ${letter}` : letter;
       const isHidden = rows[0]?.hidesColumn?.(n) ?? false;
-      const where = { place, sheet: sheet.name, isHidden, hiddenRows: rows.length - shown.length };
+      const hiddenRows = rows.length - shown.length;
+      const where = { place, sheet: sheet.name, isHidden, hiddenRows, lastDay };
       if (cells.length) columns.push(columnOf(where, cells, others));
     }
   }

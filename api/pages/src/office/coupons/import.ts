@@ -8,6 +8,7 @@ import {
   type Cell,
   type CodeColumn,
   columnsIn,
+  expiryOf,
   faultOf,
   spellingsOf,
   statusOf,
@@ -21,10 +22,13 @@ interface ImportProps {
   offer: string;
   /** How many unsold codes the offer has before the import. */
   left: number;
+  /** Of the offer. */
+  lastDay: string;
   done: (notice: string) => void;
 }
 
 type Spellings = ReturnType<typeof spellingsOf>;
+type Chosen = ImportProps & { validUntil?: number };
 type Imported = { added: number; respelled: number };
 
 const examplesMax = 5;
@@ -35,10 +39,14 @@ const chunksOf = <T>(items: T[], size: number): T[][] =>
   );
 
 /** The gateway ignores known codes, so a retry is safe. */
-async function sendCodes(offer: string, all: Spellings, isDryRun: boolean): Promise<Imported> {
+async function sendCodes(
+  { offer, validUntil }: Chosen,
+  all: Spellings,
+  isDryRun: boolean,
+): Promise<Imported> {
   const total = { added: 0, respelled: 0 };
   for (const spellings of chunksOf(all, 250)) {
-    const body = { codes: spellings.map(({ code }) => code), spellings };
+    const body = { codes: spellings.map(({ code }) => code), spellings, valid_until: validUntil };
     const answer = await post<Imported>(`v1/offers/${offer}/codes?dry_run=${isDryRun}`, body);
     total.added += answer.added;
     total.respelled += answer.respelled;
@@ -46,8 +54,8 @@ async function sendCodes(offer: string, all: Spellings, isDryRun: boolean): Prom
   return total;
 }
 
-async function importCodes(offer: string, all: Spellings): Promise<string> {
-  const added = count((await sendCodes(offer, all, false)).added);
+async function importCodes(chosen: Chosen, all: Spellings): Promise<string> {
+  const added = count((await sendCodes(chosen, all, false)).added);
   return say(
     `已导入 ${added} 个券码，几秒后上架。`,
     `${added} codes were imported. They go on sale within seconds.`,
@@ -99,11 +107,11 @@ const respelledQuestion = (total: number, areNew: boolean, toggle: () => void): 
 const cellText = ({ line, text }: Cell): string =>
   say(`第 ${line} 行「${text.slice(0, 40)}」`, `line ${line}: ${text.slice(0, 40)}`);
 
-function Counts({ cells, ...props }: ImportProps & { cells: Cell[] }): View {
-  const { offer, left, done } = props;
+function Counts({ cells, ...props }: Chosen & { cells: Cell[] }): View {
+  const { left, done } = props;
   const [areNew, setAreNew] = useState(false);
   const spellings = useMemo(() => spellingsOf(cells), [cells]);
-  const loaded = useLoaded(`${cells.length}`, () => sendCodes(offer, spellings, true));
+  const loaded = useLoaded(`${cells.length}`, () => sendCodes(props, spellings, true));
   const codes = areNew ? spellings.map(({ code }) => ({ code, others: [] })) : spellings;
   const added = (loaded.value?.added ?? 0) + (areNew ? (loaded.value?.respelled ?? 0) : 0);
   const figure = (name: string, value: number): View => html`<div>
@@ -122,7 +130,7 @@ function Counts({ cells, ...props }: ImportProps & { cells: Cell[] }): View {
       </dl>
       ${added > 0 && html`<${Form}
         button=${say(`导入 ${count(added)} 个券码`, `Import ${count(added)} codes`)}
-        act=${() => importCodes(offer, codes).then(done)}
+        act=${() => importCodes(props, codes).then(done)}
         beside=${html`<small>
           ${say(
             '导入后，后台只显示券码的末两位',
@@ -219,6 +227,7 @@ function Column({ column, ...props }: ImportProps & { column: CodeColumn }): Vie
           key=${`${joins} ${accepted}`}
           ...${props}
           cells=${joined?.cells ?? chosen}
+          validUntil=${expiryOf(column, chosen)}
         />`}
   `;
 }
@@ -236,7 +245,7 @@ function otherSheetsNote(columns: CodeColumn[], chosen: CodeColumn): View {
 }
 
 function Source({ file, ...props }: ImportProps & { file: Blob }): View {
-  const loaded = useLoaded('columns', () => columnsIn(file));
+  const loaded = useLoaded(props.lastDay, () => columnsIn(file, props.lastDay));
   const [chosen, choose] = useState(0);
   const option = ({ place, isHidden, heading, codes, unusual }: CodeColumn, n: number): View => {
     const first = codes[0] ?? unusual[0];
@@ -280,7 +289,7 @@ export function CouponImport(props: ImportProps): View {
           ${say('重新选择', 'Start again')}
         </button>
       </p>
-      <${Source} ...${props} file=${file} />
+      <${Source} key=${props.lastDay} ...${props} file=${file} />
     `;
   const paste = async (data: FormData): Promise<void> =>
     setFile(new File([textOf(data, 'codes')], say('粘贴的券码', 'Pasted codes')));

@@ -10,6 +10,8 @@ import { Action, field, textOf } from '../parts.js';
 const command = <T>(path: string, body: object, key = randomHex(16)): Promise<T> =>
   send('POST', path, body, { 'Idempotency-Key': key });
 
+export const lastDayOf = (offer: Offer): string => localTime(offer.closes_at - 1).slice(0, 10);
+
 const termFields = (offer?: Offer): View => html`
   ${field(say('所需积分', 'Points'), 'price', {
     type: 'number',
@@ -20,7 +22,7 @@ const termFields = (offer?: Offer): View => html`
     type: 'date',
     min: localTime(Date.now()).slice(0, 10),
     max: '2999-12-31',
-    defaultValue: offer && localTime(offer.closes_at - 1).slice(0, 10),
+    defaultValue: offer && lastDayOf(offer),
   })}
   <small>
     ${say(
@@ -35,27 +37,37 @@ const termFields = (offer?: Offer): View => html`
   })}
   <small>
     ${say(
-      '在此之前，无效的券码都可以退款。不填则按最后兑换日之后 30 天计算。',
-      'You can refund a bad code until then. Default: 30 days after the last day to redeem.',
+      '最后兑换日不能晚于这一天。在此之前，无效的券码都可以退款；不填则可退款至最后兑换日之后 30 天。',
+      'No code is sold after this day, and you can refund a bad one until then. Without it, refunds end 30 days after the last day.',
     )}
   </small>
 `;
 
 const refundDaysMax = 3650;
 
-/** Refund days count from each sale, so they must cover a code that is sold today. */
+/**
+ * Only the terms that differ from the offer as the form showed it, because a colleague may have changed the others.
+ * Refund days count from each sale, so they must cover a code that is sold today.
+ */
 function termsIn(data: FormData, offer?: Offer): object {
-  const endOf = (name: string): number => startOfDay(textOf(data, name)) + dayMs;
-  const daysUntil = (time: number): number => Math.ceil((time - Date.now()) / dayMs);
-  const closes = endOf('closes_at');
-  const days = textOf(data, 'valid_until')
-    ? daysUntil(Math.max(endOf('valid_until'), closes))
-    : Math.max(daysUntil(closes) + 30, offer?.refund_days ?? 0);
+  const endOf = (day: string): number => startOfDay(day) + dayMs;
+  const daysUntil = (day: string): number => Math.ceil((endOf(day) - Date.now()) / dayMs);
+  const [price, last] = [Number(textOf(data, 'price')), textOf(data, 'closes_at')];
+  const validUntil = textOf(data, 'valid_until');
+  const movesEnd = !offer || last !== lastDayOf(offer);
+  const days = Math.min(validUntil ? daysUntil(validUntil) : daysUntil(last) + 30, refundDaysMax);
+  const setsRefunds = validUntil || (movesEnd && days > (offer?.refund_days ?? 0));
   return {
-    price: Number(textOf(data, 'price')),
-    closes_at: closes / 1000,
-    refund_days: Math.min(days, refundDaysMax),
+    ...(price !== Number(offer?.price) && { price }),
+    ...(movesEnd && { closes_at: endOf(last) / 1000 }),
+    ...(validUntil && { valid_until: endOf(validUntil) / 1000 }),
+    ...(setsRefunds && { refund_days: Math.max(days, 0) }),
   };
+}
+
+async function change(offer: Offer, data: FormData): Promise<void> {
+  const terms = termsIn(data, offer);
+  if (Object.keys(terms).length) await command(`v1/offers/${offer.offer}`, terms);
 }
 
 export function NewOffer({ created }: { created: (offer: string) => void }): View {
@@ -96,8 +108,7 @@ export const offerActions = (offer: Offer, changed: () => void): View => html`<d
   <${Action}
     label=${say('修改', 'Change')}
     button=${say('保存', 'Save')}
-    act=${(data: FormData) =>
-      command(`v1/offers/${offer.offer}`, termsIn(data, offer)).then(changed)}
+    act=${(data: FormData) => change(offer, data).then(changed)}
   >
     ${termFields(offer)}
   <//>
