@@ -3,7 +3,7 @@ import { nodeAddress } from './node.js';
 import { useEffect, useState } from './view.js';
 
 const types =
-  'activity.submit,activity.attest,activity.revoke,credit.retire,redemption.confirm,offer.publish';
+  'activity.submit,activity.attest,activity.revoke,credit.retire,redemption.confirm,offer.publish,offer.revise';
 const pauseMs = 4000;
 
 export interface Live {

@@ -110,11 +110,23 @@ async function publish(owner) {
   await change(() => row.getByRole('button', { name: 'Resume' }).click());
   await sign(owner, ['is available again']);
   await row.getByText('15 left').waitFor();
-  await change(async () => {
+  // A colleague changes other terms while the form is open, and again while its preview is.
+  const revise = (...terms) => shop.tanji(shop.keyFile('shop'), 'offer', 'revise', 'shop.latte', ...terms);
+  const review = async () => {
     await row.locator('[name=last]').fill(new Date(Date.now() + 9 * dayMs).toISOString().slice(0, 10));
     await row.getByRole('button', { name: 'Review changes' }).click();
-  });
+    await page.waitForSelector('.preview');
+  };
+  await change(review);
+  await revise('--price', '30');
+  await page.click('[data-sign]');
+  await page.getByText('has just been changed elsewhere').waitFor();
+  await row.getByRole('button', { name: 'Back' }).click();
+  await revise('--price', '25', '--refund-days', '9');
+  await review();
   await sign(owner, ['End date']);
+  const revised = await (await fetch(`${shop.url}/v1/offers/shop.latte`)).json();
+  assert.deepEqual([revised.price, revised.refund_days], ['25', 9]);
   for (const room of ['shop', 'offers']) {
     await go(owner, room);
     await settled(owner);

@@ -6,6 +6,7 @@ import { sha256Hex } from '../../../js/src/hash.js';
 import { compose, envelopeOf } from '../command.js';
 import { nodeAddress } from '../node.js';
 import { client, clientOf, read } from '../parts/client.js';
+import { withEdits } from '../parts/edits.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { PhotoField } from '../parts/photo_field.js';
 import { sendProven } from '../parts/signing.js';
@@ -46,6 +47,18 @@ const icons = (): { [icon: string]: string } => ({
   voucher: say('优惠券', 'Voucher'),
   gift: say('礼品', 'Gift'),
 });
+
+type Fields = { [name: string]: string };
+
+/** The details by the names of the form's fields. */
+function fieldsFor(details: Details): Fields {
+  const fields: Fields = { icon: details.icon ?? '' };
+  for (const [name] of texts()) {
+    for (const language of languages)
+      fields[`${name}_${language}`] = details[name]?.[language] ?? '';
+  }
+  return fields;
+}
 
 function detailsIn(field: (name: string) => string): Details {
   const details: Details = { icon: field('icon') || null };
@@ -89,17 +102,20 @@ interface Editing {
 function Form({ till, offer, done, address }: Editing & { address: string }): View {
   const [gateway] = useState(() => clientOf(new URL(address, nodeAddress()).href));
   const { isBusy, run, fault } = useWork();
-  const { value, problem } = useAnswer(offer, () =>
-    told(gateway.call<{ data: Details[] }>(`/v1/offer-details?offers=${offer}`, {})),
-  );
-  if (!value) return problem ? html`<${Problems} problem=${problem} />` : Waiting();
-  const [stored = {}] = value.data;
+  const readStored = async (): Promise<Details> =>
+    (await gateway.call<{ data: Details[] }>(`/v1/offer-details?offers=${offer}`, {})).data[0] ??
+    {};
+  const { value: stored, problem } = useAnswer(offer, () => told(readStored()));
+  if (!stored) return problem ? html`<${Problems} problem=${problem} />` : Waiting();
   const submit = (event: SubmitEvent): void => {
     const field = fieldsOf(event);
     run(async () => {
-      const details = detailsIn(field);
-      // Terms that the gateway never had, such as those of `tanji offer publish --terms`, stay in force.
-      if (details.terms || stored.terms) await reviseTerms(till, offer, details);
+      const [shown, typed] = [fieldsFor(stored), fieldsFor(detailsIn(field))];
+      const merged = withEdits(fieldsFor(await readStored()), shown, typed);
+      const details = detailsIn((name) => merged[name] ?? field(name));
+      // Untouched terms leave the ledger's in force, such as those of `tanji offer publish --terms`.
+      if (languages.some((each) => typed[`terms_${each}`] !== shown[`terms_${each}`]))
+        await reviseTerms(till, offer, details);
       await gateway.call(
         '/v1/offer-details',
         { 'Content-Type': 'application/json' },

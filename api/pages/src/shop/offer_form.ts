@@ -3,7 +3,6 @@ import type { Offer, ProgrammeView } from '../../../js/src/contract.js';
 import { sha256Hex } from '../../../js/src/hash.js';
 import { client } from '../parts/client.js';
 import { moneyText } from '../parts/money.js';
-import { openingFor } from '../parts/offer_pause.js';
 import { say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { dayMs, localTime, startOfDay } from '../zone.js';
@@ -78,7 +77,6 @@ export function termsIn(field: (name: string) => string, old: Terms): Terms {
   const closes_at = last === dayBefore(old.closes_at) ? old.closes_at : startOfDay(last) + dayMs;
   if (closes_at <= client.now())
     throw new Error(say('结束日期不能早于今天。', 'The end date is in the past.'));
-  const opens_at = openingFor(closes_at, old, client.now());
   const hold_s_max = field('hold') === minutesOf(old) ? old.hold_s_max : Number(field('hold')) * 60;
   return {
     ...old,
@@ -86,7 +84,6 @@ export function termsIn(field: (name: string) => string, old: Terms): Terms {
       title: { zh, en },
       price: field('price'),
       limit: units ? { units, window } : null,
-      opens_at,
       closes_at,
     },
     ...{ hold_s_max, refund_days: Number(field('refund')), pickup: field('pickup') !== '' },

@@ -1,10 +1,11 @@
 // What the shop offers: how much is left, and for its owner new offers, changes and ends.
 import type { Offer, ProgrammeView } from '../../../js/src/contract.js';
-import { client } from '../parts/client.js';
+import { client, read } from '../parts/client.js';
+import { withEdits } from '../parts/edits.js';
 import { Problems } from '../parts/marks.js';
-import { isPausedForCodes, pausedOpening } from '../parts/offer_pause.js';
+import { isPausedForCodes, openingFor, pauseOf, pausedOpening } from '../parts/offer_pause.js';
 import { fieldsOf, useWork } from '../parts/work.js';
-import { count, say, titleOf } from '../text.js';
+import { count, say, time, titleOf } from '../text.js';
 import { type View, html, useAll, useJson, useLast, useState } from '../view.js';
 import { dayMs } from '../zone.js';
 import { type Act, Sign } from './act.js';
@@ -24,22 +25,38 @@ interface Offered {
 const reservedStay = (): string =>
   say('已下单的顾客不受影响。', 'Existing orders keep the old terms.');
 
-function revision(offer: Offer, terms: Terms): Act {
-  const says = changesText(termsOf(offer), terms);
+const readAgain = ({ offer }: Offer): Promise<Offer> => read(`/v1/offers/${offer}`);
+
+/** A revision states all terms, so it would undo any other that came after `current`. */
+const revising = (current: Offer, terms: Terms, says: string[]): Act => ({
+  type: 'offer.revise',
+  body: { offer: current.offer, ...terms },
+  says,
+  async checkIsCurrent() {
+    if ((await readAgain(current)).revision === current.revision) return;
+    throw new Error(
+      say(
+        '该权益刚刚被修改过。请返回，重新修改。',
+        'This offer has just been changed elsewhere. Go back, and make your change again.',
+      ),
+    );
+  },
+});
+
+async function revision(shown: Offer, typed: Terms): Promise<Act> {
+  const current = await readAgain(shown);
+  const terms = withEdits(termsOf(current), termsOf(shown), typed);
+  terms.opens_at = openingFor(terms.closes_at, current, client.now());
+  const says = changesText(termsOf(current), terms);
   if (!says.length) throw new Error(say('没有任何改动。', 'Nothing has changed.'));
-  return {
-    type: 'offer.revise',
-    body: { offer: offer.offer, ...terms },
-    says: [`${nameOf(offer)}`, ...says, reservedStay()],
-  };
+  return revising(current, terms, [nameOf(current), ...says, reservedStay()]);
 }
 
-const isPausedByShop = (offer: Offer): boolean =>
-  offer.opens_at > client.now() && !isPausedForCodes(offer);
+const isPausedByShop = (offer: Offer): boolean => pauseOf(offer, client.now()) === 'by_shop';
 
 /** A pause lets the offer begin in its last moment. So its end stays as it was. */
-function pause(offer: Offer): Act {
-  const isPaused = isPausedByShop(offer);
+async function pause(shown: Offer): Promise<Act> {
+  const [isPaused, offer] = [isPausedByShop(shown), await readAgain(shown)];
   const opens_at = isPaused ? client.now() - 60_000 : pausedOpening(offer.closes_at, 'by_shop');
   const says = isPaused
     ? [say(`${nameOf(offer)}恢复兑换。`, `${nameOf(offer)} is available again.`)]
@@ -50,7 +67,7 @@ function pause(offer: Offer): Act {
           'You can resume it at any time. Existing orders can still be collected.',
         ),
       ];
-  return { type: 'offer.revise', body: { offer: offer.offer, ...termsOf(offer), opens_at }, says };
+  return revising(offer, { ...termsOf(offer), opens_at }, says);
 }
 
 const closing = (offer: Offer): Act => ({
@@ -80,7 +97,9 @@ const restock = (offer: Offer, units: string): Act => ({
 function stateOf(offer: Offer): string {
   const { open, stock, opens_at } = offer;
   if (isPausedForCodes(offer)) return say('待补充券码', 'needs coupon codes');
-  if (!open && opens_at > client.now()) return say('已暂停', 'paused');
+  if (isPausedByShop(offer)) return say('已暂停', 'paused');
+  if (!open && opens_at > client.now())
+    return say(`${time(opens_at)} 开始`, `begins ${time(opens_at)}`);
   if (!open) return say('暂不可兑换', 'unavailable');
   if (stock?.remaining === '0') return say('已兑完，请补货', 'sold out');
   return stock
@@ -97,7 +116,7 @@ function Change({ till, offer, done }: Offered): View {
   const more = (event: SubmitEvent): void => setAct(restock(offer, fieldsOf(event)('units')));
   const revise = (event: SubmitEvent): void => {
     const field = fieldsOf(event);
-    run(async () => setAct(revision(offer, termsIn(field, termsOf(offer)))));
+    run(async () => setAct(await revision(offer, termsIn(field, termsOf(offer)))));
   };
   if (act) {
     return html`<${Sign}
@@ -134,7 +153,7 @@ function Change({ till, offer, done }: Offered): View {
       ${fault}
     </form>
     <p class="buttons">
-      <button onClick=${() => setAct(pause(offer))}>
+      <button onClick=${() => run(async () => setAct(await pause(offer)))}>
         ${isPaused ? say('恢复兑换', 'Resume') : say('暂停', 'Pause')}
       </button>
       <button onClick=${() => setAct(closing(offer))}>

@@ -129,6 +129,16 @@ const stateOfStaff = ({ state, invitation_code: code }: StaffRow): View => html`
   </small>`}
 `;
 
+/** The present roles, with those that were ticked or unticked. The list on the screen may be older. */
+async function rolesAfter(shown: StaffRow, ticked: Role[]): Promise<Role[]> {
+  let present = shown.roles;
+  for await (const { data } of getPages<Page<StaffRow>>('v1/staff'))
+    present = data.find(({ staff }) => staff === shown.staff)?.roles ?? present;
+  const added = ticked.filter((role) => !shown.roles.includes(role));
+  const kept = present.filter((role) => ticked.includes(role) || !shown.roles.includes(role));
+  return [...new Set([...kept, ...added])];
+}
+
 function StaffActions({
   person,
   context,
@@ -154,8 +164,8 @@ function StaffActions({
     </label>`;
   const name = staffName(person);
   const submit = say('提交复核', 'Request approval');
-  const changeRoles = (data: FormData): Promise<unknown> =>
-    change('roles', data, { roles: data.getAll('roles') });
+  const changeRoles = async (data: FormData): Promise<unknown> =>
+    change('roles', data, { roles: await rolesAfter(person, data.getAll('roles') as Role[]) });
   const mayDisable = person.state !== 'disabled' && person.staff !== context.me.staff;
   return html`<div class="row">
     ${context.may('administrator') && html`
