@@ -5,6 +5,7 @@
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/points/pickup_code.h"
 #include "ledger/carbon/points/points_book.h"
+#include "ledger/log/mask.h"
 
 #include <algorithm>
 #include <cassert>
@@ -272,7 +273,9 @@ std::string programme_with_supply_json(
 
 bool is_open(const ledger::View& view, const ledger::Offer& offer) {
     const TimeMs now = view.head().time;
-    return !offer.closed && offer.terms.opens_at <= now && now < offer.terms.closes_at &&
+    const ledger::OfferTerms& terms = offer.terms;
+    return !offer.closed && terms.opens_at <= now && now < terms.closes_at &&
+           terms.title_zh != ledger::masked_text && terms.title_en != ledger::masked_text &&
            !is_suspended(view, offer.merchant);
 }
 

@@ -305,6 +305,14 @@ std::optional<TimeMs> offer_withheld_at(const ledger::View& view, std::string_vi
 }
 
 Status check_copies_no_title(const ledger::View& view, const ledger::ParsedCommand& command) {
+    // A revision repeats all terms as the shop has read them, so the mask would become the title.
+    if (const auto* revise = std::get_if<ledger::OfferRevise>(&command.body);
+        revise != nullptr && (revise->terms.title_zh == ledger::masked_text ||
+                              revise->terms.title_en == ledger::masked_text)) {
+        return refuse(
+            ErrorCode::withheld, "the title of {} is withheld: give it a new one", revise->offer
+        );
+    }
     std::optional<CommandId> id;
     if (const auto* retire = std::get_if<ledger::CreditRetire>(&command.body)) {
         id = retire->inventory;

@@ -199,7 +199,7 @@ describe('withholding', () => {
     assert.deepEqual([await failures(node), (await marked(node, 'checked')).length > 0], [[], true]);
   });
 
-  test("gateways hide an offer's details and photograph under an order, and while its merchant is suspended", async () => {
+  test("an offer, its details and its photograph are hidden under an order, and while its merchant is suspended", async () => {
     const image = fs.readFileSync(`${city.root}/tests/fuzz/corpus/image_fuzz/png`).toString('base64');
     await shop.ok('/v1/offers/shop.tea/details', { terms: { en: text }, image });
     const detailsAt = async (gateway) => (await gateway.ok('/v1/offer-details?offers=shop.tea', undefined, { as: null })).data;
@@ -209,11 +209,13 @@ describe('withholding', () => {
         assert.deepEqual(await gateway.runJobs('withheld_details'), []);
         assert.equal((await detailsAt(gateway)).length, Number(isShown), gateway.member);
       }
+      assert.equal((await city.get('/v1/offers?open=true')).data.some(({ offer }) => offer === 'shop.tea'), isShown);
       assert.equal((await wallet.get(`/v1/images/${photo}`, { as: null })).status, isShown ? 200 : 404);
     }
     await assertShown(true);
     await city.tanji(`withhold ${entries.offer.leaf_index} --until certified`, { by: 'registry' });
     await assertShown(false);
+    assert.equal((await shop.post('/v1/offers/shop.tea', { price: 5 })).body.code, 'withheld');
     const [order] = (await city.get('/v1/declarations?kind=withheld')).data;
     await city.tanji(`declaration withdraw ${order.id}`, { by: 'registry' });
     await assertShown(true);
