@@ -309,6 +309,9 @@ accept_risks = ["few-voters", "no-anchor"]''', {
         bus, bicycle = int(3 * Fraction("212.5")), int(Fraction(2350 + 1480, 1000) * Fraction("93.3"))
         grams = metro + bus + bicycle + purchases(city) + charging_and_bills(city)
         city.expect_points(grams)
+        held = json.loads(tanji(f"show account {city.account} --token-file read.grant --json"))["credits"]
+        assert {each["class"].split(":")[1] for each in held} == {
+            "metro-wuhan@1", "bus-wuhan@1", "shared-bike-wuhan@1", "no-cutlery@1"}, "unapproved grams are no credits"
         grants(city, grams)
         use_shanghai_credits(city)
 

@@ -243,15 +243,15 @@ async function readRide(context: Context, batch: string, index: number): Promise
     rate && !row.later ? settledBy(context, [issue]) : 0,
   ]);
   const [grams, bufferGrams] = [Number(allocation.grams), Number(allocation.reserved)];
-  const ppm = schemes.data.find(({ scheme }) => scheme === activity.scheme)?.reserve_ppm;
+  const terms = schemes.data.find(({ scheme }) => scheme === activity.scheme);
   const points = Number(allocation.points);
   const earned = rate ? Math.floor((grams * Number(rate.points)) / Number(rate.grams)) : 0;
   const settlement = {
     ...{ rides: counted, grams, bufferGrams, points, rate },
     settledPoints: Math.min(settled, points),
     isCapped: points < earned && !activity.header?.corrects,
-    givableGrams: Number(allocation.held),
-    bufferPercent: bufferPercentOf(grams, bufferGrams, ppm),
+    givableGrams: terms?.issues === 'points-only' ? 0 : Number(allocation.held),
+    bufferPercent: bufferPercentOf(grams, bufferGrams, terms?.reserve_ppm),
   };
   const ug = Number(row.outcome === 'counted' ? row.ug : explanation?.micrograms);
   const metres = row.record.inputs.length === 1 && ride.metres;

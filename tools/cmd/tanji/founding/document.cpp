@@ -39,19 +39,20 @@ Json bilingual(const Message& name) {
     return json_object({{"en", name.english}, {"zh", name.chinese}});
 }
 
-Json scheme_of(const Plan& plan) {
+Json scheme_of(const Plan& plan, const std::string& slug) {
+    const bool issues_credits = slug != plan.points_scheme();
     std::vector<std::string> accepts{"verified", "secondary"};
     if (plan.risks.contains("demo-methodology")) {
         accepts.emplace_back("platform-rule");
     }
     const std::string registrar = plan.with_role("registrar").front();
     return json_object({
-        {"scheme", field(plan.json, "scheme")},
-        {"title", bilingual(plan.name)},
+        {"scheme", slug},
+        {"title", bilingual(issues_credits ? plan.name : Message("Points only", "仅发积分"))},
         {"authority", plan.member(registrar).name.chinese},
-        {"issues", "credits"},
+        {"issues", issues_credits ? "credits" : "points-only"},
         {"accepts", accepts},
-        {"reserve_ppm", 20'000},
+        {"reserve_ppm", issues_credits ? 20'000 : 0},
         {"correction_days", field(plan.json, "correction_days")},
         {"obligation_days", 90},
         {"registrar", registrar},
@@ -112,10 +113,7 @@ Json member_of(
     const Plan& plan, const PlannedMember& member, const PublicKey& key, const Json& time
 ) {
     std::map<std::string, std::set<std::string>> scopes;
-    scopes["registrar"] = {plan.json.text_in("scheme")};
-    if (plan.has_grants()) {
-        scopes["registrar"].insert(plan.grant_scheme());
-    }
+    scopes["registrar"] = plan.schemes();
     scopes["programme"] = {plan.programme.text_in("slug")};
     for (const ledger::Methodology& each : plan.methodologies) {
         scopes["verifier"].emplace(slug_of(each.ref));
@@ -192,7 +190,7 @@ ledger::Genesis genesis_of(const Plan& plan, const JsonValue& body) {
         {"members", members},
         {"draw_keys", draw_keys},
         {"nodes", nodes},
-        {"schemes", std::array{scheme_of(plan)}},
+        {"schemes", std::array{scheme_of(plan, plan.json.text_in("scheme"))}},
         {"thresholds", thresholds},
         {"event_keys", field(body, "event_keys")},
         {"consensus", json_object({{"snapshot_every_blocks", 65'536}, {"min_cosigners", nullptr}})},
@@ -298,19 +296,21 @@ Document::Document(const JsonValue& body)
     const auto decide_draft = [&](const Draft& draft, const std::string& subject) {
         decide(std::string(draft.type), Json::raw(draft.body), subject);
     };
-    const std::string scheme = plan.json.text_in("scheme");
-    decide(
-        "scheme.publish",
-        scheme_of(plan).add("recovery_days", field(plan.json, "recovery_days")),
-        scheme
-    );
-    decide_draft(client::set_review(scheme, 0), scheme);
+    const auto decide_scheme = [&](const std::string& slug) {
+        const JsonValue& recovery_days = field(plan.json, "recovery_days");
+        decide("scheme.publish", scheme_of(plan, slug).add("recovery_days", recovery_days), slug);
+        decide_draft(client::set_review(slug, 0), slug);
+    };
+    decide_scheme(plan.json.text_in("scheme"));
+    if (plan.schemes().contains(plan.points_scheme())) {
+        decide_scheme(plan.points_scheme());
+    }
     for (std::size_t i = 0; const std::string& text : words_of(plan.json, "factors")) {
         decide_draft(client::publish_factors(text), plan.factors[i++].ref());
     }
     for (std::size_t i = 0; const std::string& text : words_of(plan.json, "methodologies")) {
         const ledger::Methodology& each = plan.methodologies[i++];
-        decide_draft(client::publish_methodology(scheme, text), each.ref);
+        decide_draft(client::publish_methodology(plan.scheme_for(each), text), each.ref);
         if (plan.withdraws(each)) {
             const std::string reason = "replaced by " + plan.newest(slug_of(each.ref));
             decide(
@@ -458,6 +458,9 @@ std::string Document::in_words(std::string_view language) const {
     };
     for (const ledger::Methodology& each : plan.methodologies) {
         publish(each.ref, each.title, each.digest);
+        if (plan.scheme_for(each) == plan.points_scheme()) {
+            list("document_list", Message("    ") + tr("earns only points, and no credits"));
+        }
         if (plan.withdraws(each)) {
             list("document_list", Message("    ") + tr("is withdrawn within a week of the launch"));
         }

@@ -452,11 +452,7 @@ void adopt_programme(Plan& plan) {
         if (name == "owner") {
             value = {plan.with_role("programme").front()};
         } else if (name == "schemes") {
-            std::vector schemes{plan.json.text_in("scheme")};
-            if (plan.has_grants()) {
-                schemes.push_back(plan.grant_scheme());
-            }
-            value = parsed(Json(schemes));
+            value = parsed(Json(plan.schemes()));
         } else if (name == "sponsor" && plan.programme.text_in(name) != "provider") {
             plan.member(plan.programme.text_in(name));
         } else if (name == "earners" || name == "merchants") {
@@ -507,6 +503,25 @@ std::uint64_t Plan::rules() const {
         return number_of(json, "genesis_rules");
     }
     return has_price() ? 5 : 4;
+}
+
+std::string Plan::scheme_for(const ledger::Methodology& methodology) const {
+    // No authority has approved these packs. A plan that states no rules was approved without the
+    // second scheme.
+    const auto slug = slug_of(methodology.ref);
+    const bool is_unapproved = slug == "ev-charging" || slug == "paperless";
+    return is_unapproved && states_rules() ? points_scheme() : json.text_in("scheme");
+}
+
+std::set<std::string> Plan::schemes() const {
+    std::set slugs{json.text_in("scheme")};
+    for (const ledger::Methodology& each : methodologies) {
+        slugs.insert(scheme_for(each));
+    }
+    if (has_grants()) {
+        slugs.insert(grant_scheme());
+    }
+    return slugs;
 }
 
 std::uint64_t Plan::grant_correction_days() const {

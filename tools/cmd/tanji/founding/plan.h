@@ -18,6 +18,7 @@
 #include "tools/lib/client/price.h"
 
 #include <map>
+#include <set>
 
 namespace tanji::tools::founding {
 
@@ -90,6 +91,11 @@ struct Plan {
     }
     bool has_grants() const { return std::ranges::any_of(members, &PlannedMember::grants); }
     std::string grant_scheme() const { return json.text_in("scheme") + "-grants"; }
+    // The scheme that issues only points, for methodologies whose grams are not for sale.
+    std::string points_scheme() const { return json.text_in("scheme") + "-points"; }
+    std::string scheme_for(const ledger::Methodology& methodology) const;
+    // Ascending.
+    std::set<std::string> schemes() const;
     std::uint64_t grant_correction_days() const;
     // The plan's last version of this methodology, or empty.
     std::string newest(std::string_view slug) const;
