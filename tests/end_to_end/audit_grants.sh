@@ -121,6 +121,7 @@ has 'taken back: 500.000 points \(spent'
 
 said 0 trust add city/genesis.json
 said 0 receipt "$grants" --record 0 --token-file metro.token --save grant.json
+! LC_ALL=C grep -qP '[\x80-\xff]' grant.json || fail 'a Windows code page would damage the receipt'
 said 0 verify grant.json
 has 'a grant of 600,000 points on [^,]*, as of'
 said 0 dossier "$grants" --to evidence

@@ -50,7 +50,7 @@ TEST_F(RetireTest, TheNameOfAPersonStaysHereAndTheCertificateShowsIt) {
     answer_with_certificate(commitment);
     const std::string file = path("certificate.json");
     ASSERT_EQ(run({"certificate", redemption, "--save", file}), 0) << err.str();
-    EXPECT_THAT(read(file), HasSubstr(R"("opening":{"name":"王小明","salt":")"));
+    EXPECT_THAT(read(file), HasSubstr(R"("opening":{"name":"\u738b\u5c0f\u660e","salt":")"));
 
     // On another machine, name and salt are given.
     const auto kept = try_call([&] { return find_person_name(*Hash::from_hex(commitment)); });

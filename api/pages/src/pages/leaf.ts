@@ -8,7 +8,7 @@ import { AnchorNote } from '../parts/anchor.js';
 import { type Fact, FactList, Sources, fromEntry, useProof } from '../parts/facts.js';
 import { Instead } from '../parts/marks.js';
 import { signersText } from '../parts/signers.js';
-import { save } from '../parts/tables.js';
+import { saveProof } from '../parts/save.js';
 import { withheldIn } from '../parts/withheld.js';
 import { placeName } from '../places.js';
 import type { ProvenLeaf } from '../proof/leaf.js';
@@ -122,7 +122,7 @@ function exactFacts({ leaf, body }: ProvenLeaf): Fact[] {
 }
 
 async function saveReceipt(index: number): Promise<void> {
-  save(`${index}.receipt.json`, 'application/json', await askText(`v1/leaves/${index}/receipt`));
+  saveProof(`${index}.receipt`, await askText(`v1/leaves/${index}/receipt`));
 }
 
 export default function Entry({ rest: [text = ''] }: Place): View {

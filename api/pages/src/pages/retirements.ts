@@ -6,9 +6,10 @@ import { askJson, askText, readPages } from '../node.js';
 import { CheckList, FailedCheck, Instead, type Standing } from '../parts/marks.js';
 import { useFounders } from '../parts/names.js';
 import { hiddenName, nameOn } from '../parts/retired.js';
+import { saveProof } from '../parts/save.js';
 import { type Certified, Sheet } from '../parts/sheet.js';
 import { useSynthetic } from '../parts/synthetic.js';
-import { Entry, Nothing, save } from '../parts/tables.js';
+import { Entry, Nothing } from '../parts/tables.js';
 import { WithheldCertificate } from '../parts/withheld.js';
 import { checkFile } from '../proof/file.js';
 import { trust } from '../proof/trust.js';
@@ -174,7 +175,7 @@ function Certificate({ id }: { id: string }): View {
       <a class="button" href=${to('certificate', id)}>
         ${say('打印证书（含二维码）', 'Print with a QR code')}
       </a>
-      <button class="quiet" onClick=${() => save(`${id}.json`, 'application/json', text)}>
+      <button class="quiet" onClick=${() => saveProof(id, text)}>
         ${say('保存证书文件', 'Save the certificate')}
       </button>
     </p>

@@ -9,6 +9,12 @@ export function save(name: string, type: string, content: BlobPart): void {
   setTimeout(() => URL.revokeObjectURL(link.href), 1000);
 }
 
+/** Offers a proof as `name.json`, in ASCII, which survives an editor's conversion to a Windows code page. */
+export function saveProof(name: string, json: string): void {
+  const escape = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  save(`${name}.json`, 'application/json', json.replace(/[\u0080-\uffff]/g, escape));
+}
+
 /** Offers the sheets as `name.xlsx`. */
 export async function saveXlsx(name: string, sheets: Sheet[]): Promise<void> {
   const file = (await import('./xlsx.js')).workbook(sheets);

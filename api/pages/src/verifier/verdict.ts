@@ -4,7 +4,7 @@ import { askText } from '../node.js';
 import { type SignedVerdict, methodText } from '../parts/batch_looked.js';
 import { type Fact, Facts, fromEntry, useProof } from '../parts/facts.js';
 import { FailedCheck, Mark } from '../parts/marks.js';
-import { save } from '../parts/tables.js';
+import { saveProof } from '../parts/save.js';
 import { type TakenBack, TakenBackLine, reasonText, takenBackIn } from '../parts/taken_back.js';
 import type { ProvenLeaf } from '../proof/leaf.js';
 import { count, massText, say, time } from '../text.js';
@@ -49,7 +49,7 @@ export const issuesText = (result: Issued): string =>
   result.grams ? say(`将签发 ${issuedText(result)}。`, ` This issues ${issuedText(result)}.`) : '';
 
 async function saveReceipt({ index }: ProvenLeaf): Promise<void> {
-  save(`verdict-${index}.json`, 'application/json', await askText(`v1/leaves/${index}/receipt`));
+  saveProof(`verdict-${index}`, await askText(`v1/leaves/${index}/receipt`));
 }
 
 function factOf({ time: at, reason, records, index }: TakenBack): Fact {

@@ -6,7 +6,7 @@ import { AnchorNote } from '../parts/anchor.js';
 import { Code } from '../parts/code.js';
 import { icon, picture, pictureFor } from '../parts/icons.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
-import { save } from '../parts/save.js';
+import { saveProof } from '../parts/save.js';
 import { told, useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { count, massText, say, time, titleOf } from '../text.js';
@@ -202,10 +202,7 @@ function Outcome(shown: Shown & { pickup: Pickup | null; order: OrderState }): V
       ${proof?.ok &&
         fact(
           say('兑换凭证', 'Receipt'),
-          html`<button
-            class="w-more"
-            onClick=${() => save(`receipt-${id}.json`, 'application/json', proof.file)}
-          >
+          html`<button class="w-more" onClick=${() => saveProof(`receipt-${id}`, proof.file)}>
             ${ticked(sayPlainly('已在本机验真 · 保存', 'Checked on this phone · Save'))}
             ${icon('next')}
           </button>`,

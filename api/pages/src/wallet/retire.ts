@@ -4,7 +4,7 @@ import type { Wallet } from '../../../js/src/wallet.js';
 import { nodeAddress } from '../node.js';
 import { Mark } from '../parts/marks.js';
 import { useQuestion } from '../parts/question.js';
-import { save } from '../parts/save.js';
+import { saveProof } from '../parts/save.js';
 import { fieldsOf, told } from '../parts/work.js';
 import { to } from '../route.js';
 import { count, massText, say, titleOf } from '../text.js';
@@ -43,10 +43,7 @@ function Done({ wallet, made }: { wallet: Wallet; made: Made }): View {
       <a class="button" href=${certificatePage(wallet, retirement, name)}>
         ${say('打开证书', 'Open the certificate')}
       </a>
-      <button
-        class="quiet"
-        onClick=${() => save(`certificate-${retirement}.json`, 'application/json', file)}
-      >
+      <button class="quiet" onClick=${() => saveProof(`certificate-${retirement}`, file)}>
         ${say('保存为文件', 'Save it as a file')}
       </button>
       <${ShareButton} card=${card} title=${say('分享', 'Share')} />

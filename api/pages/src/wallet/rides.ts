@@ -5,7 +5,7 @@ import { AnchorNote } from '../parts/anchor.js';
 import { iconFor, picture, pictureFor } from '../parts/icons.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
 import { useQuestion } from '../parts/question.js';
-import { save } from '../parts/save.js';
+import { saveProof } from '../parts/save.js';
 import { told } from '../parts/work.js';
 import { regionName } from '../regions.js';
 import { to } from '../route.js';
@@ -232,7 +232,7 @@ function ProofSheet({
         ${say('查看这一批', 'See the batch')}
       </a>
       <button
-        onClick=${() => save(`trip-${ride.day}-${ride.index}.json`, 'application/json', proof.file)}
+        onClick=${() => saveProof(`trip-${ride.day}-${ride.index}`, proof.file)}
       >
         ${say('保存凭证', 'Save the proof')}
       </button>

@@ -15,6 +15,7 @@
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
+#include "tools/lib/text/ascii_json.h"
 
 #include <algorithm>
 #include <map>
@@ -153,7 +154,7 @@ void fetch_receipt(CliContext& tool, const ReceiptOptions& options) {
     auto anchored = options.anchored ? try_call([&] { return with_anchors(remote, text); }) : text;
     const std::string whole = anchored.value_or(text);
     auto sealed = try_call([&] { return options.sealed ? with_seals(tool, trust, whole) : whole; });
-    save_or_print(tool, sealed.value_or(whole), options.save);
+    save_or_print(tool, to_ascii_json(sealed.value_or(whole)), options.save);
     unwrap(std::move(anchored));
     unwrap(std::move(sealed));
     const auto receipt = parse_tolerant_json(text);

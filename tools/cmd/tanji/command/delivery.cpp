@@ -3,6 +3,7 @@
 #include "ledger/log/command.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/node_text.h"
+#include "tools/lib/text/ascii_json.h"
 
 #include <algorithm>
 #include <chrono>
@@ -288,7 +289,7 @@ void save_receipt(const Delivered& delivered, const std::string& file) {
     if (file.empty() || receipt == nullptr || receipt->object() == nullptr) {
         return;
     }
-    write_file(file, to_canonical_text(*receipt) + "\n");
+    write_file(file, to_ascii_json(to_canonical_text(*receipt)) + "\n");
 }
 
 }  // namespace tanji::tools

@@ -12,6 +12,7 @@
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/remote.h"
 #include "tools/lib/qr_code/qr_code.h"
+#include "tools/lib/text/ascii_json.h"
 
 #include <algorithm>
 
@@ -419,7 +420,7 @@ void fetch_certificate(CliContext& tool, const CertificateOptions& options) {
     }
     const std::string text = options.compact ? compact : to_canonical_text(certificate);
     if (!options.save.empty()) {
-        write_file(options.save, text + "\n");
+        write_file(options.save, (options.compact ? text : to_ascii_json(text)) + "\n");
     } else if (!with_code) {
         tool.print(text);
     }
