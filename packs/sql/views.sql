@@ -218,15 +218,19 @@ WHERE NOT d.withdrawn;
 
 -- Each current target beside its owner's inventories whose middle day is in the target year, or else in the latest
 -- year before it. `emitted` is before any cover. A target is met only if the inventories cover a whole year.
+-- A `company` inventory includes its owner's events and venues, so a year that has one counts no other kind.
 CREATE OR REPLACE VIEW tanji.targets AS
 WITH stated AS MATERIALIZED (
     SELECT id, owner, subject, title, max(f.value) FILTER (WHERE f.name = 'year') AS year,
         round(max(f.value) FILTER (WHERE f.name = 'tonnes' AND f.unit IN ('tCO2e', 'tCO2', 't')) * 1000000) AS target
     FROM tanji.declarations LEFT JOIN jsonb_to_recordset(figures) AS f(name text, value numeric, unit text) ON true
     WHERE kind = 'target' AND ended_by IS NULL GROUP BY 1, 2, 3, 4
-), filed AS MATERIALIZED (
+), dated AS (
     SELECT *, extract(year FROM first_day + (last_day - first_day) / 2)::integer AS year
     FROM tanji.inventories WHERE account IN (SELECT owner FROM stated)
+), filed AS MATERIALIZED (
+    SELECT * FROM (SELECT *, bool_or(kind = 'company') OVER (PARTITION BY account, year) AS has_whole FROM dated) AS kinds
+    WHERE kind = 'company' OR NOT has_whole
 ), years AS MATERIALIZED (
     SELECT * FROM (
         SELECT account, year, count(*) AS inventories, count(verifier) AS verified, sum(emitted) AS emitted

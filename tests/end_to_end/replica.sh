@@ -120,6 +120,8 @@ aim e 2025 3 kg
 aim f 2024 1
 jq '.from = "2024-12-01" | .to = "2024-12-31" | .replaces = null' inventory.json >december.json
 id_of inventory file december.json >/dev/null
+jq '.kind = "event" | .to = "2025-01-31" | .replaces = null' inventory.json >part.json # the company's year has it already
+id_of inventory file part.json >/dev/null
 product epd cement 30
 product epd glass -5
 product epd renewed -5
