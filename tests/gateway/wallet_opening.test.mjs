@@ -384,7 +384,7 @@ describe('the history of rides', () => {
     ]);
   });
 
-  test('emissions add up the listed records of household electricity and charging, and load no batch', async () => {
+  test('emissions add up the records of household electricity and charging, also of batches that issued nothing', async () => {
     await decide('role.grant', { member: 'metro', role: 'provider', scope: ['ev-charging'], rank: 'operator', until: null });
     await decide('role.grant', { member: 'verifier', role: 'verifier', scope: ['ev-charging'], rank: null, until: null });
     await city.tanji(['publish', 'factors', `${city.packs}/factors-2.json`], { by: 'all' });
@@ -395,10 +395,14 @@ describe('the history of rides', () => {
     await city.apply('activity.revoke', { batch, records: [[2, 2]], reason: 'other', free: false, evidence: null }, city.key('metro'));
     const [fromGrid, fromSun] = [{ keys: [5, 0] }, { keys: [5, 1] }];
     await attest(await submit([me.account, me.account], 30_000, { methodologyRef: 'ev-charging@1', own: [fromGrid, fromSun] }));
+    await meter(me, [{ daysAgo: 4, savedWh: -11_000 }]);
     const { alone, service, loaded } = await start(me);
     const { data } = await alone.rides();
-    loaded.clear();
+    const [whole] = await service.emissions(data, false);
+    assert.deepEqual([whole.rows[0].usage.en, whole.rows[0].emittedGrams], ['3 records, 66 kWh', 35_020]);
     const [{ rows, coverage }] = await service.emissions(data, true);
+    loaded.clear();
+    await service.emissions(data, true);
     assert.deepEqual(rows.map(({ usage, emittedGrams, savedGrams }) => [usage.en, emittedGrams, savedGrams]), [
       ['2 records, 35 kWh', 18_571, sum(data.flatMap(({ rides }) => rides.filter(({ energy }) => energy).map((each) => each.grams)))],
       ['2 records, 60 kWh', 12_126 + 1635, 19_903 + 30_394], // at 404.2 and 54.5 g/kWh

@@ -1,16 +1,17 @@
-// What household electricity and charging emitted, by month. It adds up only the records that the history has read,
-// each by its methodology's `project` formula and its batch's factors, so the node loads no further batch.
-import type { Activity, Bilingual, FactorSet, Methodology } from '../contract.js';
+// What household electricity and charging emitted, by month: each record by its methodology's `project` formula and its
+// batch's factors. The history lists only batches that issued something, so the others come from the account's records.
+import type { AccountBatch, Activity, Bilingual, FactorSet, Methodology } from '../contract.js';
 import { rowOf } from '../factors.js';
+import type { Page } from '../types.js';
 import { type Context, chunksOf, sum } from './context.js';
 import { type Values, evaluator } from './estimate.js';
 import { dayText, monthName } from './points.js';
 import type { RideDay } from './ride_days.js';
-import type { Ride } from './rides.js';
+import { type Ride, readBatch } from './rides.js';
 import { both, decimal } from './texts.js';
 
 export interface MonthEmissions {
-  /** The month's newest day in the history, above which a wallet shows this. */
+  /** The day above which a wallet shows this: the newest of a month in the history, if possible of its own. */
   day: string;
   title: Bilingual;
   /** `usage` has the number of records and their kWh. */
@@ -20,6 +21,8 @@ export interface MonthEmissions {
 }
 
 const parallelRequests = 4;
+/** The node loads every batch that it lists, and meters report once a day. */
+const unpaidKeptMs = 600_000;
 
 const sources = [
   { title: both('家庭用电', 'Household electricity'), has: ({ energy }: Ride) => Boolean(energy) },
@@ -55,38 +58,92 @@ async function addUp(context: Context, rides: Ride[]) {
   };
 }
 
+const joined = <Item>(lists: Item[][]): Item[] => ([] as Item[]).concat(...lists);
+
+/** The account's records of electricity in this batch, unless all of them are before `from`. */
+async function recordsIn(context: Context, batch: string, from: string): Promise<Ride[]> {
+  const { provider, methodology, header } = await context.cached<Activity>(
+    `/v1/activities/${batch}`,
+  );
+  const { inputs } = await context.methodOf(methodology);
+  const isEarlier = header && context.dayOf(header.period_end * 1000) < from;
+  if (isEarlier || !inputs.some(({ input }) => input === 'energy_wh')) return [];
+  return (await readBatch(context, batch, provider, methodology)).rides;
+}
+
+/** Those of all batches that issued nothing, such as a day above the baseline. */
+async function readUnpaid(context: Context, from: string): Promise<Ride[]> {
+  const rides: Ride[] = [];
+  for (let cursor: string | null = ''; cursor !== null;) {
+    const path = `/records?limit=100${cursor && `&cursor=${cursor}`}`;
+    const page: Page<AccountBatch> = await context.wallet.internal.mine(path);
+    const unpaid = page.data.filter(({ grams, records }) => grams === '0' && records?.length);
+    for (const chunk of chunksOf(unpaid, parallelRequests))
+      rides.push(
+        ...joined(await Promise.all(chunk.map(({ batch }) => recordsIn(context, batch, from)))),
+      );
+    cursor = page.next;
+  }
+  return rides;
+}
+
 /** `readFrom` is set if the month's earlier days are not loaded. */
 function coverageOf(readFrom: string | false): Bilingual {
   const from = readFrom && dayText(readFrom);
-  const { zh, en } = from
-    ? both(`${from.zh}起已加载的记录`, `loaded so far, from ${from.en}`)
-    : both('下列记录', 'below');
-  return both(
-    `仅统计${zh}。没有减排的日子可能未列出，实际排放可能更多。`,
-    `Covers only the records ${en}. Days that saved nothing may be missing, so you may have emitted more.`,
-  );
+  return from
+    ? both(
+        `仅统计${from.zh}起已加载的记录。`,
+        `Covers only the records loaded so far, from ${from.en}.`,
+      )
+    : both(
+        '统计已核证且仍在保留期内的记录，含没有减排的日子。',
+        'Covers the verified records that the ledger still keeps, also of days that saved nothing.',
+      );
 }
 
-export const emissionCalls = (context: Context) => ({
-  /** For the days of all pages of `app.rides` so far. Leaves out months without such records. */
-  async emissions(days: RideDay[], hasMore: boolean): Promise<MonthEmissions[]> {
-    const months: MonthEmissions[] = [];
-    const oldest = days[days.length - 1]?.day || '';
-    for (const month of new Set(days.map(({ day }) => day.slice(0, 7)))) {
-      const own = days.filter(({ day }) => day.startsWith(month));
-      const rides = ([] as Ride[]).concat(...own.map((day) => day.rides)).filter(hasEmitted);
-      const rows = [];
-      for (const { title, has } of sources)
-        if (rides.some(has)) rows.push({ title, ...(await addUp(context, rides.filter(has))) });
-      if (!own[0] || !rows.length) continue;
-      const { zh, en } = monthName(month);
-      const isPart = hasMore && oldest > `${month}-01`;
-      const title = isPart
-        ? both(`${zh}用电碳排放（部分）`, `Electricity emissions in part of ${en}`)
-        : both(`${zh}用电碳排放`, `Electricity emissions in ${en}`);
-      const coverage = coverageOf(isPart && oldest);
-      months.push({ day: own[0].day, title, rows, coverage });
+async function monthOf(context: Context, month: string, rides: Ride[], from: string) {
+  const rows = [];
+  for (const { title, has } of sources)
+    if (rides.some(has)) rows.push({ title, ...(await addUp(context, rides.filter(has))) });
+  const { zh, en } = monthName(month);
+  const isPart = from > `${month}-01`;
+  const title = isPart
+    ? both(`${zh}用电碳排放（部分）`, `Electricity emissions in part of ${en}`)
+    : both(`${zh}用电碳排放`, `Electricity emissions in ${en}`);
+  return { title, rows, coverage: coverageOf(isPart && from) };
+}
+
+export function emissionCalls(context: Context) {
+  let kept: { key: string; until: number; rides: Promise<Ride[]> } | null = null;
+
+  function unpaidSince(month: string): Promise<Ride[]> {
+    const [key, now] = [`${context.wallet.account()} ${month}`, context.wallet.now()];
+    if (kept?.key !== key || kept.until < now) {
+      kept = { key, until: now + unpaidKeptMs, rides: readUnpaid(context, month) };
+      kept.rides.catch(() => (kept = null));
     }
-    return months;
-  },
-});
+    return kept.rides;
+  }
+
+  return {
+    /** For the days of all pages of `app.rides` so far. Leaves out months without such records. */
+    async emissions(days: RideDay[], hasMore: boolean): Promise<MonthEmissions[]> {
+      const [listed, oldest] = [joined(days.map(({ rides }) => rides)), days[days.length - 1]?.day];
+      const hasMeter = context.stored().me?.links.some(({ kind }) => kind === 'meter');
+      if (!oldest || !(hasMeter || listed.some(({ usage }) => usage))) return [];
+      const from = hasMore ? oldest : '';
+      const all = [...(await unpaidSince(from.slice(0, 7))), ...listed];
+      const distinct = new Map(all.map((ride) => [`${ride.batch}/${ride.index}`, ride]));
+      const rides = [...distinct.values()].filter((ride) => hasEmitted(ride) && ride.day >= from);
+      const months: MonthEmissions[] = [];
+      for (const month of [...new Set(rides.map(({ day }) => day.slice(0, 7)))].sort().reverse()) {
+        const own = rides.filter(({ day }) => day.startsWith(month));
+        const shownIn = month < oldest ? oldest.slice(0, 7) : month;
+        const day = days.find((each) => each.day.slice(0, 7) <= shownIn)?.day || oldest;
+        const figures = await monthOf(context, month, own, from);
+        if (figures.rows.length) months.push({ day, ...figures });
+      }
+      return months;
+    },
+  };
+}

@@ -54,20 +54,24 @@ function emissionRow({ title, usage, emittedGrams, savedGrams }: MonthEmissions[
   />`;
 }
 
-/** `days` are those of one month. */
-function Emitted({ days, hasMore, ...shown }: Shown & { days: RideDay[]; hasMore: boolean }): View {
+type Loaded = Shown & { days: RideDay[]; hasMore: boolean };
+
+/** The months that belong above `day`. */
+function Emitted({ day, days, hasMore, ...shown }: Loaded & { day: string }): View {
   const answer = useAnswer(
     JSON.stringify([days, hasMore]),
     () => told(serviceOf(shown).emissions(days, hasMore)),
     shown.version,
   );
-  const [month] = useLast(`${days[0]?.day}`, answer.value) ?? [];
-  if (!month || answer.problem) return troubleOf(answer);
-  return html`<div class="w-aside w-emitted">
-    <h2>${titleOf(month.title)}</h2>
-    ${month.rows.map(emissionRow)}
-    <small>${titleOf(month.coverage)}</small>
-  </div>`;
+  const months = useLast(day, answer.value)?.filter((month) => month.day === day);
+  if (!months || answer.problem) return day === days[0]?.day ? troubleOf(answer) : null;
+  return months.map(
+    (month) => html`<div class="w-aside w-emitted">
+      <h2>${titleOf(month.title)}</h2>
+      ${month.rows.map(emissionRow)}
+      <small>${titleOf(month.coverage)}</small>
+    </div>`,
+  );
 }
 
 export function Rides(shown: Shown): View {
@@ -99,10 +103,8 @@ export function Rides(shown: Shown): View {
   </div>`;
   const groups = (days: RideDay[], hasMore: boolean): View[] =>
     days.map((each, n) => {
-      const isInMonth = (other?: RideDay) => other?.day.slice(0, 7) === each.day.slice(0, 7);
-      if (isInMonth(days[n - 1])) return group(each);
-      const month = { days: days.filter(isInMonth), hasMore: hasMore && isInMonth(days.at(-1)) };
-      return html`<${Emitted} ...${shown} ...${month} />${group(each)}`;
+      if (days[n - 1]?.day.slice(0, 7) === each.day.slice(0, 7)) return group(each);
+      return html`<${Emitted} ...${shown} ...${{ days, hasMore }} day=${each.day} />${group(each)}`;
     });
   return html`
     ${overview.waiting.length > 0 && head(say('尚未到账', 'Not credited yet'))}
@@ -231,9 +233,7 @@ function ProofSheet({
       <a class="button quiet" href=${to('batches', ride.batch)}>
         ${say('查看这一批', 'See the batch')}
       </a>
-      <button
-        onClick=${() => saveProof(`trip-${ride.day}-${ride.index}`, proof.file)}
-      >
+      <button onClick=${() => saveProof(`trip-${ride.day}-${ride.index}`, proof.file)}>
         ${say('保存凭证', 'Save the proof')}
       </button>
     </div>
