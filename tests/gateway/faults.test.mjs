@@ -156,15 +156,30 @@ describe('faults', () => {
       await refuseWrites(false);
     }
     await until(async () => (await isReady(shop)) && heard(shop, tag));
+    await until(() => heard(shop, '✓ the alarm database_failing has ended') === shop.instances.length);
   });
 
-  test('a missing node fails /readyz and raises an alarm', async () => {
+  test('each outage of the node fails /readyz and gets two lines, and the jobs that fail in it get none', async () => {
     await bike.start();
-    bike.node.down = true;
-    await until(() => heard(bike, 'no node serves the gateway: no response'));
-    assert.equal(refusal(await readiness(bike)), '503 node_unavailable');
-    bike.node.down = false;
-    await until(() => isReady(bike));
+    const earlier = chat.of('bike').length;
+    const lines = () => chat.of('bike').slice(earlier).filter((line) => /no node serves|node_missing|the job/.test(line));
+    const voters = ['city', 'metro', 'bus', 'bank'].map((member, n) => ({ member, voter: true, answers: n < 2 }));
+    const outages = {
+      'no response': () => null,
+      'the ledger has lost its quorum, because 2 of 4 voters do not answer (bus, bank)': ({ path }) =>
+        path === '/v1/cluster' ? { status: 200, body: { data: voters } } : { status: 503, body: { code: 'no_leader' } },
+    };
+    for (const [cause, answer] of Object.entries(outages)) {
+      const before = lines().length;
+      bike.node.intercept = answer;
+      assert.deepEqual(await bike.runJobs('key'), ['key']);
+      await until(() => lines().length > before);
+      assert.ok(lines()[before].includes(`⚠ no node serves the gateway: ${cause}`), lines()[before]);
+      assert.equal(refusal(await readiness(bike)), '503 node_unavailable');
+      bike.node.intercept = null;
+      await until(async () => (await isReady(bike)) && lines().length > before + 1);
+      assert.deepEqual(lines().slice(before + 1), ['Tanji bike: ✓ the alarm node_missing has ended']);
+    }
   });
 
   test("a robot's answer counts only with errcode 0", async () => {

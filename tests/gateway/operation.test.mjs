@@ -228,7 +228,7 @@ describe('operation', () => {
     await until(async () => /was revoked/.test((await shop.refusal({ key: old }).catch(() => ({}))).output));
     await city.tanji(`key revoke ${shop.folder}/${next} --reason rotated`, { by: 'shop' });
     await shop.runJobs('key');
-    assert.match(chat.of('shop').at(-1), /key is valid only until/);
+    assert.match(chat.of('shop').findLast((line) => line.includes('⚠')), /key is valid only until/);
   });
 
   test('a new token secret ends the logins, and keeps accounts and links', async () => {
@@ -304,12 +304,26 @@ describe('operation', () => {
     assert.deepEqual([most, runs], [1, 6]);
   });
 
-  test('a failing daily job is an alarm, and the others still run', async () => {
+  test('a failing daily job is an alarm until it has worked for a while, and the others still run', async () => {
     await shop.start();
     shop.node.intercept = (asked, forward) => (asked.path.startsWith('/v1/keys/') ? null : forward());
     assert.deepEqual(await shop.runJobs(), ['key']);
     assert.deepEqual(await shop.runJobs(), ['key']);
-    assert.equal(chat.of('shop').filter((line) => line.includes('the job key failed')).length, 1);
+    const heard = (text) => chat.of('shop').filter((line) => line.includes(text)).length;
+    assert.equal(heard('the job key failed'), 1);
+    const failing = shop.node.intercept;
+    async function recover() {
+      shop.node.intercept = null;
+      assert.deepEqual(await shop.runJobs('key'), []);
+      await city.advance(200);
+      await shop.runJobs('alarms');
+    }
+    await recover();
+    assert.equal(heard('✓ the alarm job_failed has ended'), 1);
+    shop.node.intercept = failing;
+    assert.deepEqual([await shop.runJobs('key'), heard('the job key failed')], [['key'], 2]);
+    await recover();
+    assert.equal(heard('✓ the alarm job_failed has ended'), 2);
     assert.equal(refusal(await shop.post('/v1/jobs', { jobs: ['none'] })), '404 job_unknown');
   });
 

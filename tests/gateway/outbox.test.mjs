@@ -205,7 +205,7 @@ describe('the outbox', () => {
       }
       await metro.runJobs('retention');
       assert.deepEqual([attemptsFor(id).length, attemptsFor(id, 'link.ended').length], [10, 0]);
-      assert.match(chat.of('metro').at(-1), /gave up on a message to webhook.*500/);
+      assert.match(chat.of('metro').findLast((line) => line.includes('⚠')), /gave up on a message to webhook.*500/);
       assert.equal((await metro.metrics())['tanji_gateway_alarms_today{alarm="webhook_failed"}'], 1);
     });
 

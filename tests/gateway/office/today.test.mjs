@@ -111,7 +111,7 @@ describe('Today', () => {
 
     await bureau.runJobs('today_ledger', 'line');
     assert.equal(chat.of('registry').filter((line) => line.includes(proposal)).length, 1);
-    assert.match(chat.of('registry').at(-1), /^Tanji registry: [\d-]+: rides yesterday: \d+, credited: \d+, awaiting verification: [1-9]\d*; items that need a person: \d+\. /);
+    assert.match(chat.of('registry').findLast((line) => !line.includes('✓')), /^Tanji registry: [\d-]+: rides yesterday: \d+, credited: \d+, awaiting verification: [1-9]\d*; items that need a person: \d+\. /);
   });
 
   test('an item is for the roles that can act on it, and a request is not for its author', async () => {

@@ -3,6 +3,8 @@
 namespace tanji::gateway {
 namespace {
 
+const Mark<std::int64_t> ended_incidents_mark{"incidents"};  // their number, by kind
+
 // A subject can have a file's name, and so a card.
 std::string stored_cause(const Gateway& gateway, std::string_view subject) {
     const std::string cause(subject.substr(0, subject.find(':')));
@@ -11,8 +13,9 @@ std::string stored_cause(const Gateway& gateway, std::string_view subject) {
 
 }  // namespace
 
-// `times` counts how often the cause was found, and is 0 once it has ended. A case that is older
-// than the table gets the cause `unknown`, which ends with any other of its kind.
+// `times` counts how often the cause was found, and is 0 once it has ended. `found` is when that
+// last happened, and 0 once its incident has ended. A case that is older than the table gets the
+// cause `unknown`, which ends with any other of its kind.
 void create_alarm_causes(Database& db) {
     db.upgrade("alarms", {R"(
 CREATE TABLE alarm_causes (kind TEXT, cause TEXT, found BIGINT NOT NULL, times BIGINT NOT NULL,
@@ -33,19 +36,48 @@ std::string past_event(std::string_view subject) {
     return fmt::format("past:{}", subject);
 }
 
+std::string alarm_line_id(Gateway& gateway, std::string_view kind, std::string_view subject) {
+    const std::string id =
+        fmt::format("alarm {} {} {}", today(), kind, gateway.mac({"alarm", subject}).substr(0, 32));
+    const auto ended = ended_incidents_mark.of(std::string(kind)).read(gateway.db());
+    return ended ? fmt::format("{} {}", id, *ended) : id;
+}
+
+Message alarm_end_text(std::string_view kind) {
+    return Message("✓ ") + tr("the alarm {} has ended", kind);
+}
+
+void end_incidents_before(Gateway& gateway, TimeS time) {
+    Database& db = gateway.db();
+    db.transaction([&] {
+        db.lock("incidents");
+        for (const Row& row : db.all(
+                 "SELECT kind FROM alarm_causes GROUP BY kind"
+                 " HAVING MAX(times) = 0 AND MAX(found) > 0 AND MAX(found) < $1",
+                 {time}
+             )) {
+            const std::string& kind = row.text("kind");
+            const auto mark = ended_incidents_mark.of(kind);
+            const std::int64_t number = mark.read_or_default(db) + 1;
+            mark.write(db, number);
+            db.run("UPDATE alarm_causes SET found = 0 WHERE kind = $1 AND times = 0", {kind});
+            const Message text = alarm_end_text(kind);
+            gateway.outbox().queue_chat(fmt::format("ended {} {}", kind, number), text);
+            log(text.english);
+        }
+    });
+}
+
 bool note_alarm_cause(
     Gateway& gateway, std::string_view kind, std::string_view subject, bool is_new_today
 ) {
-    if (!gateway.has("office")) {
-        return false;
-    }
     const std::string cause = stored_cause(gateway, subject);
     const auto row = gateway.db().one(
         "INSERT INTO alarm_causes (kind, cause, found, times) VALUES ($1, $2, $3, 1) ON CONFLICT"
         " (kind, cause) DO UPDATE SET found = $3, times = alarm_causes.times + 1 RETURNING times",
         {kind, cause, now()}
     );
-    if (!is_new_today && row.value().integer("times") > 1) {
+    if (!gateway.has("office") || (!is_new_today && row.value().integer("times") > 1)) {
         return false;
     }
     // The causes of a case that staff have closed must not keep the next one open.
@@ -60,8 +92,7 @@ bool note_alarm_cause(
 void end_alarm(Gateway& gateway, std::string_view kind, std::string_view cause) {
     Database& db = gateway.db();
     const SqlValues key{kind, stored_cause(gateway, cause)};
-    if (gateway.has("office") &&
-        db.one(
+    if (db.one(
             "SELECT kind FROM alarm_causes WHERE kind = $1 AND cause IN ($2, 'unknown')"
             " AND times > 0",
             key

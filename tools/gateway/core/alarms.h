@@ -1,8 +1,10 @@
 // The owner of `alarm_causes`, which records whether what an alarm reports is still true. A cause
 // is the subject of Gateway::alarm() up to its first colon. The office closes an alarm's case when
 // all causes of its kind have ended (office/alarm_ends.h), and opens one when a cause returns.
-// Nothing ends the cause of a past event, so its case waits for a person. Without an office,
-// nothing is recorded.
+// Nothing ends the cause of a past event, so its case waits for a person.
+//
+// An incident lasts from a kind's first alarm until the chat is told that all its causes have
+// ended. Within it, the chat gets each subject once a day.
 
 #pragma once
 
@@ -17,7 +19,14 @@ void delete_alarm_causes_before(Database& db, TimeS time);
 // The subject for a past event, in a kind that also reports conditions.
 std::string past_event(std::string_view subject);
 
-// Records that the cause exists. Returns whether its case must report it: if `is_new_today`, or if
+// The ID of the alarm's chat line, which differs by incident and day.
+std::string alarm_line_id(Gateway& gateway, std::string_view kind, std::string_view subject);
+// The chat line for the end of an incident.
+Message alarm_end_text(std::string_view kind);
+// Ends the incidents whose causes have all ended, and were last found before `time`.
+void end_incidents_before(Gateway& gateway, TimeS time);
+
+// Records that the cause exists. Returns whether a case must report it: if `is_new_today`, or if
 // it had ended. REQUIRES: inside a transaction.
 bool note_alarm_cause(
     Gateway& gateway, std::string_view kind, std::string_view subject, bool is_new_today

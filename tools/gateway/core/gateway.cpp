@@ -347,9 +347,8 @@ Submission Gateway::charging_points(const Call& call, Amount points, std::string
 }
 
 void Gateway::alarm(std::string_view kind, std::string_view subject, const Message& text) {
-    const std::string id =
-        fmt::format("alarm {} {} {}", today(), kind, mac({"alarm", subject}).substr(0, 32));
     db_->transaction([&] {
+        const std::string id = alarm_line_id(*this, kind, subject);
         const bool is_new_today = outbox_->queue_chat(id, Message("⚠ ") + text);
         if (is_new_today) {
             count(fmt::format("alarm {}", kind));

@@ -1,6 +1,7 @@
 #include "tools/gateway/core/health.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/core/registry.h"
 #include "tools/gateway/core/restored_copy.h"
@@ -29,13 +30,39 @@ struct WriteProbe {
 };
 const Mark<WriteProbe, WriteProbe> probe_mark{"probe"};
 
-constexpr std::chrono::seconds probe_timeout{30};
+constexpr std::chrono::seconds probe_timeout{15};
 constexpr std::size_t large_probe_bytes = 128UZ * 1024;
 // Requests are served up to this difference, which covers a wrong time zone.
 constexpr TimeMs clock_lead_served_ms = 86'400'000;
 // A rolling upgrade takes a trusted node away for less.
 constexpr TimeS trusted_absence_alarm_s = 300;
-constexpr unsigned checks_before_alarm = 4;  // so that a restart of the node raises none
+
+// Empty unless the first trusted node says that half of the voters or more are out of its reach.
+Message lost_quorum(const NodePool& nodes) {
+    tools::Remote node({.nodes = nodes.first_trusted(), .timeout_s = 0, .read_retry_s = 0});
+    std::size_t voters = 0;
+    std::vector<std::string> missing;
+    tools::ignore_errors([&] {
+        const JsonValue cluster = node.get_json("/v1/cluster");
+        for (const JsonValue& each : list_of(cluster, "data")) {
+            if (flag_of(each, "voter")) {
+                ++voters;
+                if (!flag_of(each, "answers")) {
+                    missing.push_back(each.text_in("member"));
+                }
+            }
+        }
+    });
+    if (missing.empty() || 2 * missing.size() < voters) {
+        return {};
+    }
+    return tr(
+        "the ledger has lost its quorum, because {} of {} voters do not answer ({})",
+        missing.size(),
+        voters,
+        fmt::to_string(fmt::join(missing, ", "))
+    );
+}
 
 }  // namespace
 
@@ -109,12 +136,25 @@ void Health::note(const Problem& problem) {
     }
 }
 
-std::optional<Message> Health::database_fault() {
+bool Health::is_database_hanging() {
     const std::scoped_lock guard(mutex_);
-    if (writing_since_ && std::chrono::steady_clock::now() - *writing_since_ > probe_timeout) {
+    return writing_since_ && std::chrono::steady_clock::now() - *writing_since_ > probe_timeout;
+}
+
+std::optional<Message> Health::database_fault() {
+    if (is_database_hanging()) {
         return tr("the database does not answer");
     }
+    const std::scoped_lock guard(mutex_);
     return database_fault_;
+}
+
+bool Health::is_in_outage(Gateway& gateway) {
+    NodePool& nodes = gateway.nodes();
+    for (const std::string& url : nodes.trusted_urls()) {
+        nodes.probe(url);  // the caller may have been the first to miss it
+    }
+    return !can_store() || nodes.suspension() || !nodes.readiness().has_trusted;
 }
 
 std::optional<Problem> Health::unready(Gateway& gateway) {
@@ -133,7 +173,17 @@ std::optional<Problem> Health::unready(Gateway& gateway) {
 void Health::watch_nodes(Gateway& gateway) {
     const NodePool::Readiness nodes = gateway.nodes().readiness();
     const std::string cause = delivery_failure(nodes.failure);
-    follow(gateway, "node_missing", !nodes.can_serve, tr("no node serves the gateway: {}", cause));
+    // Asking a node that hangs would delay each check before the alarm.
+    const Streak& streak = streaks_["node_missing"];
+    const bool is_due =
+        !nodes.can_serve && streak.is_faulty && streak.checks + 1 >= checks_to_settle;
+    const Message quorum = is_due ? lost_quorum(gateway.nodes()) : Message();
+    follow(
+        gateway,
+        "node_missing",
+        !nodes.can_serve,
+        tr("no node serves the gateway: {}", quorum.empty() ? Message(cause) : quorum)
+    );
     if (nodes.has_trusted || trusted_seen_ == 0) {
         trusted_seen_ = now();
     }
@@ -178,14 +228,39 @@ void Health::watch_clocks(Gateway& gateway) {
 }
 
 void Health::watch(Gateway& gateway) {
-    const std::optional<Message> fault = database_fault();
-    follow(gateway, "database_failing", fault.has_value(), fault.value_or(Message()));
     watch_clocks(gateway);
     watch_nodes(gateway);
     const NodePool::Absence absence = gateway.nodes().last_absence();
     if (absence.was_paused && absence.until != noted_absence_ && can_store()) {
         note_absence(gateway, absence.from);
         noted_absence_ = absence.until;
+    }
+}
+
+void Health::watch_database(Gateway& gateway) {
+    const std::string kind = "database_failing";
+    const std::optional<Message> fault = database_fault();
+    Streak& streak = database_streak_;
+    streak.add(kind, fault.has_value(), fault.value_or(Message()));
+    const bool has_lasted = streak.is_settled() || (fault && is_database_hanging());
+    // The pause between the tries to reach the chat doubles.
+    if (streak.is_faulty == streak.is_raised || !has_lasted ||
+        !std::has_single_bit(streak.checks)) {
+        return;
+    }
+    const Message line = fault ? Message("⚠ ") + *fault : alarm_end_text(kind);
+    log(fault ? fmt::format("alarm {}: {}", kind, fault->english) : line.english);
+    if (is_unconfirmed_copy(gateway) || gateway.outbox().send_chat_now(line)) {
+        streak.is_raised = streak.is_faulty;
+    }
+}
+
+void Health::Streak::add(const std::string& kind, bool has_fault, const Message& fault) {
+    if (has_fault != is_faulty) {
+        *this = {.is_faulty = has_fault, .checks = 0, .since = now(), .is_raised = is_raised};
+    }
+    if (++checks == (is_faulty ? 1 : checks_to_settle)) {
+        log(kind + ": " + (is_faulty ? fault.english : "recovered"));
     }
 }
 
@@ -197,24 +272,17 @@ void Health::follow(
     const std::string& subject
 ) {
     Streak& streak = streaks_[kind + subject];
-    if (is_faulty != (streak.checks > 0)) {
-        log(kind + ": " + (is_faulty ? fault.english : "recovered"));
-    }
-    if (const Day day = today(); streak.day != day) {
-        streak = {.day = day};
-    }
-    streak.checks = is_faulty ? streak.checks + 1 : 0;
-    if (streak.checks < checks_before_alarm) {
+    streak.add(kind, is_faulty, fault);
+    if (!streak.is_settled() || !can_store()) {
         return;
     }
-    if (can_store()) {
-        gateway.alarm(kind, subject, fault);  // each time, which keeps its case open
-        streak.is_raised = true;
-    } else if (!streak.is_raised && std::has_single_bit(streak.checks)) {  // the pause doubles
-        log(fmt::format("alarm {}: {}", kind, fault.english));
-        streak.is_raised =
-            is_unconfirmed_copy(gateway) || gateway.outbox().send_chat_now(Message("⚠ ") + fault);
+    if (is_faulty) {
+        gateway.alarm(kind, subject, fault);  // each time, which keeps its incident open
+    } else if (streak.is_raised) {
+        end_alarms_before(gateway.db(), kind, streak.since);  // unless another instance has it
+        end_incidents_before(gateway, streak.since);
     }
+    streak.is_raised = is_faulty;
 }
 
 }  // namespace tanji::gateway

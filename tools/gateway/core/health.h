@@ -1,6 +1,6 @@
 // What /readyz and the alarms say about this instance's database, nodes and clock. Threads
 // check them and keep the results in memory, so reading those never waits. A fault that lasts
-// raises an alarm once a day, which bypasses the outbox while the database cannot store it.
+// raises an alarm, and its end is reported too. The database's own alarm bypasses the outbox.
 
 #pragma once
 
@@ -37,22 +37,34 @@ class Health {
 public:
     // Writes to the database, because a full or read-only one can still be read.
     void check_database(Gateway& gateway);
-    // Raises all alarms, by what the probes of nodes have found. REQUIRES: one thread calls it.
+    // Raises the alarms for what the probes of nodes have found. REQUIRES: one thread calls it.
     void watch(Gateway& gateway);
+    // The same for check_database(). REQUIRES: another thread, as watch() hangs with the database.
+    void watch_database(Gateway& gateway);
     // Notes the failure of a request or job. After one of the database, the next check writes more.
     void note(const Problem& problem);
 
     bool can_store() { return !database_fault(); }
+    // Whether jobs lack the database or a trusted node, which has its own alarm. Probes the nodes.
+    bool is_in_outage(Gateway& gateway);
     // Why this instance is not ready. Anyone may read it.
     std::optional<Problem> unready(Gateway& gateway);
 
 private:
+    static constexpr unsigned checks_to_settle = 4;  // so that a restart of the node is no incident
+
+    // The last checks that had the same result.
     struct Streak {
-        unsigned checks = 0;  // that found the fault, in a row
-        Day day = 0;
-        bool is_raised = false;  // on that day
+        bool is_faulty = false;
+        unsigned checks = checks_to_settle;
+        TimeS since = 0;
+        bool is_raised = false;  // the alarm was raised, and has not ended
+
+        void add(const std::string& kind, bool has_fault, const Message& fault);
+        bool is_settled() const { return checks >= checks_to_settle; }
     };
 
+    bool is_database_hanging();
     std::optional<Message> database_fault();
     void watch_nodes(Gateway& gateway);
     void watch_clocks(Gateway& gateway);
@@ -65,7 +77,8 @@ private:
     );
 
     std::map<std::string, Streak> streaks_;  // by kind and subject of alarm
-    TimeS noted_absence_ = 0;                // its end
+    Streak database_streak_;
+    TimeS noted_absence_ = 0;  // its end
     TimeS trusted_seen_ = 0;
     std::atomic<bool> doubts_database_ = false;
 

@@ -2,7 +2,7 @@
 // a lock in the database, so any instance may run them but never two at once. A daily job stores
 // the day of its last success, and therefore runs once after any downtime. Each kind of outbox row
 // has a thread too, so that a slow receiver delays no other kind. No job starts unless the nodes
-// confirm the clock (clock.h). One that needs a trusted node waits for it without an alarm.
+// confirm the clock (clock.h). One that fails in an outage waits without an alarm of its own.
 // A copy that may be a rehearsal runs and sends nothing (restored_copy.h).
 
 #include "tools/gateway/core/jobs.h"
@@ -33,6 +33,7 @@ constexpr std::chrono::seconds always_daily_pause{30};
 constexpr std::size_t job_name_bytes_max = 64;
 constexpr Day answers_kept_days = 30;
 constexpr TimeS seconds_in_day = 86'400;
+constexpr TimeS alarm_causes_kept_s = 3 * seconds_in_day;  // a daily job has to find them again
 constexpr TimeS key_warning_s = 14 * seconds_in_day;
 
 struct JobIntervals {
@@ -71,17 +72,6 @@ void check_own_key(Gateway& gateway) {
             tr("the gateway's key is valid only until {}", tools::local_time_text(until))
         );
     }
-}
-
-bool lacks_only_trusted_node(NodePool& nodes) {
-    if (!nodes.has_fallback()) {
-        return false;
-    }
-    for (const std::string& url : nodes.trusted_urls()) {
-        nodes.probe(url);  // the job may have been the first to miss it
-    }
-    const NodePool::Readiness readiness = nodes.readiness();
-    return !readiness.has_trusted && readiness.has_quorum;
 }
 
 // A job that a loss or an absence has interrupted has not failed. Its second run reconciles first.
@@ -175,7 +165,7 @@ void Gateway::add_jobs() {
     daily("retention", [this] {
         outbox_->delete_answered_before(now() - answers_kept_days * seconds_in_day);
         delete_nonces_before(now() - seconds_in_day);
-        delete_alarm_causes_before(*db_, now() - seconds_in_day);
+        delete_alarm_causes_before(*db_, now() - alarm_causes_kept_s);
         delete_counters_before(today() - answers_kept_days);
         // It reads the whole file, and with daily_at = "always" this job runs twice a minute.
         if (const Day day = job_day(); stale_rows_mark.read(*db_) != day) {
@@ -257,7 +247,8 @@ bool Gateway::run_job(Job& job, bool is_forced) {
             log(why.english);
         }
         job.failing_since = job.failing_since.value_or(time);
-        if (problem.status == 503 && lacks_only_trusted_node(*nodes_)) {
+        const bool may_be_outage = problem.status >= 503;
+        if (may_be_outage && core_->health.is_in_outage(*this)) {
             job.failing_since = time;  // Health raises the alarm if that lasts
             return false;
         }
@@ -268,7 +259,9 @@ bool Gateway::run_job(Job& job, bool is_forced) {
         if (job.is_daily) {
             job_failed_mark.of(name).write(*db_, day);
         }
-        if (job.is_daily || time - *job.failing_since > job_failure_grace) {
+        // An outage that has just ended may have caused it, so the scheduler tries again first.
+        const bool is_certain = job.is_daily && (is_forced || !may_be_outage);
+        if (is_certain || time - *job.failing_since > job_failure_grace) {
             alarm("job_failed", name, why);
         }
         return false;
@@ -341,6 +334,7 @@ std::vector<std::jthread> Gateway::start_jobs() {
         repeat(check_interval_min, [this, url, interval] { nodes_->probe(url, interval); });
     }
     repeat(interval, [this] { core_->health.watch(*this); });
+    repeat(interval, [this] { core_->health.watch_database(*this); });
     repeat(interval, [this] { check_ledger(*this); });
     repeat(interval, [this] {
         detect_restore(*this);

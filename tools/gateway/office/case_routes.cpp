@@ -1,8 +1,6 @@
 // The routes with which staff list, read, note and close cases. A case's source decides which roles
 // see it: alarms can name stations, so clerks do not.
 
-#include "tools/gateway/core/jobs.h"
-#include "tools/gateway/office/alarm_ends.h"
 #include "tools/gateway/office/approvals.h"
 #include "tools/gateway/office/audit.h"
 #include "tools/gateway/office/cases.h"
@@ -185,7 +183,6 @@ void add_case_routes(Gateway& gateway) {
     route("GET /v1/cases/{case}?after", show_case);
     route("POST /v1/cases/{case}/notes", note_case);
     route("POST /v1/cases/{case}/close", dismiss_case);
-    every(gateway, 60, "alarms", [](Gateway& own) { close_ended_alarms(own.db(), now()); });
 }
 
 }  // namespace tanji::gateway

@@ -1,6 +1,9 @@
 #include "tools/gateway/office/office.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/alarms.h"
+#include "tools/gateway/core/jobs.h"
+#include "tools/gateway/office/alarm_ends.h"
 #include "tools/gateway/office/approvals.h"
 #include "tools/gateway/office/audit.h"
 #include "tools/gateway/office/cases.h"
@@ -100,12 +103,20 @@ std::string read_origin(FieldReader& in, std::string_view name, const std::strin
     return origin;
 }
 
+// A cause that comes and goes within these minutes is one incident, so it cannot flood the chat.
+void end_alarms(Gateway& gateway) {
+    constexpr TimeS incident_quiet_s = 180;
+    close_ended_alarms(gateway.db(), now());
+    end_incidents_before(gateway, now() - incident_quiet_s);
+}
+
 void add_office(Gateway& gateway, FieldReader& in) {
     OfficeSettings& settings = gateway.state<OfficeSettings>();
     gateway.daily("office_retention", [&gateway] {
         delete_old_cases(gateway);
         delete_old_audit_rows(gateway);
     });
+    every(gateway, 60, "alarms", end_alarms);
     if (!gateway.has("office")) {
         return;
     }
