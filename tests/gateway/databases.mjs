@@ -56,7 +56,7 @@ async function askSqlite(task, file, argument = null) {
   return result;
 }
 
-function sqlite(file) {
+export function sqlite(file) {
   const clear = () => ['', '-wal', '-shm'].forEach((end) => fs.rmSync(file + end, { force: true }));
   return {
     address: file,
@@ -80,8 +80,16 @@ const idOf = (flag) => Number(execFileSync('id', [flag, 'postgres']));
 /** PostgreSQL and PgBouncer refuse to run as root. */
 export const serverUser = () => (process.getuid() === 0 ? { uid: idOf('-u'), gid: idOf('-g') } : {});
 
-/** The server's `start()` and `stop()`, and the `options` with which its own programs run. */
-export const postmaster = { options: null, start: null, stop: null };
+/** The server's `start()`, `stop()` and `pause()`, and the `options` with which its own programs run. */
+export const postmaster = { options: null, start: null, stop: null, pause: null };
+
+/** Pauses a server with all its sessions. Returns the function that resumes them. */
+function pauseFamily({ pid }) {
+  process.kill(pid, 'SIGSTOP');
+  const children = fs.readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').split(' ').filter(Boolean).map(Number);
+  for (const each of children) process.kill(each, 'SIGSTOP');
+  return () => [...children, pid].forEach((each) => process.kill(each, 'SIGCONT'));
+}
 
 /** Returns the server's address without a database. */
 export async function startPostgres(bin) {
@@ -99,6 +107,7 @@ export async function startPostgres(bin) {
   postmaster.start = async () => {
     const server = launch(`${bin}/postgres`, words, { ...options, log: `${folder}/postgresql.log`, lastSignal: 'SIGQUIT' });
     postmaster.stop = (signal) => (server.kill(signal), server.ended);
+    postmaster.pause = () => pauseFamily(server);
     mustKeepRunning(server);
     await until(() => server.output.includes('ready to accept connections'));
   };

@@ -1,12 +1,14 @@
-// PostgreSQL's ordinary troubles under load: a long lock wait, a full pooler, a proxy that hangs, a lost synchronous
-// standby, and a failover from a primary that hangs. No gateway restarts, and every ride and sale counts once.
+// PostgreSQL's ordinary troubles under load: a long lock wait, a full pooler, a proxy that hangs, a slow line, a
+// lost synchronous standby, and a failover from a primary that hangs. No gateway restarts, and every ride and sale
+// counts once.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
 import { describe, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { chat, city, fresh, lacks, launch, metro, request, run, shop, until, wallet } from './city.mjs';
-import { postmaster, psql, server, startPooler } from './databases.mjs';
+import { postmaster, psql, server, sqlite, startPooler } from './databases.mjs';
 import { person, ride } from './people.mjs';
 import { issue, riders } from './providing.mjs';
 
@@ -108,6 +110,29 @@ describe('database troubles', () => {
     for (let instance = 0; instance < 2; instance++) await until(async () => (await revise()).status === 200);
   });
 
+  test('a move through a tunnel survives a slow line, on which the sender sees no progress', async (context) => {
+    const [at, rows, bytesPerMs] = [city.port(), 15_000, 50];
+    const tunnel = net.createServer((client) => {
+      const real = net.connect(new URL(server).port, '127.0.0.1');
+      let line = Promise.resolve();
+      const send = (bytes) => (line = line.then(() => sleep(bytes.length / bytesPerMs)).then(() => real.write(bytes)));
+      client.on('data', send).on('error', () => {}).on('close', () => line.then(() => real.end()));
+      real.on('error', () => {}).pipe(client);
+    });
+    await once(tunnel.listen(at, '127.0.0.1'), 'listening');
+    context.after(() => tunnel.close());
+    const settings = fs.readFileSync(`${shop.folder}/gateway.toml`, 'utf8').replace(/^"database" = .*/m, 'database = "slow.sqlite"');
+    fs.cpSync(shop.folder, `${shop.folder}-slow`, { recursive: true, filter: (path) => !path.includes('counters') });
+    const tool = (words) => run(city.gatewayProgram, words, { cwd: `${shop.folder}-slow` });
+    fs.writeFileSync(`${shop.folder}-slow/gateway.toml`, settings);
+    await tool('check');
+    await sqlite(`${shop.folder}-slow/slow.sqlite`).sql(`WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${rows})
+      INSERT INTO nonces SELECT hex(randomblob(32)), 1 FROM n`);
+    await psql('postgres', 'CREATE DATABASE slow');
+    await tool(`move --to postgresql://tanji@127.0.0.1:${at}/slow`);
+    assert.equal(Number(await psql('slow', 'SELECT count(*) FROM nonces')), rows);
+  });
+
   let standby;
   test('a commit waits for a lost synchronous standby', async (context) => {
     standby = await addStandby();
@@ -125,12 +150,8 @@ describe('database troubles', () => {
     const promoted = `postgresql://tanji@127.0.0.1:${standby.port}`;
     const loader = launch(`${city.programs}/tanji`, ['replica', city.url, `${server},127.0.0.1:${standby.port}/postgres`, '--follow', '--policy', 'ledger/genesis.json']);
     await until(() => loader.output.includes('the replica has'), () => loader.output);
-    const [pid] = fs.readFileSync(`${city.folder}/postgresql/postmaster.pid`, 'utf8').split('\n');
-    const children = () => fs.readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(' ');
-    context.after(() => [...children(), pid].forEach((each) => process.kill(Number(each), 'SIGCONT')));
     await workThrough(context, async () => {
-      process.kill(Number(pid), 'SIGSTOP');
-      for (const each of children()) process.kill(Number(each), 'SIGSTOP');
+      context.after(postmaster.pause());
       await psql('postgres', 'SELECT pg_promote()', promoted);
     });
     await until(() => /does not answer.*following the log again/s.test(loader.output), () => loader.output);

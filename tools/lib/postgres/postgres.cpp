@@ -8,6 +8,7 @@
 #include <array>
 #include <ostream>
 #include <string_view>
+#include <utility>
 
 #include <libpq-fe.h>
 #include <openssl/ssl.h>
@@ -192,8 +193,23 @@ bool Postgres::poll_socket(int timeout_s) {
     return (tls != nullptr && SSL_pending(tls) > 0) || poll(&watched, 1, timeout_s * 1'000) != 0;
 }
 
-// A session is lost if the address now leads to another server, or if it waits for this client.
-// A shared session can be any process of this application.
+// A COPY waits for this client also while a slow line brings what a pooler or tunnel has accepted
+// long ago. Before version 14, a server cannot tell that from a hang, so any COPY counts.
+bool Postgres::has_copy_advanced(Postgres& observer) {
+    const std::string progress =
+        PQserverVersion(connection_.get()) >= 140'000
+            ? "SELECT query_start, bytes_processed FROM pg_stat_progress_copy JOIN "
+              "pg_stat_activity USING (pid) WHERE command = 'COPY FROM'"
+            : "SELECT now() FROM pg_stat_activity WHERE state = 'active' AND query LIKE 'COPY %'";
+    const Rows rows = observer.run(
+        progress + " AND application_name = $1 AND $2 IN (pid, 0)",
+        {session_->application, session_->is_own ? session_->pid : "0"}
+    );
+    return std::exchange(copy_progress_, rows) != rows && !rows.empty();
+}
+
+// A session is lost if the address now leads to another server, or if it waits for this client
+// without progress. A shared session can be any process of this application.
 bool Postgres::end_session_if_lost() try {
     Postgres observer(address_, options_);
     const bool is_same_server = observer.session_->server_start == session_->server_start;
@@ -207,8 +223,11 @@ bool Postgres::end_session_if_lost() try {
             {session_->application, session_->is_own ? session_->pid : "0"}
         );
     };
-    if ((is_same_server && !select("pid", "wait_event_type IS DISTINCT FROM 'Client'").empty()) ||
-        poll_socket(answer_in_flight_s)) {
+    const auto is_working = [&] {
+        return !select("pid", "wait_event_type IS DISTINCT FROM 'Client'").empty() ||
+               has_copy_advanced(observer);
+    };
+    if ((is_same_server && is_working()) || poll_socket(answer_in_flight_s)) {
         return false;
     }
     if (is_same_server && session_->is_own) {  // a hanging proxy would keep its locks alive

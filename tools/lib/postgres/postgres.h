@@ -92,6 +92,7 @@ private:
     std::shared_ptr<pg_result> last_result(int sent);
     void await(const std::function<bool()>& is_done);
     bool poll_socket(int timeout_s);
+    bool has_copy_advanced(Postgres& observer);
     bool end_session_if_lost();
     void send_buffer();
     [[noreturn]] void fail_connection() const;
@@ -101,6 +102,7 @@ private:
     std::shared_ptr<pg_conn> connection_;
     std::optional<Session> session_;  // without it, statements have a deadline
     std::map<std::string, std::string, std::less<>> statement_names_;
+    Rows copy_progress_;  // when it was last observed
     Bytes buffer_;
     bool is_sending_ = false;  // libpq has unsent bytes
 };
