@@ -27,7 +27,7 @@ story_packages=(
     golang-go golang-golang-x-mod-dev nginx haproxy prometheus 'chromium | chromium-browser' fonts-noto-cjk
     'chromium-headless-shell | chromium-browser' rclone
     lintian man-db zsh 'default-jdk-headless | openjdk-17-jdk-headless' postgresql pgbouncer
-    dbconfig-sqlite3 glewlwyd softhsm2 opensc openssh-client busybox-static
+    dbconfig-sqlite3 glewlwyd softhsm2 opensc openssh-client busybox-static logrotate
 )
 # What tools/benchmark measures beside Tanji, what its Go programs are compiled with, and its browser.
 peer_packages=(

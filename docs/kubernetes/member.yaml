@@ -33,7 +33,14 @@ spec:
       initContainers:
         - name: setup  # waits while you run `tanji found` in it
           image: &image registry.example/tanjid:VERSION
-          command: [sh, -c, 'trap "exit 1" TERM; until [ -e /member/start ]; do sleep 1; done']
+          command:
+            - sh
+            - -ec
+            - |
+              trap "exit 1" TERM
+              until [ -e /member/start ]; do sleep 1; done
+              mkdir -p /member/network-log
+              [ ! -e /member/logrotate.conf ] || cp /member/logrotate.conf /member/network-log
           workingDir: /member
           env: &env
             - {name: HOME, value: /member}
@@ -84,9 +91,23 @@ spec:
           volumeMounts: *volumes
         - name: nginx
           image: nginxinc/nginx-unprivileged:stable
+          command:  # the image has no logrotate, so a loop rotates the network log for as many days
+            - sh
+            - -c
+            - |
+              umask 077
+              cd /member || exit
+              while [ -e logrotate.conf ] && sleep 3600; do
+                rotated=tanji-network-$(date +%Y%m%d)
+                [ -e "$rotated" ] || { mv tanji-network "$rotated" && kill -USR1 $$; }
+                find . -name "tanji-network-*" -mtime "+$(sed -n "s/^ *rotate //p" logrotate.conf)" -delete
+              done &
+              exec nginx -g "daemon off;"
           volumeMounts:
             - {name: member, mountPath: /etc/nginx/conf.d/default.conf, subPath: nginx.conf, readOnly: true}
-            - {name: tls, mountPath: /member}
+            - {name: member, mountPath: /member, subPath: network-log}
+            - {name: tls, mountPath: /member/api.pem, subPath: api.pem}
+            - {name: tls, mountPath: /member/api.key, subPath: api.key}
       volumes:
         - name: pod  # tells a restored copy from the original, as both hosts are named tanji-0
           downwardAPI: {items: [{path: uid, fieldRef: {fieldPath: metadata.uid}}]}

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # A founded member runs with the commands of the Kubernetes example, and the modes that a pod gives its files. Its
-# counter may reserve. Then root administers its gateway, which the service's user can still run.
+# counter may reserve. The network log is rotated in the pod, and by logrotate. Then root administers a gateway, which
+# the service's user can still run.
 #
 #     tests/end_to_end/deployment.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
 . "$(dirname "$0")/helpers"
 begin_story "$@"
-"$here/../needs" "$root/tests/kubernetes"
+"$here/../needs" nginx logrotate "$root/tests/kubernetes"
 node "$root/tests/kubernetes/example.mjs"
 port=$(free_ports 20)
 export TANJI_NODE=http://127.0.0.1:$port TANJI_DRAIN_DELAY_S=0
@@ -47,6 +48,48 @@ curl -s "$gateway/v1/redemptions" -H "Authorization: Bearer $(cat member/member/
     -H 'Content-Type: application/json' -d '{}' >said
 has '"status":400'
 stop gateway
+
+# certco has the only `url`. Links in `pod` stand in for the mounts of its nginx container, where an hour is short.
+touch certco/start
+sed "s|$work/member|$work/certco|g" setup.sh | sh
+mkdir tls pod bin
+openssl req -x509 -newkey ed25519 -nodes -subj /CN=certco -keyout tls/api.key -out tls/api.pem 2>said
+sed -i "s|$work/certco|$work/pod/member|; /listen \[::\]/d; s/^ *listen /&127.0.0.1:/" certco/{nginx,logrotate}.conf
+while read -r volume path; do
+    mkdir -p "pod${path%/*}"
+    ln -s "$work/${volume/#member/certco}" "pod$path"
+done <nginx.mounts
+printf 'pid pid; events {} http { access_log off; %s include pod/etc/nginx/conf.d/*.conf; }\n' \
+    "$(printf '%s_temp_path temp; ' client_body proxy fastcgi uwsgi scgi)" >main.conf
+[ "$(id -u)" -ne 0 ] || echo 'user root;' >>main.conf
+PATH=$PATH:/usr/sbin
+printf '#!/bin/sh\nexec %s -p %s -e stderr -c main.conf "$@"\n' "$(command -v nginx)" "$work" >bin/nginx
+chmod +x bin/nginx
+sed -i "s|$work/member|$work/pod/member|; s|sleep 3600|sleep 0.2 \&\& until [ -e $work/hour ]; do sleep 0.2; done|" nginx.sh
+PATH=$work/bin:$PATH container nginx
+log=certco/network-log/tanji-network
+# is_logged NAME FILE
+is_logged() {
+    curl -sk -d '{}' "https://127.0.0.1:$((port + 7))/v1/$1" && grep -q "/v1/$1 " "$2"
+}
+await is_logged first $log
+touch -d '189 days ago' $log-kept
+touch -d '192 days ago' $log-expired
+touch hour
+await test ! -e $log-expired
+rm hour certco/network-log/logrotate.conf  # which ends the loop
+await is_logged second $log
+grep -q /v1/first $log-2* || fail "the pod has not rotated the network log"
+[ -e $log-kept ] || fail "the pod deletes the network log too soon"
+
+# The running nginx does not notice that its settings have become invalid.
+rm tls/api.pem
+sed -i "s|/run/nginx.pid|$work/pid|; /dateext/d" certco/logrotate.conf
+chmod go-w certco/logrotate.conf certco/network-log
+PATH=$work/bin:$PATH logrotate --force --state rotated certco/logrotate.conf
+await is_logged third $log
+grep -q /v1/second $log.1 || fail "logrotate has not rotated the network log"
+stop nginx
 
 # refuses PATTERN COMMAND…
 refuses() {

@@ -1,5 +1,5 @@
-// Validates the Kubernetes example. Then writes each container's command to CONTAINER.sh in the current folder, which
-// stands in for the root of the volumes.
+// Validates the Kubernetes example. Then writes each container's command to CONTAINER.sh, and its mounts to
+// CONTAINER.mounts, in the current folder, which stands in for the root of the volumes.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { StatefulSet } from 'kubernetes-models/apps/v1/StatefulSet';
@@ -20,7 +20,8 @@ assert.ok(service.spec.publishNotReadyAddresses);
 const volumes = [...pod.volumes, ...set.spec.volumeClaimTemplates.map((claim) => claim.metadata)].map(({ name }) => name);
 for (const { name, command, env = [], volumeMounts } of [...pod.initContainers, ...pod.containers]) {
   for (const mount of volumeMounts) assert.ok(volumes.includes(mount.name), `${name} mounts ${mount.name}`);
-  if (!command) continue;
+  const mounts = volumeMounts.map((mount) => `${mount.name}/${mount.subPath ?? ''} ${mount.mountPath}\n`);
+  fs.writeFileSync(`${name}.mounts`, mounts.join(''));
   const words = [...env.map((each) => `${each.name}=${each.value}`), ...command].map((word) => `'${word}'`);
   fs.writeFileSync(`${name}.sh`, `exec env ${words.join(' ').replace(/\/(member|backups)\b/g, `${process.cwd()}$&`)}\n`);
 }
