@@ -190,5 +190,13 @@ TEST_F(WatchTest, CommandGetsTheMessageAsText) {
     EXPECT_FALSE(std::filesystem::exists(path("executed")));
 }
 
+TEST_F(WatchTest, AFailedCommandIsReported) {
+    testing::internal::CaptureStderr();
+    AlarmCommand command("exit 3");
+    command.run({.node = "n", .kind = "history", .message = "m"});
+    command.wait();
+    EXPECT_EQ(testing::internal::GetCapturedStderr(), "`exit 3` failed with exit status 3\n");
+}
+
 }  // namespace
 }  // namespace tanji::tools

@@ -52,7 +52,9 @@ make_sysroot() {
     # dpkg-shlibdeps reads these to name the package of each library.
     for package in "$cross"/apt/arm64/archives/*.deb; do
         for file in symbols shlibs; do
-            dpkg-deb --info "$package" "$file" >>"$sysroot/DEBIAN/$file" 2>/dev/null || true
+            if [[ $(dpkg-deb --ctrl-tarfile "$package" | tar -t) == *"./$file"* ]]; then
+                dpkg-deb --info "$package" "$file" >>"$sysroot/DEBIAN/$file"
+            fi
         done
         register_in_sysroot "$package"
     done

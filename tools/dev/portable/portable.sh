@@ -62,7 +62,7 @@ describe_libraries() {
         files+=("/lib/$machine-linux-gnu/${file##*/}")
     done
     # dpkg knows each file under only one of its two paths. One query for all is much faster than one for each.
-    query_packages --search "${files[@]}" "${files[@]/#//usr}" >"$work/owners" 2>/dev/null || true
+    query_packages --search "${files[@]}" "${files[@]/#//usr}" >"$work/owners" 2>/dev/null || [ $? -eq 1 ]
     query_packages --show >"$work/installed" \
         -f '${binary:Package}: ${Package} ${Version} ${Architecture} ${source:Package} ${source:Version}\n'
     system=$(. /etc/os-release && echo "$ID-${VERSION_ID:-unstable}")
@@ -94,8 +94,9 @@ write_licences() {
 # A cross build's libraries are not those that this machine's apt upgrades.
 warn_of_outdated_libraries() {
     [ -z "$sysroot" ] || return 0
-    local outdated
-    outdated=$(apt-get --simulate upgrade | awk '$1 == "Inst" { print $2 }' | grep -Fxf <(cut -f 1 "$bundled_packages") | xargs) || true
+    local upgrades outdated
+    upgrades=$(apt-get --simulate upgrade) || echo "warning: apt cannot tell whether the bundled libraries lack updates" >&2
+    outdated=$(awk 'NR == FNR { bundled[$1]; next } $1 == "Inst" && $2 in bundled { print $2 }' "$bundled_packages" - <<<"$upgrades" | xargs)
     [ -z "$outdated" ] || echo "warning: these bundled libraries lack Debian's updates, so run apt upgrade and package again: $outdated" >&2
 }
 

@@ -29,10 +29,12 @@ DESTDIR="$RPM_BUILD_ROOT" "$TANJI_FOLDER/setup" step copy_files
 
 %preun
 # An upgrade leaves services running. A failure here would make the package unremovable.
-if [ "$1" = 0 ]; then /opt/tanji/setup step stop_services || :; fi
+if [ "$1" = 0 ]; then
+    /opt/tanji/setup step stop_services || echo "warning: Tanji's services may still run: stop them" >&2
+fi
 
 %postun
-if [ -d /run/systemd/system ]; then systemctl daemon-reload || :; fi
+if [ -d /run/systemd/system ]; then systemctl daemon-reload; fi
 
 %files
 %defattr(-,root,root,-)

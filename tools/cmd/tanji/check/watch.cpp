@@ -507,7 +507,9 @@ std::string AlarmCommand::run(const Alarm& alarm) {
         return {};
     }
     std::erase_if(running_, [](pid_t child) { return waitpid(child, nullptr, WNOHANG) != 0; });
-    std::vector<std::string> words{"sh", "-c", command_};
+    // Another shell waits for the command, so that its failure is reported at once.
+    const std::string script = R"(/bin/sh -c "$0" || echo "\`$0\` failed with exit status $?" >&2)";
+    std::vector<std::string> words{"sh", "-c", script, command_};
     std::vector<std::string> variables = environment_with(alarm);
     pid_t child = 0;
     const int error = posix_spawn(

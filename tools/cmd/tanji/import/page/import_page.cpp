@@ -227,7 +227,7 @@ void show_import_page(CliContext& tool, const ImportOptions& options) {
     tool.out.flush();
     tool.log_info(
         open_browser(server.address())
-            ? tr("The page opens in your browser. It is only for this machine. Ctrl-C ends it.")
+            ? tr("If no browser opens, open this address on this machine. Ctrl-C ends the page.")
             : tr("Open this address in a browser on this machine. Ctrl-C ends the page.")
     );
     if (!server.run()) {
