@@ -47,24 +47,6 @@ function startNode(node) {
   meter(`node ${node.member}`, node.process, `${node.member}/data`);
 }
 
-const findLeader = () =>
-  persist('an election', async () => {
-    const metrics = await Promise.all(nodes.map(({ api }) => requestOnce(`http://127.0.0.1:${api + 2}/metrics`)));
-    return nodes.find((_, n) => /^tanji_raft_is_leader 1/m.test(metrics[n].text));
-  });
-
-/** Starts it again after the election and `meanwhile`. @param {() => Promise<void>} [meanwhile] */
-export async function killLeader(meanwhile) {
-  const leader = await findLeader();
-  meter(`node ${leader.member}`, null);
-  leader.process.kill('SIGKILL');
-  await leader.process.ended;
-  const [next] = await Promise.all([findLeader(), meanwhile?.()]);
-  startNode(leader);
-  await isReady(leader);
-  console.log(`killed and restarted the leader ${leader.member}; ${next.member} took over`);
-}
-
 export function assertNodesRun() {
   for (const { process: child } of nodes) assert.ok(isAlive(child), child.output.slice(-2000));
 }

@@ -6,7 +6,7 @@ import { read, write } from '../founding.mjs';
 import { run } from '../machine.mjs';
 
 /** @typedef {Record<string, number>} ByName */
-/** @type {Map<string, {pid?: number, data?: string, endedSeconds: number, peak: number}>} */
+/** @type {Map<string, {pid: number, data?: string}>} */
 const servers = new Map();
 const postmaster = parseInt(read('postgresql/postmaster.pid'));
 await psql('postgres', 'CREATE EXTENSION pg_stat_statements');
@@ -23,24 +23,20 @@ const statOf = (pid) => procFile(pid, 'stat').replace(/.*\) /, '').split(' ').ma
 /** With its ended children. */
 const secondsOf = (pid) => sum(statOf(pid).slice(11, 15)) / 100;
 const mibOf = (pid, file, field) => (RegExp(`^${field}:\\s*(\\d+)`, 'm').exec(procFile(pid, file))?.[1] ?? 0) / 1024;
-const peakOf = ({ pid, peak }) => Math.max(peak, mibOf(pid, 'status', 'VmHWM'));
+const peakOf = ({ pid }) => mibOf(pid, 'status', 'VmHWM');
 const postgresPids = () => [postmaster, ...fs.readdirSync('/proc').filter((pid) => pid > 0 && statOf(pid)[1] === postmaster)];
 const eachServer = (measure) => Object.fromEntries([...servers].map(([name, server]) => [name, measure(server)]));
 
-/**
- * Names a server's process from now on, and a node's folder. Call it with null before killing the process.
- * @type {(name: string, child: {pid: number} | null, data?: string) => void}
- */
-export function meter(name, child, data) {
-  const old = servers.get(name) ?? { endedSeconds: 0, peak: 0 };
-  servers.set(name, { pid: child?.pid, data, endedSeconds: old.endedSeconds + secondsOf(old.pid), peak: peakOf(old) });
+/** Names a server's process, and a node's folder. @type {(name: string, child: {pid: number}, data?: string) => void} */
+export function meter(name, { pid }, data) {
+  servers.set(name, { pid, data });
 }
 
 /** Since the start. `driver` is this script with the commands that it ran. @returns {ByName} */
 export const cpuSeconds = () => ({
-  ...eachServer(({ pid, endedSeconds }) => endedSeconds + secondsOf(pid)),
+  ...eachServer(({ pid }) => secondsOf(pid)),
   PostgreSQL: sum(postgresPids().map(secondsOf)),
-  driver: secondsOf('self') - sum([...servers.values()].map(({ endedSeconds }) => endedSeconds)),
+  driver: secondsOf('self'),
 });
 
 /** PostgreSQL's is its present size, with shared pages counted once. @returns {ByName} */

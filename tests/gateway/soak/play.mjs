@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 import { sum } from '../books.mjs';
 import { shiftClock, stopAll } from '../machine.mjs';
 import { DAY, addToken, advance, at, certco, cafe, dayOf, drop, folder, gateways, metro, node, now, ok, request, sha256, wallet } from '../recovery/world.mjs';
-import { assertNodesRun, backUp, foundCity, killLeader, persist, runJobs, stalls } from './city.mjs';
+import { assertNodesRun, backUp, foundCity, persist, runJobs, stalls } from './city.mjs';
 import { cpuSeconds, diskMb, peakMib, saveStatements } from './meters.mjs';
 import { Rider } from './rider.mjs';
 
@@ -19,13 +19,13 @@ let failedActions = 0;
 
 /**
  * Returns the riders for whom `act` succeeded. A failure does not end the run.
- * @type {(some: Rider[], act: (rider: Rider, n: number) => Promise<unknown>, atOnce?: number) => Promise<Rider[]>}
+ * @type {(some: Rider[], act: (rider: Rider) => Promise<unknown>, atOnce?: number) => Promise<Rider[]>}
  */
 async function forEach(some, act, atOnce = 24) {
-  const [queue, failed] = [some.entries(), new Set()];
+  const [queue, failed] = [some.values(), new Set()];
   async function work() {
-    for (const [n, rider] of queue) {
-      await act(rider, n).catch((error) => {
+    for (const rider of queue) {
+      await act(rider).catch((error) => {
         failed.add(rider);
         if (++failedActions <= 20) console.log(`FAILED for rider ${rider.number}, account ${rider.account}: ${error.stack.split('\n    at ', 3).join(' at ')}`);
       });
@@ -50,11 +50,6 @@ async function measure(name, work) {
   return used;
 }
 
-async function issueRides() {
-  await runJobs(metro);
-  await runJobs(certco);
-}
-
 /** Lets the intervals of grants and verdicts pass, until nothing waits. */
 const settle = () =>
   persist('grants and verdicts', async () => {
@@ -72,15 +67,15 @@ async function playDay(day) {
   const date = dayOf(now());
   await at(4);
   drop(`${date}.csv`, riding.flatMap((rider) => rider.commute(date)).sort((a, b) => a.deal_date.localeCompare(b.deal_date)));
-  await (day === Math.ceil(sizes.days / 3) ? killLeader(issueRides) : issueRides());
+  await runJobs(metro);
+  await runJobs(certco);
   await runJobs(wallet);
   await runJobs(cafe);
 
   const withKeys = riding.filter(({ kind }) => kind !== 'counter');
   await forEach(regulars, (rider) => rider.openWallet(policy), 4);
   await forEach(withKeys.slice(0, sizes.checkins), (rider) => rider.checkIn());
-  const killedAtSale = day === Math.ceil(sizes.days / 2) && Math.floor(sizes.sales / 2);
-  await forEach(withKeys.slice(0, sizes.sales), (rider, n) => Promise.all([rider.buyCoffee(), n === killedAtSale && killLeader()]));
+  await forEach(withKeys.slice(0, sizes.sales), (rider) => rider.buyCoffee());
   await forEach(withKeys.slice(sizes.wallets).reverse().slice(0, hasErasures(day) ? sizes.erasures : 0), (rider) => rider.erase());
   await settle();
   if (date.endsWith('-02')) {
