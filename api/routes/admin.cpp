@@ -189,7 +189,7 @@ Route operation(std::string_view name, std::string_view pattern, AdminAction act
     route.name = name;
     route.method = "POST";
     route.pattern = pattern;
-    route.body = BodyRule::json;
+    route.body = BodyRule::command;  // JSON of at most 64 KiB
     route.bucket = Bucket::none;
     route.handler = [act = std::move(act)](RequestPtr request, Respond respond) {
         const auto value = or_refuse(parse_json(request->body, ErrorCode::bad_request));

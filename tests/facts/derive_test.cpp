@@ -180,6 +180,19 @@ TEST_F(Derive, JourneysOfOnePersonMayShareFiveMinutes) {
     EXPECT_EQ(outcomes(1), "ride same_times ride ride ride");
 }
 
+TEST_F(Derive, TwoBillsMayHaveTheSameTimesButTwoRidesMayNot) {
+    Facts rows;
+    for (const std::string scene : {"bills", "bus"}) {
+        for (const char* const number : {"1", "2"}) {
+            Fact& row = rows.emplace_back(ride(scene + number, 0, 60, 1));
+            row.scene = scene;
+            row.is_timed_journey = false;
+        }
+    }
+    deliver(rows);
+    EXPECT_EQ(outcomes(1), "ride ride ride same_times");
+}
+
 TEST_F(Derive, AKnownRideStaysAlthoughANewOneStartsEarlier) {
     const Rides first = deliver({ride("n", 100, 900, 1)});
     EXPECT_EQ(deliver({ride("m", 0, 900, 1)}), first);

@@ -21,6 +21,21 @@ TEST(Plausibility, TheTopSpeedAllowsTwoMinutesForRoundedTimes) {
     EXPECT_FALSE(is_too_fast("bus.tap", 50'000, 0));  // one tap measures no time
 }
 
+TEST(Plausibility, AnAssumedDurationGrowsUntilTheRideIsPossible) {
+    EXPECT_EQ(assumed_start("metro.exit", 9'000, 9'940, 10'000), 9'940);
+    EXPECT_EQ(assumed_start("metro.exit", 100'000, 9'940, 10'000), 10'000 - (33 * 60));
+    EXPECT_FALSE(is_too_fast("metro.exit", 100'000, TimeS{33} * 60));
+    EXPECT_EQ(assumed_start("walk", INT64_MAX, 99'940, 100'000), 100'000 - 86'400);
+    EXPECT_EQ(assumed_start("ev.day", INT64_MAX, 9'940, 10'000), 9'940);
+}
+
+TEST(Plausibility, OnlyTravelAndChargingHappenOneAtATime) {
+    EXPECT_TRUE(is_one_at_a_time("bus.tap"));
+    EXPECT_TRUE(is_one_at_a_time("ev.session"));
+    EXPECT_FALSE(is_one_at_a_time("invoice.number"));
+    EXPECT_FALSE(is_one_at_a_time("recycle.weighing"));
+}
+
 TEST(Plausibility, ARideThatEndsAtMidnightBelongsToTheDayBefore) {
     constexpr TimeS midnight = 20'000 * 86'400 - 8 * 3'600;
     EXPECT_EQ(day_of_total(midnight), 19'999);

@@ -166,6 +166,8 @@ public:
         };
     }
 
+    bool is_one_at_a_time(const Fact& fact) override { return fact.scene != "bills"; }
+
     const KnownRide* known(const std::string& tag) override {
         const auto found = known_rides.find(tag);
         return found != known_rides.end() ? &found->second : nullptr;

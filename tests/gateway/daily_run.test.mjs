@@ -62,25 +62,6 @@ describe('the daily run', () => {
     assert.deepEqual(methodologies(await issue()), ['bike-demo@1']);
   });
 
-  test("a meter's days are adopted after a restore, charged, corrected and revoked one by one", async () => {
-    const [me] = await inAllScenes(1);
-    const days = async () => (await metro.sql(`SELECT state, charged, capped FROM rides WHERE link = '${me.link}' ORDER BY ended`))
-      .map(({ state, charged, capped }) => `${state} ${charged / 1e6}${capped === null ? '' : ' cut'}`);
-    for (const [ago, kWh] of [[3, 10], [2, 21], [1, 19]]) await meterDay(me, ago, kWh);
-    const backup = await metro.backup();
-    await issue();
-    await metro.restore(backup);
-    const leaves = await city.leaves();
-    assert.deepEqual([await send(), await city.leaves()], [[], leaves]);
-    assert.deepEqual(await days(), ['issued 5000 cut', 'issued -636.1', 'issued 636.1']);
-
-    await meterDay(me, 1, 18);
-    await metro.releaseHeldRides();
-    await metro.sql(`UPDATE rides SET wanted = NULL, state = 'new' WHERE link = '${me.link}' AND capped IS NOT NULL`);
-    assert.deepEqual(countsOf(await issue()), [1]);
-    assert.deepEqual(await days(), ['cancelled 0', 'issued -636.1', 'issued 1272.2']);
-  });
-
   test('a ride that the verifier revokes is wrong until other values come, and own revocations raise no alarm', async () => {
     const [me] = await crowd(1);
     const [a, b, c, d] = [8, 9, 10, 11].map((hour) => trip(me, 10, hour));
@@ -174,5 +155,26 @@ describe('the daily run', () => {
     while (rows.length) await metro.sql(`INSERT INTO rides (tag, link, ended, micrograms, wanted, cancelled, state) VALUES ${rows.splice(0, 400)}`);
     await (await till(1))();
     assert.deepEqual(countsOf(await issue()), [25 * 30, 15 * 100 + 5 * 30]);
+  });
+
+  // Last, because corrections of earlier rides wait after a restore.
+  test("a meter's days are adopted after a restore, charged, corrected and revoked one by one", async () => {
+    await metro.restart({ rides: { scene: scenes } });
+    const [me] = await inAllScenes(1);
+    const days = async () => (await metro.sql(`SELECT state, charged, capped FROM rides WHERE link = '${me.link}' ORDER BY ended`))
+      .map(({ state, charged, capped }) => `${state} ${charged / 1e6}${capped === null ? '' : ' cut'}`);
+    for (const [ago, kWh] of [[3, 10], [2, 21], [1, 19]]) await meterDay(me, ago, kWh);
+    const backup = await metro.backup();
+    await issue();
+    await metro.restore(backup);
+    const leaves = await city.leaves();
+    assert.deepEqual([await send(), await city.leaves()], [[], leaves]);
+    assert.deepEqual(await days(), ['issued 5000 cut', 'issued -636.1', 'issued 636.1']);
+
+    await meterDay(me, 1, 18);
+    await metro.releaseHeldRides();
+    await metro.sql(`UPDATE rides SET wanted = NULL, state = 'new' WHERE link = '${me.link}' AND capped IS NOT NULL`);
+    assert.deepEqual(countsOf(await issue()), [1]);
+    assert.deepEqual(await days(), ['cancelled 0', 'issued -636.1', 'issued 1272.2']);
   });
 });

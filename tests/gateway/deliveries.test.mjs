@@ -6,8 +6,8 @@ import { afterEach, describe, test } from 'node:test';
 import { city, fresh, metro, until } from './city.mjs';
 import { report } from './people.mjs';
 import {
-  assertNoTrace, cancelled, csvOf, daysAgo, deliver, erase, havePoints, hears, inbox, issue, localTime, newCard, results, riders, useMap,
-  withKm,
+  assertNoTrace, cancelled, csvOf, daysAgo, deliver, erase, havePoints, hears, inbox, issue, localTime, newCard, recordsOf, results,
+  riders, useMap, withKm,
 } from './providing.mjs';
 
 const dayOf = (ago) => localTime(daysAgo(ago)).slice(0, 10);
@@ -91,6 +91,32 @@ describe('deliveries', () => {
     await decide(old.delivery, 'accept', { newest: true });
     await issue();
     await havePoints(all, 50);
+  });
+
+  test('a ride that returns under another date is held, but not a number that a terminal uses again', async () => {
+    const all = await riders(1);
+    const ride = trip(all[0], 10);
+    const numbered = (hour, ago) => ({ ...trip(all[0], 10, hour, ago), number: ride.number });
+    const others = Array.from({ length: 11 }, (_, n) => trip(all[0], 10, 10 + n));
+    const first = await take(csvOf([ride, ...others]));
+    const second = await take(csvOf([numbered(8, 1), ...others]));
+    assert.deepEqual([second.state, second.reason], ['held', 'date_changed']);
+    await hears(/line 2 has the card and number of a known ride, with another date/);
+    await decide(second.delivery, 'accept', { replaces: first.delivery });
+    await issue();
+    await havePoints(all, 120);
+
+    const reused = await take(csvOf([numbered(12, 3)]));
+    assert.deepEqual([reused.state, reused.balance], ['live', { ride: 1 }]);
+  });
+
+  test('a map that assumes a minute gives records that are possible', async () => {
+    await useMap((map) => `lasts = "1m"\n${map.replace(/^start *=.*\n/m, '')}`);
+    const all = await riders(1);
+    await take(csvOf([trip(all[0], 100)]));
+    const [{ record }] = await recordsOf(await issue());
+    assert.equal(record.end - record.start, 33 * 60);
+    await havePoints(all, 100);
   });
 
   test('replacing a file in the wrong time zone does what its preview says', async () => {

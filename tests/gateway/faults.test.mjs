@@ -217,8 +217,10 @@ describe('faults', () => {
     for (const { template, security } of publicOperations.filter((each) => each.method === 'post' && !each['x-scope'])) {
       const post = (body, bearer) => wallet.post(template.replace('{id}', fresh()), body, { as: null, bearer });
       assert.equal(refusal(await post('{')), security.length ? '401 token_invalid' : '400 json_invalid', template);
-      const { body } = await post(large, token);
-      assert.deepEqual([body.code, body.title], ['too_large', 'Payload Too Large'], template);
+      assert.equal(refusal(await post(large, token)), '413 too_large', template);
     }
+    const unfinished = (path) => wallet.post(path, '{', { as: null, instance: 0, headers: { 'content-length': 65_537 } });
+    assert.equal(refusal(await unfinished('/v1/logins')), '413 too_large');
+    assert.equal(refusal(await unfinished('/v1/jobs')), '401 authentication_required');
   });
 });

@@ -26,8 +26,8 @@ function put(all) {
 
 function zipOf(members) {
   const file = `${city.folder}/${fresh()}.zip`;
-  const script = 'import json, sys, zipfile\nwith zipfile.ZipFile(sys.argv[1], "w", 8) as z:\n for n, t in json.loads(sys.argv[2]).items(): z.writestr(n, t)';
-  execFileSync('python3', ['-c', script, file, JSON.stringify(members)]);
+  const script = 'import json, sys, zipfile\nwith zipfile.ZipFile(sys.argv[1], "w", 8) as z:\n for n, t in json.load(sys.stdin.buffer).items(): z.writestr(n, t)';
+  execFileSync('python3', ['-c', script, file], { input: JSON.stringify(members) });
   return fs.readFileSync(file);
 }
 
@@ -203,6 +203,20 @@ describe('inbox', () => {
     await hears(/"mixed.zip" .* "b.txt": there is no column card/);
   });
 
+  test('a small file that would take gigabytes is set aside with an alarm, and the next one is read', async () => {
+    const { csv, taken } = await begin({ files: ['*.xlsx', '*.csv'] });
+    const heavy = zipOf({
+      'xl/workbook.xml': '<workbook><sheets><sheet name="1" r:id="r"/></sheets></workbook>',
+      'xl/_rels/workbook.xml.rels': '<Relationships><Relationship Id="r" Target="sheet.xml"/></Relationships>',
+      'xl/sharedStrings.xml': `<sst><si><t>${'x'.repeat(8e6)}</t></si></sst>`,
+      'xl/sheet.xml': `<worksheet><row>${'<c t="s"><v>0</v></c>'.repeat(250)}</row></worksheet>`,
+    });
+    put({ 'heavy.xlsx': heavy, 'next.csv': csv() });
+    await read();
+    assert.deepEqual([await taken(), left()], [['next.csv live'], ['unreadable/heavy.xlsx']]);
+    await hears(/"heavy.xlsx" .* reading it takes more than .* the limit for its size/);
+  });
+
   test('names in GBK are readable, cards with letters are masked, and tar and Deflate64 are named', async () => {
     const { csv, taken } = await begin({ files });
     const [rides, note] = ['\xb3\xcb\xb3\xb5', '\xcb\xb5\xc3\xf7']; // 乘车, 说明
@@ -274,6 +288,24 @@ describe('inbox', () => {
     await city.advance(11);
     await read();
     assert.deepEqual([(await taken()).slice(4), listed()], [['ea.csv tram live', 'f.csv live', 'g.csv live', 'x/c.csv tram live'], kept]);
+  });
+
+  test('a kept file whose new map comes before its event key is read with that key', async () => {
+    const [keys, map] = [`${metro.folder}/keys-${fresh()}`, fs.readFileSync(`${metro.folder}/map.toml`, 'utf8')];
+    fs.mkdirSync(keys);
+    fs.writeFileSync(`${keys}/unknown.hex`, fresh(), { mode: 0o600 });
+    fs.writeFileSync(`${metro.folder}/late.toml`, map);
+    const { csv } = await begin({ files, map: 'late.toml', event_keys: keys });
+    async function leftAfter(change) {
+      change();
+      await city.advance(11);
+      await read();
+      return left();
+    }
+    assert.deepEqual(await leftAfter(() => put({ 'a.csv': csv().replace('number', 'order') })), ['unreadable/a.csv']);
+    assert.deepEqual(await leftAfter(() => fs.writeFileSync(`${metro.folder}/late.toml`, map.replace('"number"', '"order"'))), ['unreadable/a.csv']);
+    assert.deepEqual(await leftAfter(() => fs.cpSync(city.eventKeys, keys, { recursive: true })), []);
+    assert.deepEqual((await metro.ok('/v1/deliveries')).data[0].balance, { ride: 1 });
   });
 
   test('a map that never loaded stops only its scene, which gets its files later', async () => {

@@ -135,7 +135,9 @@ async function newProvider() {
     const names = rows[0].gate ? ['time', 'gate', 'station'] : ['number', 'start', 'end', 'from', 'to'];
     deliver(csvOf(lines, ['card', ...names, 'status']));
     assert.deepEqual(await metro.runJobs('rides_inbox'), []);
-    files.push({ id: (await metro.ok('/v1/deliveries')).data[0].delivery, rows: structuredClone(rows), isLive: true });
+    const [{ delivery, reason }] = (await metro.ok('/v1/deliveries')).data;
+    if (reason === 'date_changed') await metro.ok(`/v1/deliveries/${delivery}/accept`, {});
+    files.push({ id: delivery, rows: structuredClone(rows), isLive: true });
     return check();
   }
 

@@ -282,33 +282,6 @@ describe('rides', () => {
     await havePoints(all, 60);
   });
 
-  test('a restored backup doubles nothing, and its rides are corrected and cancelled once staff confirm that', async () => {
-    const all = await riders(1);
-    const [a, b, c, d] = [10, 20, 30, 40].map((km) => all[0].trip(km));
-    await results(a);
-    await issue();
-    await results(b);
-    const backup = await metro.backup();
-    await results(withKm(a, 50), c);
-    await issue();
-    await results(d);
-    await send();
-    await havePoints(all, 100);
-
-    await metro.restore(backup);
-    const leaves = await city.leaves();
-    await results(withKm(a, 50), d);
-    assert.deepEqual([(await send()).length, await city.leaves()], [1, leaves]);
-    await issue();
-    await havePoints(all, 140);
-    await results(withKm(a, 10), withKm(b, 10), cancelled(c), withKm(d, 10));
-    await issue();
-    await havePoints(all, 130);
-    assert.equal(await metro.releaseHeldRides(), 1);
-    await issue();
-    await havePoints(all, 30);
-  });
-
   test('the inbox reads files as people save them, and waits for those that are still written', async () => {
     const all = await riders(1);
     const local = (trip) => ({ ...trip, start: localTime(Date.parse(trip.start)), end: localTime(Date.parse(trip.end)) });
@@ -515,7 +488,7 @@ describe('rides', () => {
     await assertNoTrace([card]);
   });
 
-  test('without the event key, files stay and a request gets 503', async () => {
+  test('without the event key, rows wait in their files, later files are read, and a request gets 503', async () => {
     const keys = `${metro.folder}/keys-${fresh()}`;
     fs.mkdirSync(keys);
     fs.writeFileSync(`${keys}/unknown.hex`, fresh(), { mode: 0o600 });
@@ -528,11 +501,14 @@ describe('rides', () => {
     deliver(csvOf([trip]), 'a.csv');
     deliver(csvOf([withKm(trip, 20)]), 'b.csv');
     assert.deepEqual([await send(), inboxFiles().sort()], [[], ['a.csv', 'b.csv']]);
+    const balances = async () => (await metro.ok('/v1/deliveries')).data.slice(0, 2).map(({ name, balance }) => [name, balance]);
+    assert.deepEqual(await balances(), [['b.csv', { unreadable: 1 }], ['a.csv', { unreadable: 1 }]]);
     await hears(/event key/);
     fs.cpSync(city.eventKeys, keys, { recursive: true });
     await city.advance(11);
     await issue();
     await havePoints(all, 20);
+    assert.deepEqual([await balances(), inboxFiles()], [[['b.csv', { ride: 1 }], ['a.csv', { superseded: 1 }]], []]);
   });
 
   test('a large file leaves no trace of unlinked cards', async () => {
@@ -618,5 +594,33 @@ describe('rides', () => {
       assert.equal(status, 2, output);
       assert.match(output, words);
     }
+  });
+
+  // Last, because corrections of earlier rides wait after a restore.
+  test('a restored backup doubles nothing, and its rides are corrected and cancelled once staff confirm that', async () => {
+    const all = await riders(1);
+    const [a, b, c, d] = [10, 20, 30, 40].map((km) => all[0].trip(km));
+    await results(a);
+    await issue();
+    await results(b);
+    const backup = await metro.backup();
+    await results(withKm(a, 50), c);
+    await issue();
+    await results(d);
+    await send();
+    await havePoints(all, 100);
+
+    await metro.restore(backup);
+    const leaves = await city.leaves();
+    await results(withKm(a, 50), d);
+    assert.deepEqual([(await send()).length, await city.leaves()], [1, leaves]);
+    await issue();
+    await havePoints(all, 140);
+    await results(withKm(a, 10), withKm(b, 10), cancelled(c), withKm(d, 10));
+    await issue();
+    await havePoints(all, 130);
+    assert.equal(await metro.releaseHeldRides(), 1);
+    await issue();
+    await havePoints(all, 30);
   });
 });

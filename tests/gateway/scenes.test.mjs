@@ -165,58 +165,6 @@ describe('scenes', () => {
     await settle();
   });
 
-  describe('a replaced card', () => {
-    const replace = (me, at = seconds()) => metro.ok('/v1/links/end', { card: me.number, until: at });
-    const ridesOf = async (me) => (await metro.sql(`SELECT tag FROM rides WHERE link = '${me.links.metro}'`)).length;
-
-    test('keeps its rides up to `until`, whether their file came before or after', async () => {
-      const [me, day] = [await holder({ days: 4 }), today()];
-      await taps(byMetro(me.number, day - 4), byMetro(me.number, day - 1));
-      assert.equal((await metro.post('/v1/links/end', { card: me.number, until: seconds() + 600 })).body.code, 'fields_invalid');
-      const at = (day - 2) * 86_400 + 4 * 3600;
-      assert.deepEqual(await replace(me, at), { ended: [me.links.metro] });
-      assert.deepEqual(await replace(me), { ended: [] }, 'a second request does not extend it');
-      await taps(...[3, 2, 1].map((ago) => byMetro(me.number, day - ago)));
-      const { reason, rides } = await statusOf(me);
-      assert.deepEqual([reason, rides.covers_until, rides.unsent], ['provider', at, 3]);
-      await settle();
-      assert.equal(await me.points(), 3 * 467);
-    });
-
-    test('loses its unsent rides by a withdrawal, an erasure or a closure, also in a restored backup', async () => {
-      const all = await Promise.all([0, 1, 2, 3].map(() => holder()));
-      const [withdrawer, caller, eraser, closer] = all;
-      await taps(...all.map((me) => byMetro(me.number, today() - 1)));
-      for (const me of all) await replace(me, seconds() - 5);
-      for (const me of all) await until(async () => (await statusOf(me)).reason);
-      const backup = await metro.backup();
-      assert.deepEqual(await Promise.all(all.map(ridesOf)), [1, 1, 1, 1]);
-      assert.equal((await withdrawer.ask(`/links/${withdrawer.links.metro}/end`, {})).body.reason, 'user');
-      await metro.ok('/v1/links/end', { card: caller.number, withdraw: true });
-      await eraser.wallet.erase();
-      await closer.wallet.close();
-      const areUncovered = async () => {
-        assert.deepEqual(await wallet.runJobs(), []);
-        for (const me of all) await until(async () => (await stored(me)).covers_until === null, `cover ${all.indexOf(me)} ends`);
-        await taps(...all.map((me) => byMetro(me.number, today() - 2)));
-        assert.deepEqual(await Promise.all(all.map(ridesOf)), [0, 0, 0, 0]);
-      };
-      await areUncovered();
-      await metro.restore(backup);
-      await areUncovered();
-      assert.deepEqual(await send(), []);
-    });
-
-    test('is covered only while the wallet shows its link', async () => {
-      const me = await holder();
-      await taps(byMetro(me.number, today() - 1));
-      await replace(me);
-      await metro.sql(`UPDATE links SET ended = ended - 31 * 86400 WHERE id = '${me.links.metro}'`);
-      assert.deepEqual(await metro.runJobs('old_links'), []);
-      assert.deepEqual([(await stored(me)).covers_until, await ridesOf(me)], [null, 0]);
-    });
-  });
-
   describe('a meter', () => {
     const readings = (number, byDay) => [...byDay].map(([day, kwh]) => `${number},${dateOf(day)},${kwh}`);
     async function power(...rows) {
@@ -526,6 +474,59 @@ inputs.baseline_energy_wh.${baseline}`;
 
       await file([...rowsOf(exchanged, [50, 50, 50, 0]), ...rowsOf(exchanged, [0, 0, 0, 50], freshCard()).slice(2)]);
       assert.deepEqual(await energyOf(exchanged), []);
+    });
+  });
+
+  // Last, because corrections of earlier rides wait after a restore.
+  describe('a replaced card', () => {
+    const replace = (me, at = seconds()) => metro.ok('/v1/links/end', { card: me.number, until: at });
+    const ridesOf = async (me) => (await metro.sql(`SELECT tag FROM rides WHERE link = '${me.links.metro}'`)).length;
+
+    test('keeps its rides up to `until`, whether their file came before or after', async () => {
+      const [me, day] = [await holder({ days: 4 }), today()];
+      await taps(byMetro(me.number, day - 4), byMetro(me.number, day - 1));
+      assert.equal((await metro.post('/v1/links/end', { card: me.number, until: seconds() + 600 })).body.code, 'fields_invalid');
+      const at = (day - 2) * 86_400 + 4 * 3600;
+      assert.deepEqual(await replace(me, at), { ended: [me.links.metro] });
+      assert.deepEqual(await replace(me), { ended: [] }, 'a second request does not extend it');
+      await taps(...[3, 2, 1].map((ago) => byMetro(me.number, day - ago)));
+      const { reason, rides } = await statusOf(me);
+      assert.deepEqual([reason, rides.covers_until, rides.unsent], ['provider', at, 3]);
+      await settle();
+      assert.equal(await me.points(), 3 * 467);
+    });
+
+    test('loses its unsent rides by a withdrawal, an erasure or a closure, also in a restored backup', async () => {
+      const all = await Promise.all([0, 1, 2, 3].map(() => holder()));
+      const [withdrawer, caller, eraser, closer] = all;
+      await taps(...all.map((me) => byMetro(me.number, today() - 1)));
+      for (const me of all) await replace(me, seconds() - 5);
+      for (const me of all) await until(async () => (await statusOf(me)).reason);
+      const backup = await metro.backup();
+      assert.deepEqual(await Promise.all(all.map(ridesOf)), [1, 1, 1, 1]);
+      assert.equal((await withdrawer.ask(`/links/${withdrawer.links.metro}/end`, {})).body.reason, 'user');
+      await metro.ok('/v1/links/end', { card: caller.number, withdraw: true });
+      await eraser.wallet.erase();
+      await closer.wallet.close();
+      const areUncovered = async () => {
+        assert.deepEqual(await wallet.runJobs(), []);
+        for (const me of all) await until(async () => (await stored(me)).covers_until === null, `cover ${all.indexOf(me)} ends`);
+        await taps(...all.map((me) => byMetro(me.number, today() - 2)));
+        assert.deepEqual(await Promise.all(all.map(ridesOf)), [0, 0, 0, 0]);
+      };
+      await areUncovered();
+      await metro.restore(backup);
+      await areUncovered();
+      assert.deepEqual(await send(), []);
+    });
+
+    test('is covered only while the wallet shows its link', async () => {
+      const me = await holder();
+      await taps(byMetro(me.number, today() - 1));
+      await replace(me);
+      await metro.sql(`UPDATE links SET ended = ended - 31 * 86400 WHERE id = '${me.links.metro}'`);
+      assert.deepEqual(await metro.runJobs('old_links'), []);
+      assert.deepEqual([(await stored(me)).covers_until, await ridesOf(me)], [null, 0]);
     });
   });
 });

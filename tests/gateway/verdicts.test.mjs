@@ -23,7 +23,7 @@ function advanceTo(months, day) {
   return city.advance(Date.UTC(year, month - 1 + months, day, 2) / 1000 - seconds());
 }
 
-function record(account, metres, { daysAgo = 1, tag = sha256(fresh()), lasts = 1500, later = 0 } = {}) {
+function record(account, metres, { daysAgo = 1, tag = sha256(fresh()), lasts = 3600, later = 0 } = {}) {
   const end = midnight(seconds()) - daysAgo * dayS + 9 * 3600 + later;
   const when = { start: end - lasts, end, region: '440300', quality: 'A', inputs: [`${metres}`], keys: [] };
   return { record: 1, account, source: 'event', tag, ...when, readings: null, evidence: null, salt: fresh() };
@@ -214,8 +214,9 @@ describe('verdicts', () => {
     const mixed = () => [
       record(fast, 20_000, { lasts: 61 }),
       ...[0, 1000, 1300].map((later) => record(twin, 1000, { lasts: 1501, later })), // the third shares only 201 s with the first
-      ...[0, 60].map((later) => record(tapper, 20_000, { lasts: 60, later: later / 2 })), // these durations may be assumed
+      ...[0, 30].map((later) => record(tapper, 5000, { lasts: 60, later })), // these durations may be assumed
       ...[600, 900].map((later) => record(tapper, 1000, { lasts: 1800, later })),
+      record(fast, 20_000, { lasts: 240, later: 600 }),
     ];
     const [old] = mixed();
     const byStaff = await submit([old]);
@@ -223,9 +224,9 @@ describe('verdicts', () => {
 
     const [partly, correction] = [await submit(mixed()), await submit([{ ...old, inputs: ['19000'] }], { corrects: byStaff })];
     await signs(partly, correction);
-    assert.deepEqual([(await verdictOf(partly)).except, (await verdictOf(correction)).except], [[[0, 0], [2, 2]], []]);
+    assert.deepEqual([(await verdictOf(partly)).except, (await verdictOf(correction)).except], [[[0, 0], [2, 2], [8, 8]], []]);
     assert.equal((await sharesOf(partly)).length, 2);
-    await until(() => chat.of('verifier').some((line) => line.includes(`${partly} of metro has 2 records`) && line.includes('excludes them')));
+    await until(() => chat.of('verifier').some((line) => line.includes(`${partly} of metro has 3 records`) && line.includes('excludes them')));
     const onlyImpossible = await submit(mixed().slice(0, 1));
     await stops([onlyImpossible], 'impossible', /1 records are too fast or overlap/);
     await decide(onlyImpossible, 'reject');

@@ -262,6 +262,21 @@ TEST_F(ProviderFilesTest, ASessionFromArrivalToDepartureCountsAcrossNewYear) {
     EXPECT_THAT(answered("ev-session-gb@1", "P\nUTC\n3\n4", table), ContainsRegex("records +1\n"));
 }
 
+TEST_F(ProviderFilesTest, ADraftTakesABareMethodologyAndBeginsASessionWithItsArrival) {
+    const std::string map = proposed(
+        "ev-charging",
+        "user,order,Arrival,Departure,energy (Wh)\nu1,R1,2026-06-04 08:00,2026-06-04 09:00,900\n"
+    );
+    EXPECT_THAT(map, HasSubstr("methodology = \"ev-charging@1\""));
+    EXPECT_THAT(map, HasSubstr("start = \"Arrival\""));
+}
+
+TEST_F(ProviderFilesTest, CapitalsSeparateTheWordsOfAHeading) {
+    options.make_map = true;
+    const std::string table = "Id,ActivityDate,TotalSteps\n501,2026-06-04,11200\n";
+    EXPECT_THAT(said("days.csv", table), HasSubstr("daily steps"));
+}
+
 TEST_F(ProviderFilesTest, AnOdometerIsNoGuessForADistance) {
     EXPECT_THAT(
         proposed("bike-demo@1", one_ride_with("里程(km),总里程(km)", "4,300")),

@@ -22,6 +22,9 @@ async function run() {
   assert.deepEqual(await jobs(metro, certco, metro), []);
 }
 
+/** Yesterday's rides then end after the last restore, so their corrections cannot be repeats. */
+const leaveLossesBehind = () => advance(DAY + HOUR);
+
 /** Boots from the snapshot, and kills the gateway when it reads the second batch's records. */
 async function revertWithKill(snapshot) {
   await metro.kill();
@@ -35,6 +38,39 @@ async function revertWithKill(snapshot) {
   node.reset();
   await metro.start();
 }
+
+// Before any restore, after which a correction of such old rides would wait.
+test('repairing times on day 40 is a correction, and the preview names the ride that it would lose', async () => {
+  const all = await people(3);
+  const end = now() - 20 * DAY;
+  const rows = (shift, lastKm) => all.map((each, n) => taps(each, n === 2 ? lastKm : 10, end + shift));
+  const wrong = await file(...rows(-8 * HOUR, 10));
+  await run();
+  const count = (await batches()).length;
+  await advance(20 * DAY);
+
+  const partial = await file(taps(all[0], 10, end + 2 * HOUR), ...rows(-8 * HOUR, 10).slice(1));
+  assert.equal(partial.reason, 'rides_late');
+  const unpaired = await file(taps(all[0], 70, end + HOUR));
+  const { digest } = ok(await decide(unpaired, 'accept?dry_run=true', { replaces: wrong.delivery })).preview;
+  assert.equal((await decide(unpaired, 'accept', { replaces: wrong.delivery, digest })).body.code, 'rides_lost');
+  const right = await file(...rows(0, 20));
+  assert.deepEqual([right.state, right.reason], ['held', 'rides_late']);
+  const { code, preview } = (await decide(right, 'accept', { replaces: wrong.delivery })).body;
+  assert.deepEqual([code, preview.points_taken], ['rides_lost', '467']);
+  assert.deepEqual(preview.rides, { added: 0, changed: 2, paired: 2, lowered: 1, revoked: 1, lost: 1, too_late: 1, supported: 0 });
+  ok(await decide(right, 'accept', { replaces: wrong.delivery, digest: preview.digest }));
+  await run();
+  assert.deepEqual(await pointsOf(all), [467, 467, 0]);
+
+  await file(taps(all[0], 30, end));
+  await run();
+  assert.deepEqual(await pointsOf(all), [1401, 467, 0]);
+  assert.equal((await replace(right, wrong)).rides.paired, 1);
+  await run();
+  assert.deepEqual(await pointsOf(all), [1401, 467, 0]);
+  assert.deepEqual((await batches()).slice(count).map(({ corrects }) => Boolean(corrects)), [true, true, true]);
+});
 
 test('after an unmarked snapshot and a kill, outdated gate rides wait, and repeating the lost period releases them', async () => {
   const all = await people(6);
@@ -89,6 +125,7 @@ test('after an unmarked snapshot and a kill, outdated gate rides wait, and repea
 });
 
 test('if nobody repeats the lost decisions, only --delivery sends undone values', async () => {
+  await leaveLossesBehind();
   const all = await people(2);
   const end = now() - DAY;
   const skipped = await file(taps(all[0], 10, end));
@@ -108,6 +145,7 @@ test('if nobody repeats the lost decisions, only --delivery sends undone values'
 });
 
 test('an erasure loses no correction that waits for a person, and a repeat alone revokes nothing', async () => {
+  await leaveLossesBehind();
   const all = await people(3);
   const [before, after, restated] = all;
   const trips = all.map((me) => ride(me, 50));
@@ -136,6 +174,7 @@ test('an erasure loses no correction that waits for a person, and a repeat alone
 });
 
 test('a correction that the backup had can be withdrawn after the recovery', async () => {
+  await leaveLossesBehind();
   const [me] = await people(1);
   const trip = ride(me, 50);
   await file(trip).then(run);
@@ -150,6 +189,7 @@ test('a correction that the backup had can be withdrawn after the recovery', asy
 });
 
 test('repeats in another order, also after the recovery, undo nothing and pay nothing twice', async () => {
+  await leaveLossesBehind();
   const all = await people(5);
   const [outage, reversed, unsent, cancelled] = all.map((each) => ride(each, 50));
   const withKm = (trip, km) => ({ ...trip, distance_m: km * 1000 });
@@ -193,23 +233,25 @@ test('repeats in another order, also after the recovery, undo nothing and pay no
 });
 
 test('values that were corrected before they were sent wait if they come again days after the recovery', async () => {
-  const all = await people(2);
+  await leaveLossesBehind();
+  const all = await people(3);
   const outdated = all.map((each) => ride(each, 50));
-  const [sent, unsent] = outdated.map((trip) => ({ ...trip, distance_m: 10_000 }));
+  const [sent, unsent, late] = outdated.map((trip) => ({ ...trip, distance_m: 10_000 }));
   const backup = await metro.backup();
   await file(outdated[0]);
   await file(sent).then(run);
-  await file(outdated[1]);
-  await file(unsent);
+  await file(...outdated.slice(1));
+  await file(unsent, late);
   await metro.restore(backup);
   await file(sent, unsent);
   await metro.finish().then(run);
   await advance(2 * DAY);
+  await file(late).then(run);
   const forgotten = await file(...outdated);
   await run();
-  assert.deepEqual(await pointsOf(all), [467, 467]);
+  assert.deepEqual(await pointsOf(all), [467, 467, 467]);
   await metro.recover(`--delivery ${forgotten.delivery} --yes`).then(run);
-  assert.deepEqual(await pointsOf(all), [2335, 2335], 'a person has decided that they are corrections');
+  assert.deepEqual(await pointsOf(all), [2335, 2335, 2335], 'a person has decided that they are corrections');
 });
 
 /** Checks that `recover` asks about these rides, and answers with their newest values. */
@@ -269,6 +311,7 @@ test('a repeat undoes no correction that came before the loss was detected', asy
 });
 
 test('a revocation stays although a correction of the ride was waiting for its verdict', async () => {
+  await leaveLossesBehind();
   const [me] = await people(1);
   const trip = ride(me, 50);
   await file(trip).then(run);
@@ -300,6 +343,7 @@ test('a holder who links again before the operator knows of the loss keeps the o
 });
 
 test('a successor gets lost rides, verdicts, corrections and known revocations again', async () => {
+  await leaveLossesBehind();
   const all = await people(6);
   const [lowered, cancelled, revoked, waiting, lost, lostAndRevoked] = all.map((each) => ride(each, 50));
   await report(lowered, cancelled, revoked);
@@ -371,38 +415,6 @@ test('a repair revives no ride that the verifier forbade, and names that of a ri
   ok(await decide(right, 'accept', { replaces: wrong.delivery, digest: preview.digest }));
   await run();
   assert.deepEqual(await pointsOf(all), [0, 0]);
-});
-
-test('repairing times on day 40 is a correction, and the preview names the ride that it would lose', async () => {
-  const all = await people(3);
-  const end = now() - 20 * DAY;
-  const rows = (shift, lastKm) => all.map((each, n) => taps(each, n === 2 ? lastKm : 10, end + shift));
-  const wrong = await file(...rows(-8 * HOUR, 10));
-  await run();
-  const count = (await batches()).length;
-  await advance(20 * DAY);
-
-  const partial = await file(taps(all[0], 10, end + 2 * HOUR), ...rows(-8 * HOUR, 10).slice(1));
-  assert.equal(partial.reason, 'rides_late');
-  const unpaired = await file(taps(all[0], 70, end + HOUR));
-  const { digest } = ok(await decide(unpaired, 'accept?dry_run=true', { replaces: wrong.delivery })).preview;
-  assert.equal((await decide(unpaired, 'accept', { replaces: wrong.delivery, digest })).body.code, 'rides_lost');
-  const right = await file(...rows(0, 20));
-  assert.deepEqual([right.state, right.reason], ['held', 'rides_late']);
-  const { code, preview } = (await decide(right, 'accept', { replaces: wrong.delivery })).body;
-  assert.deepEqual([code, preview.points_taken], ['rides_lost', '467']);
-  assert.deepEqual(preview.rides, { added: 0, changed: 2, paired: 2, lowered: 1, revoked: 1, lost: 1, too_late: 1, supported: 0 });
-  ok(await decide(right, 'accept', { replaces: wrong.delivery, digest: preview.digest }));
-  await run();
-  assert.deepEqual(await pointsOf(all), [467, 467, 0]);
-
-  await file(taps(all[0], 30, end));
-  await run();
-  assert.deepEqual(await pointsOf(all), [1401, 467, 0]);
-  assert.equal((await replace(right, wrong)).rides.paired, 1);
-  await run();
-  assert.deepEqual(await pointsOf(all), [1401, 467, 0]);
-  assert.deepEqual((await batches()).slice(count).map(({ corrects }) => Boolean(corrects)), [true, true, true]);
 });
 
 test('a lost ride stays revoked although an erasure has made the node prune its blocks', async () => {

@@ -1,5 +1,5 @@
 // The gateway's HTTP side, on the node's server, which enforces the limits on size, time and rate.
-// It checks origin, API key, scope and token before it parses a body, parses only small bodies
+// It checks origin, API key, scope and token before it parses a body, receives only small bodies
 // without an API key, verifies peer messages against the ledger, and turns exceptions into problem
 // details. Each request has its own thread, so one that waits for a partner delays no other. Logs
 // name a route's pattern, never its path or body. The office's address is a second server, which
@@ -104,6 +104,41 @@ api::Route route_for(std::string_view line, bool is_limited_by_address) {
     route.bucket = is_limited_by_address ? api::Bucket::ip : api::Bucket::none;
     route.blocking = false;  // see listen()
     return route;
+}
+
+// Refuses a large body at its first bytes, unless its sender has a credential. A chunked body
+// announces no length, and is judged as it grows. Without `is_known`, the route takes no
+// credential.
+api::Preview large_body_check(std::function<bool(const Call&)> is_known) {
+    return [is_known = std::move(is_known)](const api::Request& request, std::string_view body) {
+        const auto announced = parse_int<std::size_t>(header_of(request, "content-length"));
+        if (announced.value_or(body.size()) <= keyless_body_bytes_max) {
+            return announced ? std::optional(Status()) : std::nullopt;
+        }
+        if (!is_known) {
+            return std::optional<Status>(refuse(
+                ErrorCode::too_large,
+                "the body is too large: this endpoint accepts {} bytes at most",
+                keyless_body_bytes_max
+            ));
+        }
+        Call call;
+        call.bearer = api::bearer_token(request.field("authorization")).value_or("");
+        if (!is_known(call)) {
+            return std::optional<Status>(refuse(
+                ErrorCode::authentication_required, "this endpoint needs a bearer credential"
+            ));
+        }
+        return std::optional(Status());
+    };
+}
+
+// After another failure than a refusal, the request goes on, so that its answer names the cause.
+bool may_have_session(const Gateway::Office& office, const Call& call) try {
+    office.authenticate(call);
+    return true;
+} catch (...) {
+    return current_problem().status != 401;
 }
 
 // A refusal passes through the office, which logs it. REQUIRES: `call.staff` is set.
@@ -410,6 +445,10 @@ api::Response Gateway::answer(
 
 std::unique_ptr<Gateway::Listener> Gateway::listen(bool is_office) {
     auto listener = std::make_unique<Listener>();
+    const std::function has_credential = [this, is_office](const Call& call) {
+        return is_office ? may_have_session(core_->office.value(), call)
+                         : core_->api_keys.contains(sha256(call.bearer).hex());
+    };
     for (const Endpoint& endpoint : core_->endpoints) {
         if (is_office ? !endpoint.roles : endpoint.is_office_only) {
             continue;
@@ -417,6 +456,7 @@ std::unique_ptr<Gateway::Listener> Gateway::listen(bool is_office) {
         const bool needs_key =
             is_office ? endpoint.roles != staff_role::no_login : !endpoint.scope.empty();
         api::Route added = route_for(endpoint.line, !needs_key && endpoint.line != peer_route);
+        added.preview = large_body_check(needs_key ? has_credential : nullptr);
         added.handler = [this, &endpoint, is_office, &threads = listener->threads](
                             const api::RequestPtr& request, const api::Respond& respond
                         ) {

@@ -2,6 +2,7 @@
 
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/ride_data/fact_rows.h"
+#include "tools/gateway/ride_data/ride_pairs.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/rides/day_readings.h"
 #include "tools/lib/rides/zone.h"
@@ -148,6 +149,75 @@ private:
     std::map<Pair, std::uint32_t> suspects_;
 };
 
+// The ride's number without the date, if it is `carrier/date/number`. Otherwise it is empty.
+std::string undated_number(const Fact& ride) {
+    const std::string date = '/' + to_text(civil_from_day(day_of(ride.end))) + '/';
+    const std::size_t at = ride.number.find(date);
+    return at == std::string::npos ? "" : std::string(ride.number).replace(at, date.size(), "/");
+}
+
+// Whether `known` counts, and is `ride` with another date or on the other side of midnight.
+bool is_redated(const Fact& ride, const Fact& known) {
+    const TimeS gap = std::abs(ride.end - known.end);
+    return known.link == ride.link && known.scene == ride.scene && known.tag != ride.tag &&
+           (gap % tools::day_s == 0 || gap < tools::day_s / 2) && known.outcome.empty() &&
+           !undated_number(ride).empty() && undated_number(ride) == undated_number(known) &&
+           std::ranges::count(
+               known.statements, facts::Statement::Standing::current, &facts::Statement::standing
+           ) > 0;
+}
+
+// The rides of these accounts on a day, except those that the delivery itself states or cancels.
+std::vector<Fact> other_rides(
+    Database& db, Day day, std::span<const SqlValues> accounts, facts::DeliveryId delivery
+) {
+    std::vector<Fact> rides;
+    std::set<std::string> stated;
+    for (const Row& row : read_fact_rows(db, day, accounts)) {
+        for (Fact& fact : facts_in(row)) {
+            if (std::ranges::count(fact.statements, delivery, &facts::Statement::delivery) > 0) {
+                stated.insert(fact.tag);
+            }
+            rides.push_back(std::move(fact));
+        }
+    }
+    std::erase_if(rides, [&](const Fact& ride) { return stated.contains(ride.tag); });
+    return rides;
+}
+
+// The date is a part of a metro or bus ride's tag, so a corrected one makes a second ride.
+// Terminals may begin their numbers anew each day, and so a large file has some matches by chance.
+// Returns a line with a match, if a tenth of the new rides have one.
+std::optional<std::uint32_t> find_redated_line(
+    Database& db, facts::DeliveryId delivery, std::vector<Fact> rides
+) {
+    constexpr Day month = 31;
+    std::erase_if(rides, [](const Fact& ride) {
+        return undated_number(ride).empty() || is_named_by_time(ride.number);
+    });
+    if (rides.empty()) {
+        return std::nullopt;
+    }
+    std::vector<SqlValues> accounts;
+    std::ranges::transform(rides, std::back_inserter(accounts), [](const Fact& ride) {
+        return SqlValues{blob_of(ride.account)};
+    });
+    const auto [first, last] = std::ranges::minmax(rides, {}, &Fact::end);
+    std::set<std::uint32_t> lines;
+    const Day last_day = std::min(day_of(last.end) + month, today());
+    for (Day day = day_of(first.end) - month; day <= last_day; ++day) {
+        for (const Fact& known : other_rides(db, day, accounts, delivery)) {
+            const auto ride = std::ranges::find_if(rides, [&](const Fact& each) {
+                return is_redated(each, known);
+            });
+            if (ride != rides.end()) {
+                lines.insert(ride->statements.back().line);
+            }
+        }
+    }
+    return 10 * lines.size() >= rides.size() ? std::optional(*lines.begin()) : std::nullopt;
+}
+
 }  // namespace
 
 FileFindings examine_file(
@@ -180,6 +250,9 @@ FileFindings examine_file(
     };
     if (setup.rules(gateway, delivery.scene)->is_of_meters()) {
         found.renamed_meter_line = RenamedMeters(db, delivery).first_line();
+    }
+    if (!found.is_replacement && !found.is_namesake_shifted) {
+        found.redated_line = find_redated_line(db, delivery.id, totals.new_rides);
     }
     // A preview is costly, and a file that replaces none can lower only the days that it revisits.
     if (found.is_replacement || std::ssize(totals.revisited) >= people_losing_min) {
@@ -240,6 +313,12 @@ std::vector<Suspicion> find_doubts(const FileFindings& file) {
     }
     if (file.ignores_mode) {
         add(Doubt::mode_ignored, ignored_mode_text());
+    }
+    if (file.redated_line) {
+        add(Doubt::date_changed,
+            tr("line {} has the card and number of a known ride, with another date. If it corrects "
+               "that ride, cancel the ride or replace its delivery, or both would be paid",
+               *file.redated_line));
     }
     return found;
 }

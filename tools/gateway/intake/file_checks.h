@@ -24,6 +24,7 @@ struct FileFindings {
     bool is_last_day_late = false;
     PageResult::Rows reused_numbers = {};
     std::optional<std::uint32_t> renamed_meter_line = {};
+    std::optional<std::uint32_t> redated_line = {};
     bool ignores_mode = false;
     facts::DeliveryId namesake = 0;  // the last live file with its name
     bool is_namesake_shifted = false;

@@ -91,6 +91,9 @@ public:
         if (!is_stored || !file_.is_complete() || gateway_.nodes().is_clock_wrong()) {
             return {};
         }
+        if (delivery_.replaces != 0 && !is_repeated_ && !missing_key().empty()) {
+            return {};  // it would take back the rides whose rows wait
+        }
         derive_due(gateway_);  // so that the checks compare with what is wanted now
         if (is_held_repeat_ &&
             !preview_deliveries(gateway_, states_if_taken(delivery_)).has_new_rides) {
@@ -110,6 +113,8 @@ public:
         }
         return report(derive_due(gateway_));
     }
+
+    const Message& missing_key() { return intake_.totals().missing_key; }
 
 private:
     // Finds the delivery with the same rows, or inserts one.
@@ -282,7 +287,9 @@ private:
         const bool is_unreadable =
             faulty > 0 && 2 * (faulty + totals.unlinked_faults) > totals.parsed;
         const bool is_left_out = totals.refused.count("left_out") == delivery_.rows;
-        const Message shortage = is_unreadable || is_inherited_ || delivery_.state == "withdrawn" ||
+        const bool rows_wait = !totals.missing_key.empty();
+        const Message shortage = is_unreadable || rows_wait || is_inherited_ ||
+                                         delivery_.state == "withdrawn" ||
                                          (is_left_out && file_.is_shared)
                                      ? Message()
                                      : find_shortage(gateway_, delivery_);
@@ -342,7 +349,7 @@ private:
             if (!intake_.summary().ignored_ratio.empty()) {
                 alarm("ratio_ignored", intake_.summary().ignored_ratio);
             }
-            if (is_repeated_ && delivery_.rows > 0 && !file_.is_held) {
+            if (is_repeated_ && delivery_.rows > 0 && !file_.is_held && !rows_wait) {
                 alarm(
                     "file_repeated",
                     tr("it was read before, as delivery {}, which is {}. It undoes no correction, "
@@ -494,18 +501,20 @@ FileResult deliver_file(Gateway& gateway, const RideRulesPtr& rules, const Incom
     FileResult result;
     with_deliveries_locked(gateway.db(), [&] {
         try {
-            result = FileDelivery(gateway, rules, file).run();
+            FileDelivery delivery(gateway, rules, file);
+            result = delivery.run();
+            result.missing_key = delivery.missing_key();
         } catch (const table::ReadError& error) {
             // The reader's message is redacted.
             result = {
                 .outcome = FileResult::Outcome::unreadable,
                 .cause = rules->table_fault().value_or(error.message)
             };
-        } catch (const Problem& problem) {
-            raise_if_key_missing(gateway, problem);
-            throw;
         }
     });
+    if (!result.missing_key.empty()) {
+        raise_missing_key(gateway, result.missing_key);
+    }
     return result;
 }
 

@@ -45,9 +45,11 @@ struct FileResult {
     bool is_repeated = false;        // that delivery had the same rows
     Message cause = {};              // why it is unreadable
     bool is_left_out = false;        // the map wants none of its rows
+    // Why some rows wait for their event key. The others count, and the file must come again.
+    Message missing_key = {};
 };
 
-// Throws 503 `event_key_missing` if a linked ride has no key. REQUIRES: outside a transaction.
+// REQUIRES: outside a transaction.
 FileResult deliver_file(Gateway& gateway, const RideRulesPtr& rules, const IncomingFile& file);
 
 // Whether a word could be a card with letters: eight or more capitals and digits, or hexadecimal

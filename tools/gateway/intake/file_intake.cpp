@@ -306,6 +306,7 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
     std::vector<OfferedRow> rows;
     std::set<facts::AccountDay> revisited;
     std::int64_t shared = 0;
+    const std::size_t new_rides = totals_.new_rides.size();
     const auto has_namesake = [&](const Fact* fact) {
         return std::ranges::count(fact->statements, namesake_, &facts::Statement::delivery) > 0;
     };
@@ -313,6 +314,7 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
         lock_facts(gateway_.db());
         rows = offered;
         shared = 0;
+        totals_.new_rides.resize(new_rides);
         FactPage page(gateway_);
         RideIntake intake(gateway_, page, valuer_, is_repeated_);
         if (!is_repeated_) {
@@ -334,6 +336,8 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
             const std::vector<Fact*> versions = page.versions_of(*row.stored);
             if (versions.size() > 1 || page.ride(row.stored->tag) != nullptr) {
                 revisited.insert({row.stored->account, day_of(row.stored->end)});
+            } else if (!row.stored->number.empty() && totals_.new_rides.size() < new_rides_max) {
+                totals_.new_rides.push_back(*row.stored);
             }
             shared += namesake_ != 0 && std::ranges::any_of(versions, has_namesake) ? 1 : 0;
         }
@@ -341,6 +345,7 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
     });
     const Message damage = finish_rows(rows, totals_.refused);
     totals_.damage = damage.empty() ? totals_.damage : damage;
+    totals_.missing_key = totals_.missing_key.empty() ? missing_key_of(rows) : totals_.missing_key;
     for (const OfferedRow& row : rows) {
         if (row.is_late && row.outcome.empty()) {
             totals_.late.add(row.statement.line, "too_late");
@@ -353,7 +358,7 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
         const bool is_entry = row.fact.kind == Fact::Kind::entry;
         totals_.tagged += !is_entry && row.outcome.empty() ? 1 : 0;
         totals_.unlinked += !is_entry && row.outcome == "not_linked" ? 1 : 0;
-        if (row.outcome == "unreadable") {
+        if (row.outcome == "unreadable" && row.why.reason != "event_key_missing") {
             add_fault(row.why);
         }
     }

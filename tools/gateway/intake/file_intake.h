@@ -20,10 +20,13 @@ namespace tanji::gateway {
 
 class FileIntake {
 public:
+    static constexpr std::size_t new_rides_max = 200;
+
     // What the checks of a file need to know.
     struct Totals {
         CardsByShape shapes;  // of all cards, linked or not
         Message damage;       // the text for `card_damaged`
+        Message missing_key;  // why some rows wait
         RefusedRows refused;
         RefusedRows late;           // stored all the same, see RideIntake::keep_late_rows()
         std::int64_t parsed = 0;    // rows other than entries that passed the filter
@@ -34,6 +37,7 @@ public:
         std::int64_t unlinked_faults = 0;
         std::int64_t skipped = 0;                  // unreadable, as some are in every file
         std::vector<facts::AccountDay> revisited;  // of rides that were known before
+        std::vector<facts::Fact> new_rides;        // the first `new_rides_max` of the others
         std::int64_t shared = 0;                   // facts of which `namesake` has a version
         PageResult::Rows reused;  // rows with the number of another ride, here or known
     };
@@ -42,7 +46,7 @@ public:
     FileIntake(Gateway& gateway, RideRulesPtr rules, const std::string& path);
 
     const tools::FileSummary& summary() const { return rows_.summary(); }
-    // False if the gateway is stopping. Throws 503 `event_key_missing`; earlier pages stay stored.
+    // False if the gateway is stopping.
     bool store(const DeliveryRow& delivery, bool is_repeated, facts::DeliveryId namesake);
     Totals& totals() { return totals_; }
 

@@ -161,7 +161,18 @@ Mark<TimeS> outage_mark(Gateway& gateway, const InboxEntry& entry) {
         .of(gateway.mac({"outage", entry.name, text_of_version(entry)}));
 }
 
-const Mark<std::string> inbox_map_mark{"rides.inbox_map"};  // by scene, a digest of its map
+// By scene, a digest of its map and event keys. A change of either can make a kept file readable.
+const Mark<std::string> inbox_map_mark{"rides.inbox_map"};
+
+std::string key_list(const RideRules& rules) {
+    std::string list;
+    for (const auto& [year, keys] : rules.import.event_keys) {
+        for (const auto& [from, key] : keys) {
+            list += fmt::format("{} {} {}\n", year, from, key);
+        }
+    }
+    return list;
+}
 
 using FirstSeen = std::map<std::string, TimeS>;  // by a digest of a file's name and version
 
@@ -294,6 +305,14 @@ bool RideInbox::waits_for_scene(const InboxEntry& entry) {
     return true;
 }
 
+// Such a file is read again when the keys change, and once a day, because its rows may be too late
+// by then. Its delivery keeps its rank, so later files go on.
+bool RideInbox::waits_for_key(const InboxEntry& entry, const RideRules& rules) {
+    const RideRulesPtr& lacking = watched_[entry.path].lacking;
+    return lacking && lacking->import.event_keys == rules.import.event_keys &&
+           day_of(lacking->loaded_at) == today();
+}
+
 // The columns of a scene without a map are unknown. So a file with one of its names waits, unless
 // another scene can read it. Then it is kept, and read again when that map loads.
 bool RideInbox::waits_for_unloaded(const InboxEntry& entry, Reading& reading) {
@@ -319,21 +338,19 @@ void RideInbox::read_ready(std::vector<InboxEntry> ready) {
     std::vector<RideRulesPtr> all = setup_.all_rules(gateway_);
     changed_maps_.clear();
     for (const RideRulesPtr& rules : all) {
-        const std::string map = gateway_.mac({"inbox map", rules->map_text});
+        const std::string map = gateway_.mac({"inbox map", rules->map_text, key_list(*rules)});
         if (const auto before = inbox_map_mark.of(rules->scene.key).read(gateway_.db()); !before) {
             inbox_map_mark.of(rules->scene.key).write(gateway_.db(), map);
         } else if (*before != map) {
             changed_maps_[rules->scene.key] = map;
         }
     }
-    std::erase_if(ready, [&](const auto& entry) { return entry.kept_at && changed_maps_.empty(); });
-    if (ready.empty() ||
-        (lacking_ && std::ranges::count(ready, lacking_file_, &InboxEntry::name) > 0 &&
-         lacking_->import.event_keys == all.front()->import.event_keys &&
-         day_of(lacking_->loaded_at) == today())) {
+    std::erase_if(ready, [&](const InboxEntry& entry) {
+        return entry.kept_at ? changed_maps_.empty() : waits_for_key(entry, *all.front());
+    });
+    if (ready.empty()) {
         return;
     }
-    const RideRulesPtr first_scene = all.front();
     stopped_ = setup_.unloaded();
     for (const RideRulesPtr& rules : all) {
         if (const auto fault = scene_fault(gateway_, rules->scene.key)) {
@@ -378,13 +395,6 @@ void RideInbox::read_ready(std::vector<InboxEntry> ready) {
             }
             postpone(entry, failure.translatable());
             reading.is_unfinished = true;
-        } catch (const Problem& problem) {
-            if (problem.code != "event_key_missing") {
-                throw;
-            }
-            lacking_ = first_scene;
-            lacking_file_ = entry.name;
-            return;
         }
         if (!reading.is_unfinished && is_unchanged(entry)) {
             finish(entry, reading);
@@ -446,8 +456,11 @@ void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
             .written = written,
         };
     };
+    RideRulesPtr& lacking = watched_[entry.path].lacking;
+    lacking = nullptr;
     for (const FileResult& result : deliver_members(gateway_, packed, members, file_for)) {
-        reading.is_unfinished = result.outcome == FileResult::Outcome::unfinished;
+        lacking = result.missing_key.empty() ? lacking : members.front().rules;
+        reading.is_unfinished = result.outcome == FileResult::Outcome::unfinished || lacking;
         reading.is_kept = reading.is_kept || result.outcome != FileResult::Outcome::taken;
         reading.cause = reading.cause.empty() ? result.cause : reading.cause;
     }
@@ -563,7 +576,8 @@ void RideInbox::sweep() {
                 );
             }
         } else if (!entry.kept_at && entry.kind != Kind::evidence &&
-                   !watched_[entry.path].is_read && age_of(entry, "") >= tools::day_s) {
+                   !watched_[entry.path].is_read && !watched_[entry.path].lacking &&
+                   age_of(entry, "") >= tools::day_s) {
             const Message cause = !entry.obstacle.empty() ? entry.obstacle
                                   : is_upload
                                       ? tr("its upload is not finished")

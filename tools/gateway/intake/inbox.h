@@ -4,7 +4,8 @@
 // `unreadable` for a week, and is read again when a map changes. An unfinished upload is deleted
 // after a week without change. Whatever stays unread for a day is an alarm. Alarms name causes and
 // line numbers, and never quote a cell. After a failure of the machine, the file waits, and
-// keeps its rank among later ones. A broken map stops only the files of its scene.
+// keeps its rank among later ones. So it does while some of its rows lack their event key. A broken
+// map stops only the files of its scene.
 
 #pragma once
 
@@ -39,6 +40,7 @@ private:
         bool is_early = false;              // its evidence came first, and disagrees
         bool is_read = false;               // but it could not be removed
         std::set<std::string> scenes = {};  // that take it, once it was opened
+        RideRulesPtr lacking = {};          // they lack the event key of some of its rows
     };
     struct Reading;
 
@@ -48,6 +50,7 @@ private:
     void read_ready(std::vector<InboxEntry> ready);
     void deliver(const InboxEntry& entry, Reading& reading);
     bool waits_for_scene(const InboxEntry& entry);
+    bool waits_for_key(const InboxEntry& entry, const RideRules& rules);
     bool waits_for_unloaded(const InboxEntry& entry, Reading& reading);
     void finish(const InboxEntry& entry, const Reading& reading);
     void report_if_late(const InboxEntry& entry);
@@ -62,9 +65,7 @@ private:
     std::map<std::string, Message> stopped_;           // the scenes whose files wait, and why
     std::deque<std::string> unchecked_;  // the latest files that were read without a checksum
     TimeS swept_at_ = 0;
-    TimeS failed_at_ = 0;       // a file had to wait
-    std::string lacking_file_;  // it missed an event key
-    RideRulesPtr lacking_;      // in these rules
+    TimeS failed_at_ = 0;  // a file had to wait
 };
 
 }  // namespace tanji::gateway

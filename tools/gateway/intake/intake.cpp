@@ -266,8 +266,8 @@ void RideIntake::store_covered(OfferedRow& row) {
                "zone")
         );
     } else if (fact.tag.empty() && fact.kind != Fact::Kind::entry) {
-        throw Problem(
-            503,
+        refuse_row(
+            row,
             "event_key_missing",
             tr("rides of {} wait, because their event key is not both on the ledger and in the "
                "folder rides.event_keys, readable only by its owner",
@@ -455,11 +455,16 @@ Message finish_rows(std::span<const OfferedRow> rows, RefusedRows& refused) {
     return damaged != nullptr ? *damaged : Message();
 }
 
-void raise_if_key_missing(Gateway& gateway, const Problem& problem) {
-    if (problem.code == "event_key_missing") {
-        gateway.state<RideSetup>().invalidate();
-        gateway.alarm("event_key_missing", "rides", problem.detail);
-    }
+Message missing_key_of(std::span<const OfferedRow> rows) {
+    const auto waiting = std::ranges::find_if(rows, [](const OfferedRow& row) {
+        return row.why.reason == "event_key_missing";
+    });
+    return waiting != rows.end() ? waiting->why.detail : Message();
+}
+
+void raise_missing_key(Gateway& gateway, const Message& missing_key) {
+    gateway.state<RideSetup>().invalidate();
+    gateway.alarm("event_key_missing", "rides", missing_key);
 }
 
 }  // namespace tanji::gateway

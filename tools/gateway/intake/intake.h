@@ -63,8 +63,7 @@ public:
 
     // Loads all that these rows need, in a few queries.
     void load(std::span<const OfferedRow> rows);
-    // Sets the empty outcomes. Throws 503 `event_key_missing` if a covered row has no key.
-    // REQUIRES: load() has seen these rows.
+    // Sets the empty outcomes. REQUIRES: load() has seen these rows.
     void store(std::span<OfferedRow> rows);
 
 private:
@@ -94,7 +93,9 @@ private:
 // Adds the rows that became no fact to `refused`. Returns the text for `card_damaged`, if any.
 Message finish_rows(std::span<const OfferedRow> rows, RefusedRows& refused);
 
-// Raises the alarm for the 503 of RideIntake::store(), whose transaction was rolled back.
-void raise_if_key_missing(Gateway& gateway, const Problem& problem);
+// Why covered rows were refused for lack of an event key. Empty if none was.
+Message missing_key_of(std::span<const OfferedRow> rows);
+// Raises the alarm, and has the keys read again.
+void raise_missing_key(Gateway& gateway, const Message& missing_key);
 
 }  // namespace tanji::gateway

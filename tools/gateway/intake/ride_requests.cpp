@@ -122,6 +122,8 @@ public:
     // Stores and derives rides of distinct tags together, and appends their results.
     void take(std::span<OfferedRow> rows, std::vector<std::string_view>& results) {
         intake_.store(rows);
+        const Message missing_key = missing_key_of(rows);
+        need(missing_key.empty(), 503, "event_key_missing", missing_key);
         std::set<UserId> accounts;
         for (const OfferedRow& row : rows) {
             if (row.stored != nullptr) {
@@ -335,7 +337,9 @@ Json take_rides(Gateway& gateway, Call& call) try {
     }
     return json_object({{"results", results}, {"errors", errors}});
 } catch (const Problem& problem) {
-    raise_if_key_missing(gateway, problem);
+    if (problem.code == "event_key_missing") {  // here, because its transaction was rolled back
+        raise_missing_key(gateway, problem.detail);
+    }
     throw;
 }
 

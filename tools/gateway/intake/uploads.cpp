@@ -122,6 +122,7 @@ Json deliver_upload(Gateway& gateway, const IncomingFile& file, const std::strin
         }
         const auto file_for = [&](const RideRules&) { return file; };
         for (const FileResult& result : deliver_members(gateway, packed, members, file_for)) {
+            need(result.missing_key.empty(), 503, "event_key_missing", result.missing_key);
             const bool is_read = result.outcome != FileResult::Outcome::unfinished;
             need(
                 is_read, 503, "upload_failed", tr("the gateway is stopping: send the request again")

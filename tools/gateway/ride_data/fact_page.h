@@ -165,12 +165,12 @@ private:
     struct RepeatPeriod {
         TimeS detected = 0;  // 0: there was none
         facts::Stamp since = 0;
-        facts::Stamp until = 0;  // unless it is open
         bool is_open = false;
     };
 
     facts::Delivery delivery(facts::DeliveryId id) override;
     facts::Valuation value(const facts::Trip& trip) override;
+    bool is_one_at_a_time(const facts::Fact& fact) override;
     const facts::KnownRide* known(const std::string& tag) override;
 
     // fact_page.cpp: reading and writing
@@ -202,7 +202,6 @@ private:
 
     // fact_repeats.cpp: statements that may repeat lost ones
     const RepeatPeriod& repeat_period();
-    bool was_stated_in_recovery(const facts::Ride& ride);
     Arrival arrival_of(const facts::Statement& statement);
     std::vector<std::pair<const facts::Fact*, facts::Statement*>> statements_about(
         const facts::Ride& ride

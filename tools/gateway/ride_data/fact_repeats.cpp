@@ -63,7 +63,6 @@ const FactPage::RepeatPeriod& FactPage::repeat_period() {
         repeats_ = RepeatPeriod{
             .detected = detected,
             .since = repeats_began_mark.read(gateway_.db()).value_or(detected * stamps_per_s),
-            .until = repeats_ended_mark.read(gateway_.db()).value_or(detected * stamps_per_s),
             .is_open = open_restore(gateway_).has_value(),
         };
     }
@@ -83,17 +82,6 @@ std::optional<facts::Stamp> FactPage::repeats_since(const Fact& fact) {
     }
     return period.is_open && fact.end <= period.detected ? std::optional(period.since)
                                                          : std::nullopt;
-}
-
-// Finishing proves no order: staff can repeat a forgotten file about such a ride at any later time.
-bool FactPage::was_stated_in_recovery(const facts::Ride& ride) {
-    const RepeatPeriod& period = repeat_period();
-    const auto came_in_period = [&](const auto& each) {
-        const facts::Stamp arrived = arrival_of(*each.second).arrived;
-        return arrived >= period.since && arrived <= period.until;
-    };
-    return ride.fact->end <= period.detected &&
-           std::ranges::any_of(statements_about(ride), came_in_period);
 }
 
 FactPage::Arrival FactPage::arrival_of(const facts::Statement& statement) {
@@ -178,7 +166,8 @@ void FactPage::check_order(const StoredRide& stored, const facts::Ride& ride, bo
         return;
     }
     std::optional<facts::Stamp> since = repeats_since(*ride.fact);
-    if (!since && was_stated_in_recovery(ride)) {
+    // Finishing proves no order: staff can repeat a forgotten file at any later time.
+    if (!since && ride.fact->end <= repeat_period().detected) {
         since = repeat_period().since;
     }
     if (!since) {

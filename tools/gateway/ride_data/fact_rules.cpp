@@ -6,6 +6,7 @@
 #include "tools/gateway/ride_table/ride_table.h"
 #include "tools/gateway/ride_table/ride_values.h"
 #include "tools/lib/base/format.h"
+#include "tools/lib/rides/plausibility.h"
 
 #include <algorithm>
 #include <ranges>
@@ -304,6 +305,11 @@ facts::Valuation FactPage::value(const facts::Trip& trip) {
         }
     }
     return valuation;
+}
+
+bool FactPage::is_one_at_a_time(const Fact& fact) {
+    const RideRules* const rules = valuer_->rules(fact.scene);
+    return rules == nullptr || tools::is_one_at_a_time(rules->map->kind);
 }
 
 const facts::KnownRide* FactPage::known(const std::string& tag) {

@@ -125,6 +125,10 @@ facts::Valuation RideValuer::value(const facts::Trip& trip, Message* why) {
     if (const std::string_view reason = add_distances(trip, map, row.inputs); !reason.empty()) {
         return {.reason = std::string(reason)};
     }
+    const Amount metres = map.way && *map.way < row.inputs.size() ? row.inputs[*map.way] : 0;
+    if (!fact.is_timed_journey) {
+        row.start = tools::assumed_start(map.kind, metres, row.start, row.end);
+    }
     auto evaluated = found->second.evaluator.make(row);
     if (auto* const rejected = std::get_if<tools::RejectedRow>(&evaluated)) {
         if (why != nullptr) {
@@ -137,8 +141,7 @@ facts::Valuation RideValuer::value(const facts::Trip& trip, Message* why) {
     return {
         .values = ride_values(imported.record),
         .micrograms = imported.required ? imported.micrograms : 0,
-        .is_too_fast = fact.is_timed_journey && map.way &&
-                       tools::is_too_fast(map.kind, row.inputs.at(*map.way), row.end - row.start),
+        .is_too_fast = tools::is_too_fast(map.kind, metres, row.end - row.start),
     };
 }
 

@@ -19,9 +19,8 @@ std::vector<std::uint32_t> find_impossible_rides(
     }
     std::vector<std::tuple<UserId, TimeS, std::uint32_t>> order;
     for (std::uint32_t n = 0; tools::is_journey(methodology.kind) && n < records.size(); ++n) {
-        const ledger::Record& ride = records[n].record;
-        if (records[n].micrograms > 0 && !tools::may_be_assumed(ride.end - ride.start)) {
-            order.emplace_back(ride.account, ride.start, n);
+        if (records[n].micrograms > 0) {
+            order.emplace_back(records[n].record.account, records[n].record.start, n);
         }
     }
     std::ranges::sort(order);
@@ -32,10 +31,11 @@ std::vector<std::uint32_t> find_impossible_rides(
         const bool is_too_fast =
             distances.size() == 1 && distances[0] < ride.inputs.size() &&
             tools::is_too_fast(methodology.kind, ride.inputs[distances[0]], ride.end - start);
+        const bool is_timed = !tools::may_be_assumed(ride.end - start);
         if (is_too_fast ||
-            journeys[account].overlaps(start, ride.end, tools::overlap_tolerance_s)) {
+            (is_timed && journeys[account].overlaps(start, ride.end, tools::overlap_tolerance_s))) {
             impossible.push_back(n);
-        } else {
+        } else if (is_timed) {
             journeys[account].add(start, ride.end);
         }
     }

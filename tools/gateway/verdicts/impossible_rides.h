@@ -1,5 +1,5 @@
-// The provider's checks of speed and overlap (plausibility.h), within one batch. They skip
-// durations that may be assumed, so they name no new ride that a provider's gateway accepts.
+// The provider's checks of speed and overlap (plausibility.h), within one batch. That of overlap
+// skips durations that may be assumed, so they name no new ride that a provider's gateway accepts.
 
 #pragma once
 

@@ -420,8 +420,9 @@ private:
             const bool is_new = claim != Claim::known;
             const Fact& fact = *tag->ride.fact;
             const Card card(fact.link, fact.scene);
-            const bool is_twin = times.contains({card, start, end}) ||
-                                 (fact.is_gated && at_gates[card].overlaps(start, end, 0));
+            const bool is_twin =
+                (times.contains({card, start, end}) && context_.is_one_at_a_time(fact)) ||
+                (fact.is_gated && at_gates[card].overlaps(start, end, 0));
             const bool is_impossible =
                 fact.is_timed_journey &&
                 journeys[fact.account].overlaps(start, end, tools::overlap_tolerance_s);

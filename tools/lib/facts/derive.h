@@ -66,6 +66,8 @@ public:
     virtual ~Context() = default;
     virtual Delivery delivery(DeliveryId id) = 0;
     virtual Valuation value(const Trip& trip) = 0;
+    // Whether two of its kind with one card and the same times are one event, as for rides.
+    virtual bool is_one_at_a_time(const Fact& fact) = 0;
     // Null unless the tag has a wanted ride.
     virtual const KnownRide* known(const std::string& tag) = 0;
 };

@@ -23,6 +23,7 @@ const auto& doubt_words_and_texts() {
         },
         {Doubt::takes_back, {"takes_back", tr("it lowers or revokes many rides")}},
         {Doubt::mode_ignored, {"mode_ignored", tr("it names other modes of travel")}},
+        {Doubt::date_changed, {"date_changed", tr("it has known rides under another date")}},
     };
     return all;
 }

@@ -20,6 +20,7 @@ enum class Doubt : std::uint8_t {
     rides_late,
     takes_back,
     mode_ignored,
+    date_changed,
 };
 
 // A delivery's `reason` if it is held without a doubt, such as for its sender's preview.

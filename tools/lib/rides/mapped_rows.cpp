@@ -399,6 +399,9 @@ std::optional<SourceRow> MappedRows::read(const table::Row& row) {
     made.end = span.end;
     columns_.names.describe(row, made);
     read_inputs(row, made);
+    if (map_->way && map_->lasts.empty() && (map_->start.empty() || map_->end.empty())) {
+        made.start = assumed_start(map_->kind, made.inputs[*map_->way], made.start, made.end);
+    }
     end_on_last_day(*map_, made);
     return made;
 }

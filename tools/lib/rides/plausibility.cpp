@@ -37,6 +37,10 @@ bool is_journey(std::string_view kind) {
     return top_m_per_hour(kind) > 0;
 }
 
+bool is_one_at_a_time(std::string_view kind) {
+    return is_journey(kind) || kind.starts_with("ev.");
+}
+
 bool may_be_assumed(TimeS seconds) {
     return seconds < 60 || seconds % 60 == 0;
 }
@@ -44,6 +48,15 @@ bool may_be_assumed(TimeS seconds) {
 bool is_too_fast(std::string_view kind, Amount metres, TimeS seconds) {
     return is_journey(kind) && seconds > 0 &&
            m_per_hour(metres, seconds + rounded_times_s) > top_m_per_hour(kind);
+}
+
+TimeS assumed_start(std::string_view kind, Amount metres, TimeS start, TimeS end) {
+    constexpr Int128 minutes_max = Int128{24} * 60;
+    if (!is_too_fast(kind, metres, end - start)) {
+        return start;
+    }
+    const Int128 minutes = std::min(Int128{metres} * 60 / top_m_per_hour(kind), minutes_max);
+    return end - (60 * static_cast<TimeS>(minutes));
 }
 
 Message speed_warning(std::string_view kind, Amount metres, TimeS seconds) {

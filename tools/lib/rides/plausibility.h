@@ -16,13 +16,21 @@ namespace tanji::tools {
 // Whether events of this kind move a person from one place to another.
 bool is_journey(std::string_view kind);
 
+// Whether a card has one such event at a time. A person travels or charges once, but one payment
+// can settle two bills.
+bool is_one_at_a_time(std::string_view kind);
+
 // Whether a duration can be a map's constant, such as 30 minutes for a bus tap. Records do not say
-// whether their times were measured, so a verifier checks only the other durations, and a provider
-// at least those.
+// whether their times were measured, so a verifier looks for overlaps only among the other
+// durations, and a provider at least among those.
 bool may_be_assumed(TimeS seconds);
 
 // Whether a journey exceeds the top speed of its kind, even if its times were rounded.
 bool is_too_fast(std::string_view kind, Amount metres, TimeS seconds);
+
+// The start of a journey whose duration a map only assumes. If that would be too fast, it is so
+// many whole minutes earlier that it is not. So a verifier can check the speed of every record.
+TimeS assumed_start(std::string_view kind, Amount metres, TimeS start, TimeS end);
 
 // Why the distance of a ride or a walk is implausible, or an empty text: a bicycle does not go 39
 // km in 16 minutes. Kilometres and metres are often mistaken for one another.

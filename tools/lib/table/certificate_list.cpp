@@ -5,6 +5,7 @@
 #include "tools/lib/table/csv.h"
 #include "tools/lib/table/encoding.h"
 #include "tools/lib/table/table_finder.h"
+#include "tools/lib/table/trial.h"
 #include "tools/lib/table/workbook.h"
 #include "tools/lib/text/message.h"
 
@@ -691,7 +692,7 @@ Result<CertificateList> read_certificates(
     const std::string& path, const CertificateOptions& options
 ) {
     return certificates_by(options, [&](CertificateReader& reader) {
-        const Input input = Input::open(path);
+        const Input input = open_after_trial(path);
         Window front(input.stream());
         front.want(2);
         front.text().starts_with("PK") ? reader.read_workbook(Archive(input))

@@ -9,6 +9,7 @@
 #include "tools/lib/table/input.h"
 #include "tools/lib/table/packed_file.h"
 #include "tools/lib/table/table_finder.h"
+#include "tools/lib/table/trial.h"
 #include "tools/lib/table/workbook.h"
 
 #include <algorithm>
@@ -42,6 +43,7 @@ struct JsonList {
 
 constexpr std::size_t piece_bytes = 16 * 1024;  // few entries at a time wait for their reader
 constexpr std::size_t lists_max = 32;
+constexpr std::size_t entry_memory_max = 16 << 20;
 
 // An object that stands at the top or in a list. The lists inside of it belong to it.
 struct JsonEntry {
@@ -49,7 +51,10 @@ struct JsonEntry {
     std::string list;  // its path: `data.sessions`, or empty
     // Names and texts: a number as it is written, `true`, `false`. `null` is an empty text.
     std::vector<std::pair<std::string, std::string>> members = {};
-    std::size_t bytes = 0;  // of the texts; behind the longest row they are left out
+    std::size_t bytes = 0;   // of the texts; behind the longest row they are left out
+    std::size_t memory = 0;  // of the members without their texts
+
+    bool is_too_long() const { return bytes > row_bytes_max || memory > entry_memory_max; }
 };
 using TakeEntry = std::function<void(const JsonEntry&)>;
 
@@ -138,10 +143,11 @@ private:
 
     bool value(std::string_view last_part) {
         text_ += last_part;
-        if (!begun_.empty() && begun_.back().bytes <= row_bytes_max) {
+        if (!begun_.empty() && !begun_.back().is_too_long()) {
             JsonEntry& entry = begun_.back();
             const std::size_t base = entry.list.empty() ? 0 : entry.list.size() + 1;
             entry.bytes += text_.size();
+            entry.memory += path_.size() + sizeof(entry.members.front());
             entry.members.emplace_back(path_.substr(std::min(base, path_.size())), text_);
         }
         text_.clear();
@@ -241,7 +247,7 @@ private:
             return;
         }
         std::vector<std::string>& cells = ready_.emplace_back();
-        if (entry.bytes > row_bytes_max) {
+        if (entry.is_too_long()) {
             return;
         }
         cells.resize(list_.columns.size());
@@ -594,9 +600,28 @@ Result<Table> table_by(const Wanted& wanted, const Look& look) {
 
 }  // namespace
 
+void read_all_rows(const std::string& path) try {
+    const Wanted nothing;
+    const auto read = [&](const Input& input) {
+        static_cast<void>(table_by(nothing, [&](TableFinder& finder) {
+            finder.read_layouts_through();
+            try_file(without_gzip(input), nothing, finder, false);
+        }));
+    };
+    const Input whole = without_gzip(Input::open(path));
+    read(whole);
+    if (const PackedFile packed(whole.path()); packed.members().size() > 1) {
+        for (const std::string& member : packed.members()) {
+            read(packed.open(member));
+        }
+    }
+} catch (const ReadError&) {
+    return;  // the program meets it too, and reports it
+}
+
 Result<Table> Table::open(const std::string& path, const Wanted& wanted) {
     return table_by(wanted, [&](TableFinder& finder) {
-        try_file(without_gzip(Input::open(path)), wanted, finder, false);
+        try_file(without_gzip(open_after_trial(path)), wanted, finder, false);
     });
 }
 

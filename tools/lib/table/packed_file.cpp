@@ -2,6 +2,7 @@
 
 #include "tools/lib/table/encoding.h"
 #include "tools/lib/table/system_failure.h"
+#include "tools/lib/table/trial.h"
 
 #include <algorithm>
 #include <array>
@@ -152,7 +153,7 @@ Input without_gzip(const Input& input) {
     return content;
 }
 
-PackedFile::PackedFile(const std::string& path) : input_(without_gzip(Input::open(path))) {
+PackedFile::PackedFile(const std::string& path) : input_(without_gzip(open_after_trial(path))) {
     if (!has_magic(input_, "PK\x03\x04")) {
         return;
     }

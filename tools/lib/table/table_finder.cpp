@@ -98,6 +98,14 @@ std::string missing_in(
     return {};
 }
 
+void read_through(const Layout& layout) try {
+    const RowsPtr rows = layout.open();
+    for (Row row; rows->next(row);) {
+    }
+} catch (const ReadError&) {
+    return;  // the next sheet may be the wanted one
+}
+
 using WordLists = std::map<std::string, Words, std::less<>>;
 
 // `status: state, result`
@@ -283,6 +291,14 @@ bool TableFinder::is_table_above(const TableSample& front, std::size_t column_in
 }
 
 bool TableFinder::try_layout(const Layout& layout) {
+    const bool is_found = find_header(layout);
+    if (reads_through_) {
+        read_through(layout);
+    }
+    return is_found || reads_through_;
+}
+
+bool TableFinder::find_header(const Layout& layout) {
     if (!layout.has_header) {
         return try_header(layout, {layout.columns, layout.columns.size(), 0}, layout.titles);
     }

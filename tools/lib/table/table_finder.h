@@ -43,6 +43,8 @@ public:
 
     // Says how the next layouts are decoded, if that is only a guess.
     void guess_encoding(const std::string& name) { guessed_encoding_ = name; }
+    // From now on, try_layout() also reads all rows, and returns true.
+    void read_layouts_through() { reads_through_ = true; }
     // True if the layout has a row with the wanted columns.
     bool try_layout(const Layout& layout);
     // The table of the first layout that had them. Throws a ReadError that says what is there
@@ -67,9 +69,11 @@ private:
     static std::optional<Header> joined(const Header& groups, const Header& header);
     // Whether these are all columns of one of the wanted lists.
     bool has_required_columns(const std::vector<std::string>& names) const;
+    bool find_header(const Layout& layout);
     bool try_header(const Layout& layout, const Header& header, const Titles& above);
 
     const Wanted& wanted_;
+    bool reads_through_ = false;
     std::string guessed_encoding_;
     std::vector<Table> tables_;
     Layout numbered_;  // the widest layout, with numbers as the names of its columns

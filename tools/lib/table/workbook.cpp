@@ -11,6 +11,7 @@
 #include <cmath>
 #include <cstring>
 #include <map>
+#include <utility>
 
 #include <zip.h>
 
@@ -290,14 +291,14 @@ private:
              ++next_merged_) {
             const MergedCell& cell = (*merged_)[next_merged_];
             if (cell.column < cells_.size() && cell.first == line_) {
-                open_.push_back({cell, cells_[cell.column]});
+                open_.insert_or_assign(cell.column, std::pair(cell.last, cells_[cell.column]));
             }
         }
-        std::erase_if(open_, [&](const auto& open) { return open.first.last < line_; });
-        for (const auto& [cell, text] : open_) {
-            cells_.resize(std::max(cells_.size(), cell.column + 1));
-            cells_[cell.column] = text;
-            row.notes.push_back({.column_index = cell.column, .is_merged = true});
+        std::erase_if(open_, [&](const auto& open) { return open.second.first < line_; });
+        for (const auto& [column, last_and_text] : open_) {
+            cells_.resize(std::max(cells_.size(), column + 1));
+            cells_[column] = last_and_text.second;
+            row.notes.push_back({.column_index = column, .is_merged = true});
         }
     }
 
@@ -337,7 +338,8 @@ private:
     std::shared_ptr<const WorkbookParts> shared_;
     std::shared_ptr<const std::vector<MergedCell>> merged_;  // in the order of their first rows
     std::size_t next_merged_ = 0;
-    std::vector<std::pair<MergedCell, std::string>> open_;  // those that reach this row or further
+    // By column, the last row and the text of the one that reaches this row or further.
+    std::map<std::size_t, std::pair<std::uint64_t, std::string>> open_;
     std::vector<std::string> cells_;
     std::uint64_t line_ = 0;
 };
@@ -348,6 +350,12 @@ Workbook::Workbook(const Archive& archive) : archive_(archive) {
     const pugi::xml_document part = read_part(archive, "xl/workbook.xml");
     const pugi::xml_document relations = read_part(archive, "xl/_rels/workbook.xml.rels");
     const pugi::xml_node root = part.document_element();
+    std::map<std::string_view, std::string> parts;  // by the ID of their relation
+    for (const pugi::xml_node& relation : relations.document_element().children()) {
+        const std::string target = relation.attribute("Target").value();
+        parts[relation.attribute("Id").value()] =
+            target.starts_with('/') ? target.substr(1) : "xl/" + target;
+    }
     for (const pugi::xml_node& sheet : child(root, "sheets").children()) {
         const std::string_view state = sheet.attribute("state").value();
         std::string_view id;
@@ -355,19 +363,13 @@ Workbook::Workbook(const Archive& archive) : archive_(archive) {
             const std::string_view name = attribute.name();
             id = name.ends_with(":id") ? attribute.value() : id;
         }
-        for (const pugi::xml_node& relation : relations.document_element().children()) {
-            const std::string target = relation.attribute("Target").value();
-            const std::string name = target.starts_with('/') ? target.substr(1) : "xl/" + target;
-            if (relation.attribute("Id").value() == id && archive.has(name) &&
-                !state.ends_with("idden")) {
-                sheets_.push_back(
-                    {.name = sheet.attribute("name").value(),
-                     .part = name,
-                     .merged =
-                         std::make_shared<const std::vector<MergedCell>>(read_merged(archive, name))
-                    }
-                );
-            }
+        const std::string name = std::exchange(parts[id], "");  // a part is only one sheet
+        if (archive.has(name) && !state.ends_with("idden")) {
+            sheets_.push_back({
+                .name = sheet.attribute("name").value(),
+                .part = name,
+                .merged = std::make_shared<std::vector<MergedCell>>(read_merged(archive, name)),
+            });
         }
     }
     shared_ = std::make_shared<const WorkbookParts>(WorkbookParts{

@@ -88,7 +88,8 @@ export async function send<T>(
   setZone(response.headers.get('Tanji-Utc-Offset'));
   answeredMs = Date.parse(response.headers.get('Date') ?? '') || Date.now();
   if (response.ok) return answer as T;
-  if ((answer as Problem).code === 'session_invalid') setToken(null);
+  if (['session_invalid', 'authentication_required'].includes((answer as Problem).code))
+    setToken(null);
   throw new Refused(answer as Problem);
 }
 

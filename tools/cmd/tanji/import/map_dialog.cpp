@@ -267,10 +267,11 @@ FoundMethodology methodology_for(
     const Prompter* prompter
 ) {
     if (!options.methodology.empty()) {
-        auto named = try_call([&] { return load_methodology(&remote, options.methodology); });
+        const std::string name = with_version(remote, options.methodology);
+        auto named = try_call([&] { return load_methodology(&remote, name); });
         return !named && named.error().cause == Exit::unavailable
-                   ? FoundMethodology{shipped_methodology(options.methodology), false}
-                   : FoundMethodology{unwrap(std::move(named)), is_ref(options.methodology)};
+                   ? FoundMethodology{shipped_methodology(name), false}
+                   : FoundMethodology{unwrap(std::move(named)), is_ref(name)};
     }
     const KnownMethodologies known = known_methodologies(remote);
     if (prompter != nullptr && !known.are_published) {

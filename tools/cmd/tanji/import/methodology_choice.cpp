@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <functional>
 #include <iterator>
 
@@ -64,6 +65,17 @@ bool is_unit_of_length(const std::string& heading, std::string_view word) {
            });
 }
 
+// In small letters, and with blanks between the words of `TotalSteps`.
+std::string words_of_heading(const std::string& name) {
+    std::string words;
+    for (const char c : name) {
+        const bool follows_small = !words.empty() && words.back() >= 'a' && words.back() <= 'z';
+        words += follows_small && c >= 'A' && c <= 'Z' ? " " : "";
+        words += c;
+    }
+    return table::folded(words);
+}
+
 int score(const ActivityKind& kind, const ColumnProfiles& columns, const std::string& file) {
     int sum = 0;
     for (const auto& [word, key] : table::words(kind.plural)) {
@@ -71,7 +83,8 @@ int score(const ActivityKind& kind, const ColumnProfiles& columns, const std::st
         bool in_cell = false;
         for (const ColumnProfile& column : columns) {
             const std::string heading = table::folded(column.name);
-            in_name = in_name || (says(heading, word) && !is_unit_of_length(heading, word));
+            const bool has_word = says(heading, word) || says(words_of_heading(column.name), word);
+            in_name = in_name || (has_word && !is_unit_of_length(heading, word));
             std::size_t left = column.is_number() || column.is_unique() ? 0 : values_read;
             for (auto value = column.values.begin(); value != column.values.end() && left > 0;
                  ++value, --left) {
@@ -182,6 +195,21 @@ KnownMethodologies known_methodologies(Remote& remote) {
     }
     std::erase_if(known.all, is_for_grants);
     return known;
+}
+
+std::string with_version(Remote& remote, const std::string& name) {
+    if (std::error_code error; !is_slug(name) || std::filesystem::exists(name, error)) {
+        return name;
+    }
+    const KnownMethodologies known = known_methodologies(remote);
+    int newest = 0;
+    for (const ledger::Methodology& each : known.all) {
+        newest = slug_of(each.ref) == name ? std::max<int>(newest, version_of(each.ref)) : newest;
+    }
+    if (newest == 0) {
+        fail("{} is neither a file nor a methodology. There are: {}", name, refs_of(known.all));
+    }
+    return fmt::format("{}@{}", name, newest);
 }
 
 std::vector<ledger::Methodology> matching_methodologies(

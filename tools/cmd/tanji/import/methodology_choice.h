@@ -50,6 +50,9 @@ ledger::Methodology choose_methodology(
     const Prompter* prompter
 );
 
+// Adds the newest known version to a bare name such as `ev-charging`. Other names stay as they are.
+std::string with_version(Remote& remote, const std::string& name);
+
 // The methodologies and factors that are part of this program (packs/). Only what a ledger has
 // published counts there.
 

@@ -172,6 +172,9 @@ public:
         };
         if (!start_.columns.empty() && table::folded(start_.columns[0]->name).contains("depart") &&
             std::ranges::none_of(methodology_.inputs, is_distance)) {
+            if (!end_.columns.empty() && table::folded(end_.columns[0]->name).contains("arriv")) {
+                std::swap(start_, end_);
+            }
             start_.is_doubtful = end_.is_doubtful = true;
         }
         add_top();

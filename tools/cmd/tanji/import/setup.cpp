@@ -513,6 +513,7 @@ bool needs_secrets(const ImportOptions& options) {
 }
 
 ImportSetup set_up(CliContext& tool, ImportOptions& options, Remote& remote) {
+    options.methodology = with_version(remote, options.methodology);
     ChosenMap map = choose_or_make_map(tool, options, remote);
     MapTitle about = unwrap(map.name, read_map_title(map.text));
     const bool is_ready_map = find_builtin_map(map.name) != nullptr;

@@ -321,6 +321,11 @@ const fileAlarms = (): Record<string, Advice> => {
       '请技术人员在流水号中加入车辆或终端编号，再重新报送。',
       'Ask IT to add the vehicle or terminal to the number, then deliver the rides again.',
     ),
+    date_changed: advice(
+      say('已有行程换了日期再次报送', 'Known rides came under another date'),
+      '如为更正，请先取消原行程再采纳，或替换原文件；如确为另一次出行，请采纳。',
+      'If it is a correction, cancel the first rides and accept it, or replace their file. Accept it if they are other rides.',
+    ),
     meter_renamed: advice(
       say('同一天的电量换了表号再次报送', 'A known day came under another meter number'),
       '请撤回文件；如确为另一块电表，请采纳。',

@@ -122,6 +122,10 @@ export function holdTexts(file: Delivery): string[] {
       '不同出行的流水号重复，采纳后每个流水号只计一次。请技术人员在映射中加入车辆或终端编号，再重新上传。',
       'Different rides share a number, and only one would count. Ask IT to add the vehicle or terminal to the map, and upload it again.',
     ),
+    date_changed: say(
+      '其中的卡号和流水号已按另一日期报送。如为更正，请先取消原行程或替换原文件，否则会重复发放。',
+      'It has known rides under another date. If it corrects them, cancel them first or replace their file, or they are paid twice.',
+    ),
     meter_renamed: say(
       '其中的日期已用另一表号报送。确为另一块电表时才可采纳，否则会重复发放。',
       'It has known days under another meter number. Accept it only if that is a second meter, or the days are paid twice.',
