@@ -196,7 +196,7 @@ lie swallow
 is_unknown refund "$code" --points 4 "${till[@]}"
 lie none
 said 0 refund "$code" --points 4 "${till[@]}"
-has 'no second refund is made'
+has 'counts once'
 lie status_200
 is_unknown refund "$code" --points 50 "${till[@]}"
 lie none

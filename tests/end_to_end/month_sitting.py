@@ -166,6 +166,11 @@ class Sitting:
         assert [json.loads(line)["state"] for line in listed] == ["paid"] * 3 * len(self.shops)
         assert self.net(month, "fine-a") == self.net(month, "fine-b") == "nothing is left to pay\n"
         assert list(self.table("metro", month)) == [("ev", "TR")]
+        self.clearing("metro", "sent", month, "TR0", status=3)
+        assert " ev  43.73 CNY" in self.clearing("metro", "sent", month)
+        assert not self.table("metro", month)
+        self.clearing("metro", "sent", month, metro["ev", "TR"]["Reference"], "--undo")
+        assert list(self.table("metro", month)) == [("ev", "TR")]
         self.clearing("wallet", "payments", month, "--member", "metro", "--csv", status=8)
         assert "sponsors could not be read" in (self.story.folder / f"payments-{month}.csv").read_text()
         self.go_to(end + datetime.timedelta(days=3))  # over 30 days after the month before
@@ -184,7 +189,9 @@ class Sitting:
         self.clearing(shop, "paid", month, "--yes", "--except", "metor", status=3)
         closings = self.table("metro", month)[shop, "TJ"]["Closings"].split()
         self.clearing(shop, "paid", *closings, "--value", "0.98", "--reference", "bank")
-        assert "is paid" in self.clearing(shop, "paid", *closings, "--value", "0.01", "--reference", "bank", status=1)
+        assert "is paid" in self.clearing(shop, "paid", *closings, "--value", "0.01", "--reference", "next", status=1)
+        said = self.clearing(shop, "paid", *closings, "--value", "0.98", "--reference", "bank", status=1)
+        assert "is already confirmed" in said, said
         assert "is owed nothing" in self.clearing("ev", "paid", month, "--yes", "--with", shop, status=3)
         said = self.clearing(shop, "paid", month, "--yes", status=1)
         assert said.count("nothing_due") == 2 and "ev: close it first" in said, said
@@ -203,6 +210,10 @@ class Sitting:
             good, bad = (rows[shop, "TJ"] for shop in self.shops[:2])
             assert good["Account number"] == "'000012345678" and note in bad["Note"], bad
             assert (bad["Account name"], bad["Account number"], bad["Amount"]) == ("", "", "0.98")
+
+        formatted = second.replace("001584000001", '"308,584,001,016.00"')
+        rows = self.table("metro", month, [header, first, formatted, *accounts[3:]])
+        assert rows[self.shops[1], "TJ"]["联行号"] == "'308584001016"
 
         # The exported workbook is itself a list, and its numbers are text.
         (self.story.folder / "bank.csv").write_text("\n".join(accounts))

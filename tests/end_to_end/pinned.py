@@ -133,6 +133,9 @@ def open_ledger(terminal: Terminal) -> None:
     release.start("start", "-c", config, *[word for setting in settings for word in ("--set", setting)])
     # The ledger first releases a hold that has expired.
     until(lambda: ask(release.url + "/v1/leaves/138")[0] == 200, "the hold is released")
+
+
+def vote_for_newest_rules(terminal: Terminal) -> None:
     governors = signed_by([f"{member}.key" for member in ("metro", "shop", "wallet", "certco")])
     while "come first" in (said := terminal.run(["tanji", "rules", "activate", "latest", "--yes", *governors])):
         assert re.search(r"rules \d+ are in force", said), said
@@ -142,6 +145,7 @@ def open_ledger(terminal: Terminal) -> None:
 def script_transcript(terminal: Terminal, script: pathlib.Path) -> Iterator[str]:
     """A line is `NAME=words`, or a command with `$NAME` and perhaps `<<< typed,lines`. `once` keeps to one run."""
     open_ledger(terminal)
+    vote_for_newest_rules(terminal)
     names = {"NODE": terminal.release.url, "ADMIN": f"127.0.0.1:{terminal.release.port + 2}",
              "NOWHERE": f"http://127.0.0.1:{free_ports()}"}
     for line in script.read_text().splitlines():

@@ -9,8 +9,8 @@ import { databaseOf } from './databases.mjs';
 import { Proxy, request, until } from './http.mjs';
 import { ledger } from './ledger.mjs';
 import { folder, fresh, gatewayProgram, isAlive, isPostgres, isSanitized, launch, mustKeepRunning, port, run, sha256 } from './machine.mjs';
+import { observerOf } from './repeats.mjs';
 import { commonSettings } from './settings.mjs';
-import { checkAnswer } from './specification.mjs';
 import { withUnsetFields } from './unset_fields.mjs';
 
 const isTable = (value) => value?.constructor === Object;
@@ -52,7 +52,7 @@ export class Gateway {
     gateway.database = await databaseOf(member);
     gateway.instances = (isPostgres ? [port(), port()] : [port()]).map((at) => ({ port: at, url: `http://127.0.0.1:${at}` }));
     gateway.node = await Proxy.start(port(), () => ledger.url);
-    gateway.front = await Proxy.start(port(), () => gateway.#next(), checkAnswer, withUnsetFields);
+    gateway.front = await Proxy.start(port(), () => gateway.#next(), observerOf(gateway), withUnsetFields);
     gateway.url = gateway.front.url;
     return gateway;
   }

@@ -80,7 +80,10 @@ export class Proxy {
   /** `async (request, forward) => reply`. `forward(changes?)` asks the real server. */
   intercept = null;
 
-  /** `target()` gives the origin for the next request, `observe(request, reply)` sees each real reply, and `bodyOf(request)` is passed on. */
+  /**
+   * `target()` gives the origin for the next request, `observe(request, reply, sendAgain)` sees each real reply, and
+   * `bodyOf(request)` is passed on.
+   */
   static async start(port, target, observe = () => {}, bodyOf = ({ bytes }) => bytes) {
     const proxy = Object.assign(new Proxy(), { url: `http://127.0.0.1:${port}` });
     await serve(port, async (asked) => {
@@ -88,8 +91,10 @@ export class Proxy {
       const forward = async (changes) => {
         const { method, signal } = asked;
         const body = method === 'GET' || method === 'OPTIONS' ? undefined : bodyOf(asked);
-        const reply = await request((await target(asked)) + asked.path, { method, headers: endToEnd(asked.headers), body, signal, ...changes });
-        observe(asked, reply);
+        const send = async () =>
+          request((await target(asked)) + asked.path, { method, headers: endToEnd(asked.headers), body, signal, ...changes });
+        const reply = await send();
+        await observe(asked, reply, send);
         return reply;
       };
       const record = { ...asked };

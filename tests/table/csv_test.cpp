@@ -134,5 +134,13 @@ TEST(Csv, WrittenFieldsAreReadBack) {
     }
 }
 
+TEST(Csv, WrittenFieldsAreNeitherFormulasNorControls) {
+    EXPECT_EQ(csv_field("=A1&B1"), "'=A1&B1");
+    EXPECT_EQ(csv_field("\t@SUM(A1)"), "' @SUM(A1)");
+    EXPECT_EQ(csv_field("＋1"), "'＋1");
+    EXPECT_EQ(csv_field("a;=1"), "\"a;=1\"");
+    EXPECT_EQ(csv_field("88\x1b[2J"), "88 [2J");
+}
+
 }  // namespace
 }  // namespace tanji::table

@@ -152,7 +152,7 @@ TEST_F(MerchantSalesTest, AmountsAreComparedAtTheListsPrecisionAndAtLeastInCents
 
 TEST_F(MerchantSalesTest, NoSpreadsheetRunsATitle) {
     EXPECT_EQ(run({"sales", "--month", "2026-12", "--csv"}), 0) << err.str();
-    EXPECT_THAT(out.str(), HasSubstr("\"'＝1+1\""));
+    EXPECT_THAT(out.str(), HasSubstr(",'＝1+1,"));
 }
 
 TEST_F(MerchantSalesTest, ASaleThatTheLedgerDoesNotHaveIsShown) {

@@ -23,9 +23,9 @@ TEST(Weight, OnlyWholeGramsAreWeights) {
     EXPECT_EQ(parse_weight("3t"), 3'000'000);
     EXPECT_EQ(parse_weight("0.5kg"), 500);
     EXPECT_EQ(parse_weight("1.2000kg"), 1'200);
-    EXPECT_EQ(parse_weight("12"), 12);
     for (const auto* text :
          {"",
+          "12",
           "g",
           "0g",
           "0.1g",

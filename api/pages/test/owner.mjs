@@ -288,7 +288,9 @@ async function exportPayments(payer, month, language) {
     assert.deepEqual(await cellsOf(await download(payer, '[data-payments=XLSX]')), await cellsOf(`${folder}/cli.xlsx`));
   }
   await page.locator('[data-payment-table] .no', { hasText: /rounded|舍入/ }).waitFor();
+  await page.click('[data-all-sent]');
   await look(payer, `payments-${language}`);
+  assert.doesNotMatch(readFileSync(await download(payer, '[data-payments=CSV]'), 'utf8'), /,TJ\w+/);
 }
 
 async function closeMonth(browser) {
@@ -363,8 +365,20 @@ async function settleAsSuccessor(browser) {
   await row.getByRole('button').first().click();
   await row.locator('[data-close]').click();
   await sign(payer, [`${debtor.zh}应付演示商户`, '一方签署即可'], 'successor');
-  await row.locator('[name=reference]').fill('ICBC 0104-18');
-  await row.locator('[data-pay] > button').click();
+  const reference = '2027010410020031000000004417';
+  const review = async (value) => {
+    await row.locator('[name=reference]').fill(reference);
+    if (value) await row.locator('[data-pay] [name=value]').fill(value);
+    await row.locator('[data-pay] > button').click();
+  };
+  await review('0.01');
+  await sign(payer, [`已收到${debtor.zh}`, reference]);
+  await row.locator('[name=instalment]').waitFor();
+  const rest = await row.locator('[data-pay] [name=value]').inputValue();
+  await review('0.01');
+  await row.getByText('相同附言和金额的款项已确认过').waitFor();
+  await row.locator('[name=instalment]').check();
+  await review(rest);
   await sign(payer, [`已收到${debtor.zh}`]);
   await row.getByText('已结清', { exact: true }).first().waitFor();
   assert.deepEqual(payer.faults, []);

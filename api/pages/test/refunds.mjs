@@ -98,7 +98,7 @@ async function loseRefund(code, points) {
 async function lostAnswer() {
   const code = await sell('mug', 3);
   await loseRefund(code, 7);
-  assert.match(await refund(code, 7), /replayed.*no second refund/s);
+  assert.match(await refund(code, 7), /replayed.*counts once/s);
   assert.match(await refund(code, 7), /\b7 points of this purchase were already refunded/);
   await loseRefund(code, 7);
   return code;
@@ -117,6 +117,18 @@ async function submit(till) {
   const { look: outcome, text } = await outcomeAt(till);
   assert.equal(outcome, 'good', text);
   return text;
+}
+
+/** This till has not seen the sale, like a spare till. After a refund, it stops. */
+async function spareTill(till) {
+  const code = await sell('mug', 1);
+  await scan(till, code);
+  await till.page.locator('[data-paid]').waitFor();
+  await look(till, 'paid');
+  await next(till);
+  await refund(code, 10);
+  assert.equal(await scan(till, code), 'bad');
+  await next(till);
 }
 
 async function tillAndStock(till) {
@@ -190,8 +202,8 @@ async function expire(codes) {
   const timeOfLedger = async () => (await (await fetch(`${url}/v1/ledger`)).json()).time;
   await until(async () => (await timeOfLedger()) > Date.now() - dayMs, 'ledger time has followed the clock');
   assert.match(await refund(codes.expiring, 10), /refunded {2}0 points of green-points {2}10 expired.*the customer gets 0/s);
-  // The refund whose answer was lost is too old to be sent again. The ledger has it.
-  assert.match(await refund(codes.lost, 7), /21 points of this purchase were already refunded.*no second refund/s);
+  // The refund whose answer was lost has expired, but the ledger has it.
+  assert.match(await refund(codes.lost, 7), /21 points of this purchase were already refunded.*counts once/s);
   assert.match(await refund(codes.lost, 1), /21 points of this purchase were already refunded/);
 }
 
@@ -223,6 +235,7 @@ try {
   const tills = [];
   for (const screen of screens) {
     const till = await openTill(browser, url, keyOf('shop'), { keep: true, ...screen });
+    await spareTill(till);
     await tillAndStock(till);
     await tillAndVoucher(till);
     await tillAndUnknownOutcome(till);

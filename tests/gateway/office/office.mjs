@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { Proxy, city, fresh, gateways, request, wallet } from '../city.mjs';
 import { addGrantKey, addGrantRole, addGrantScheme, addGrantSection, setBudget, setReview } from '../granting.mjs';
-import { checkAnswer } from '../specification.mjs';
+import { observerOf } from '../repeats.mjs';
 import { codeOf } from '../totp.mjs';
 import { withUnsetFields } from '../unset_fields.mjs';
 
@@ -23,7 +23,7 @@ export async function addOffice(gateway) {
     return `http://127.0.0.1:${gateway.instances[turn++ % gateway.instances.length].officePort}`;
   };
   /** The office's address. Requests alternate between the instances. */
-  gateway.office = await Proxy.start(city.port(), next, checkAnswer, withUnsetFields);
+  gateway.office = await Proxy.start(city.port(), next, observerOf(gateway), withUnsetFields);
   gateway.defaults.office = { origin: gateway.office.url, node: city.url };
   gateway.settings = structuredClone(gateway.defaults);
 }

@@ -192,6 +192,21 @@ bool lock_case(Database& db, std::int64_t id) {
 }
 
 void add_message(Gateway& gateway, const NewMessage& message) {
+    // Staff who lost the answer send their note or step again.
+    if (message.author && message.case_id && !message.points) {
+        const bool is_repeat =
+            gateway.db()
+                .one(
+                    "SELECT id FROM messages WHERE kind = $2 AND author = $3 AND "
+                    "COALESCE(wording, '') = $4 AND "
+                    "id = (SELECT MAX(id) FROM messages WHERE case_id = $1)",
+                    {message.case_id, message.kind, message.author, message.text.english}
+                )
+                .has_value();
+        if (is_repeat) {
+            return;
+        }
+    }
     gateway.db().run(
         "INSERT INTO messages (id, at, kind, account, case_id, author, peer, wording, wording_zh, "
         "points) "

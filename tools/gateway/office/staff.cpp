@@ -246,7 +246,8 @@ Json disable_at_once(Gateway& gateway, const Call& call) {
     FieldReader in = call.fields();
     const bool allows_last = in.boolean("allow_last", false);
     in.finish();
-    const std::int64_t number = staff_in_path(gateway, call).integer("id");
+    const Row person = staff_in_path(gateway, call);
+    const std::int64_t number = person.integer("id");
     need(
         number != call.staff.value().number,
         409,
@@ -257,10 +258,12 @@ Json disable_at_once(Gateway& gateway, const Call& call) {
         check_last_of_role(gateway, number, staff_role::administrator, allows_last);
         check_last_of_role(gateway, number, staff_role::manager, allows_last);
         disable_staff(gateway, number);
-        gateway.outbox().queue_chat(
-            fmt::format("disabled {}", call.audit_row),
-            tr("the login of staff number {} was disabled", number)
-        );
+        if (!person.is_null("password") || !person.is_null("invitation")) {  // not for a repeat
+            gateway.outbox().queue_chat(
+                fmt::format("disabled {}", call.audit_row),
+                tr("the login of staff number {} was disabled", number)
+            );
+        }
     });
     return listed_staff_json(gateway, call, staff_in_path(gateway, call));
 }

@@ -213,6 +213,8 @@ std::optional<Amount> parse_weight(std::string_view text) {
     } else if (text.ends_with('t')) {
         places = 6;
         text.remove_suffix(1);
+    } else {
+        return std::nullopt;  // registries count tonnes, and the ledger grams
     }
     std::string digits(text.substr(0, text.find('.')));
     std::string fraction;

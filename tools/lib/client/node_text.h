@@ -5,25 +5,12 @@
 
 #include "ledger/base/json.h"
 #include "tools/lib/base/format.h"
+#include "tools/lib/text/controls.h"
 
 #include <string>
 #include <string_view>
 
 namespace tanji::tools {
-
-// Has a space for each C0 or C1 control character and DEL, except for those in `kept`.
-inline std::string without_controls(std::string_view given, std::string_view kept = "") {
-    std::string text;
-    for (const char each : given) {
-        const auto byte = static_cast<unsigned char>(each);
-        if (byte >= 0x80 && byte < 0xa0 && text.ends_with('\xc2')) {  // C1 in UTF-8
-            text.back() = ' ';
-        } else {
-            text += (byte < ' ' || byte == 0x7f) && !kept.contains(each) ? ' ' : each;
-        }
-    }
-    return text;
-}
 
 // A string member of a node's reply, as one line of bounded length.
 inline std::string node_text_of(const JsonValue& reply, std::string_view name) {

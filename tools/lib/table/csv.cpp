@@ -1,8 +1,10 @@
 #include "tools/lib/table/csv.h"
 
 #include "ledger/base/text.h"
+#include "tools/lib/text/controls.h"
 
 #include <algorithm>
+#include <array>
 #include <bit>
 #include <cstring>
 #include <span>
@@ -264,8 +266,16 @@ bool CsvRows::next(Row& row) {
 }
 
 std::string csv_field(std::string_view text) {
-    return text.find_first_of(",\"\r\n") == std::string_view::npos ? std::string(text)
-                                                                   : csv_quoted(text);
+    constexpr auto formula_signs =
+        std::to_array<std::string_view>({"=", "+", "-", "@", "＝", "＋", "－", "＠"});
+    std::string cell = tools::without_controls(text, "\n");
+    const std::size_t first = std::min(cell.find_first_not_of(" \n"), cell.size());
+    if (std::ranges::any_of(formula_signs, [&](std::string_view sign) {
+            return std::string_view(cell).substr(first).starts_with(sign);
+        })) {
+        cell.insert(0, "'");
+    }
+    return cell.find_first_of(",;\"\n") == std::string::npos ? cell : csv_quoted(cell);
 }
 
 }  // namespace tanji::table

@@ -32,7 +32,8 @@ private:
     bool begun_ = false;
 };
 
-// Writes a text as one cell, quoted if it contains a comma, a quote or a line end.
+// Writes a text as one cell that stays text: an apostrophe precedes what a spreadsheet would take
+// for a formula, and control characters other than LF become spaces. It is quoted if necessary.
 std::string csv_field(std::string_view text);
 
 }  // namespace tanji::table

@@ -9,6 +9,7 @@ import type {
   Lot,
   Order,
 } from '../contract.js';
+import { csvCell } from '../csv.js';
 import type { Link, LinkStatus } from '../gateway.js';
 import { refuse } from '../refusal.js';
 import type { Page, Reads } from '../types.js';
@@ -66,13 +67,6 @@ const unlistedName = {
   en: 'no records: past the retention period, deleted, or netted across batches',
 };
 
-/** Members choose their names, so a text that a spreadsheet would take for a formula gets a quote in front. */
-function cell(value: string | number | null | undefined): string {
-  if (typeof value !== 'string') return `${value ?? ''}`;
-  const safe = /^\s*[=+\-@＝＋－＠]|^[\t\r]/.test(value) ? `'${value}` : value;
-  return /[",;\t\r\n]/.test(safe) ? `"${safe.replace(/"/g, '""')}"` : safe;
-}
-
 function csvOf({ stored }: Context, rides: Ride[], unlisted: number, language: keyof Bilingual) {
   const offsetMs = (stored().utcOffsetMinutes || 0) * 60_000;
   const local = (ms: number) =>
@@ -86,7 +80,7 @@ function csvOf({ stored }: Context, rides: Ride[], unlisted: number, language: k
     ]),
     ...(unlisted ? [[...Array<string>(8).fill(''), unlisted, unlistedName[language], '']] : []),
   ];
-  return `\uFEFF${rows.map((row) => `${row.map(cell).join()}\r\n`).join('')}`;
+  return `\uFEFF${rows.map((row) => `${row.map(csvCell).join()}\r\n`).join('')}`;
 }
 
 async function readAll<Item>(read: (cursor: string) => Promise<Page<Item>>) {

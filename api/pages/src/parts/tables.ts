@@ -1,4 +1,5 @@
 // Lists of the ledger: page by page, as short rows that fit a phone, and as a CSV file.
+import { csvCell } from '../../../js/src/csv.js';
 import { type Page, askJson, followCursor, listPath, readPages } from '../node.js';
 import { count, say } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
@@ -80,13 +81,6 @@ async function readFirstPages<T>(
   }
   return all;
 }
-
-// A cell that a spreadsheet would take for a formula, also with full-width signs, gets a quote in front. A number is none.
-const csvCell = (value: string | number | null): string => {
-  const text = String(value ?? '');
-  const safe = /^[=+\-@\t\r＝＋－＠]/.test(text) && !/^-?[\d.]+$/.test(text) ? `'${text}` : text;
-  return /[",\n\r]/.test(safe) ? `"${safe.replace(/"/g, '""')}"` : safe;
-};
 
 /** The rows as a file for spreadsheets. Its first character tells them that this is UTF-8. */
 export function csvText<T>(columns: Field<T>[], rows: T[]): string {

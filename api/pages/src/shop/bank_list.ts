@@ -83,6 +83,12 @@ function otherColumnsIn({ cells }: TableRow, columns: number[], known: string[])
   return [...found.values()];
 }
 
+/** A spreadsheet shows a code of 10 to 15 digits as 308,584,001,016 or 308584001016.0. */
+function withoutNumberFormat(text: string): string {
+  const found = /^([1-9]\d{0,2}(?:[,. ']?\d{3}){3,4})(?:[.,]0{1,2})?$/.exec(text.normalize('NFKC'));
+  return found?.[1]?.replace(/\D/g, '') ?? text;
+}
+
 function detailsIn(row: TableRow, { header, columns, others, isCsv }: Layout): BankDetails {
   const [, name = 0, number = 0, bank = 0, taxpayer = 0] = columns;
   const { line } = row;
@@ -127,7 +133,9 @@ function detailsIn(row: TableRow, { header, columns, others, isCsv }: Layout): B
   const account = identifierIn(number, /^(?=.{5})(\d+|[a-z]+\d[a-z\d]*)$/i);
   return {
     cells: [nameIn(name), account, nameIn(bank), identifierIn(taxpayer, /^[a-z\d]*$/i)],
-    others: others.map((column) => (mayBeRounded(column) ? '' : textIn(row, column))),
+    others: others.map((column) =>
+      mayBeRounded(column) ? '' : withoutNumberFormat(textIn(row, column)),
+    ),
     problem: others.filter(mayBeRounded).map(roundingNote).pop() ?? '',
   };
 }

@@ -11,7 +11,8 @@ import { say, time } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { type Act, Sign } from './act.js';
 import { weekMs } from './closing_file.js';
-import { type Names, bodyOf, closingText, companyName } from './month_words.js';
+import { type Names, bodyOf, closingText, companyName, isConfirmed } from './month_words.js';
+import { checkLength } from './offer_form.js';
 import type { Till } from './till.js';
 
 export interface Closing {
@@ -112,6 +113,8 @@ export function readMoney(text: string): string | null {
   return whole ? `${BigInt(whole.replace(/,/g, '') + rest.padEnd(6, '0'))}` : null;
 }
 
+const referenceBytesMax = 64;
+
 /** Only who is owed something confirms that it has come. */
 export function Pay({ till, month, names, done }: Closing): View {
   const [act, setAct] = useState<Act | null>(null);
@@ -137,7 +140,15 @@ export function Pay({ till, month, names, done }: Closing): View {
         throw new Error(
           say(`最多 ${moneyText(left, currency)}。`, `${moneyText(left, currency)} at most.`),
         );
-      const reference = field('reference');
+      const label = say('银行附言', 'Bank reference');
+      const reference = checkLength(field('reference'), label, referenceBytesMax);
+      if (isConfirmed(month, reference, received) && !field('instalment'))
+        throw new Error(
+          say(
+            '相同附言和金额的款项已确认过。如果银行确实又收到一笔，请勾选“分期付款”。',
+            'A payment with this reference and amount is already confirmed. If your bank has received another, tick “Further instalment”.',
+          ),
+        );
       const says = [
         say(
           `已收到${from} ${moneyText(received, currency)}。`,
@@ -158,7 +169,13 @@ export function Pay({ till, month, names, done }: Closing): View {
       });
     });
   };
-  if (act) return html`<${Sign} till=${till} act=${act} back=${() => setAct(null)} done=${done} />`;
+  // After a part payment this view stays, and must not offer to sign the same again.
+  const signed = (): void => {
+    setAct(null);
+    done();
+  };
+  if (act)
+    return html`<${Sign} till=${till} act=${act} back=${() => setAct(null)} done=${signed} />`;
   return html`<form class="fields" data-pay onSubmit=${look}>
     <label>
       ${say(`实收${from}金额（${currency}）`, `Received from ${from}, in ${currency}`)} <input
@@ -169,8 +186,15 @@ export function Pay({ till, month, names, done }: Closing): View {
       />
     </label>
     <label>
-      ${say('银行附言', 'Bank reference')} <input name="reference" required maxlength="20" />
+      ${say('银行附言', 'Bank reference')} <input name="reference" required />
     </label>
+    ${BigInt(paid) > 0 && html`<label class="check">
+      <input type="checkbox" name="instalment" />
+      ${say(
+        '分期付款：附言和金额与此前的一笔相同',
+        'Further instalment, with the reference and amount of an earlier one',
+      )}
+    </label>`}
     <button class="primary">${say('下一步', 'Review')}</button>
     ${fault}
   </form>`;

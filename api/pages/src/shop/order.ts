@@ -4,11 +4,12 @@
 import type { Offer, OfferRevise, Receipt, Redemption } from '../../../js/src/contract.js';
 import { bodyOf } from '../../../js/src/proof/receipt.js';
 import { Refused } from '../node.js';
-import { read } from '../parts/client.js';
+import { client, read } from '../parts/client.js';
 import { maskedText } from '../proof/mask.js';
 import { proveReceipt } from '../proof/outcome.js';
 import { fail } from '../proof/trust.js';
 import { say } from '../text.js';
+import { wasSoldHere } from './outbox.js';
 import { secondNode } from './second_node.js';
 import type { Till } from './till.js';
 
@@ -16,6 +17,8 @@ export interface Order {
   bought: Redemption;
   /** False if offer and quantity are only one node's word. */
   isChecked: boolean;
+  /** It was provably paid just now, through a till for which this one may be the spare. */
+  isPaidElsewhere?: boolean;
 }
 
 type Terms = Pick<OfferRevise, 'title' | 'price'>;
@@ -60,6 +63,22 @@ function agreedOrder(one: Redemption, other: Redemption): Redemption {
   return { ...one, ...replaced };
 }
 
+const handOverMs = 15 * 60_000;
+
+/** A spare till has the first till's key, or an owner's. Another cashier's till must not hand over again. */
+async function isPaidElsewhere(till: Till, bought: Redemption): Promise<boolean> {
+  const sale = bought.steps.find(({ type }) => type === 'redemption.confirm');
+  const maybeSpare = till.maySell && (bought.sold_by === till.key || !till.number);
+  if (!sale || bought.state !== 'confirmed' || !maybeSpare || wasSoldHere(bought.id)) return false;
+  const leaf = await proveReceipt(await read<Receipt>(`/v1/leaves/${sale.leaf_index}/receipt`));
+  return (
+    leaf.type === sale.type &&
+    leaf.outcome === 'applied' &&
+    leaf.effects.redemption?.id === bought.id &&
+    client.now() - leaf.time < handOverMs
+  );
+}
+
 /** Rejects with Distrust if the node's answer contradicts the log or the second node. */
 export async function readOrder(till: Till, redemption: string): Promise<Order> {
   const path = `/v1/redemptions/${redemption}`;
@@ -68,8 +87,12 @@ export async function readOrder(till: Till, redemption: string): Promise<Order> 
     till.read<Redemption>(path),
     second && till.read<Redemption>(path, second),
   ]);
-  if (other) return { bought: agreedOrder(bought, other), isChecked: true };
-  if (bought.state !== 'reserved') return { bought, isChecked: false };
+  const agreed = other ? agreedOrder(bought, other) : bought;
+  if (other || bought.state !== 'reserved') {
+    const isPaid =
+      bought.id === redemption && (await isPaidElsewhere(till, bought).catch(() => false));
+    return { bought: agreed, isChecked: Boolean(other), isPaidElsewhere: isPaid };
+  }
   const terms = bought.offer.startsWith(`${till.shop}.`) ? await termsOf(bought) : null;
   if (!terms) return { bought, isChecked: false };
   if (BigInt(terms.price) * BigInt(bought.quantity) !== BigInt(bought.points))

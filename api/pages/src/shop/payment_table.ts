@@ -12,6 +12,7 @@ import { type View, html, useState } from '../view.js';
 import { localTime } from '../zone.js';
 import { noDetails, readBankList } from './bank_list.js';
 import { dueOn, totalText, transferReference } from './month_words.js';
+import { SentTransfers, isSent } from './sent_transfers.js';
 import { type Till, readList } from './till.js';
 import { type Column, sheetOf } from './workbooks.js';
 
@@ -109,6 +110,8 @@ interface Table {
   rows: (string | { micro: bigint })[][];
   summary: string;
   gaps: string[];
+  /** Also the transfers that were sent, and so have no row. */
+  due: Transfer[];
 }
 
 async function readTable(till: Till, period: string, list: File | undefined): Promise<Table> {
@@ -126,10 +129,11 @@ async function readTable(till: Till, period: string, list: File | undefined): Pr
   });
   const referenceWith = (prefix: 'TJ' | 'TR') => (debt: Debt) =>
     transferReference(prefix, { ...debt, month: period, payer: till.shop });
-  const transfers = [
+  const due = [
     ...transfersOf(await statementDebts(till, period), referenceWith('TJ')),
     ...transfersOf(reimbursements, referenceWith('TR')),
   ];
+  const transfers = due.filter((transfer) => !isSent(till, transfer));
   const rows: Table['rows'] = [];
   const gaps = new Set<string>();
   for (const { payee, currency, value, reference, notes, closings } of transfers) {
@@ -162,7 +166,7 @@ async function readTable(till: Till, period: string, list: File | undefined): Pr
         `Transfers exported: ${number}, ${total} in total.`,
       )
     : say('该月没有待付的账单。', 'No statement of this month is left to pay.');
-  return { columns, rows, summary, gaps: [...gaps] };
+  return { columns, rows, summary, gaps: [...gaps], due };
 }
 
 /** An apostrophe keeps a spreadsheet from taking an account or taxpayer number for a number. */
@@ -237,5 +241,6 @@ export function PaymentTable({ till, periods }: { till: Till; periods: string[] 
         ${table?.gaps.map((gap) => html`<p class="no">${gap}</p>`)}
       </div>
     </form>
+    ${table && html`<${SentTransfers} till=${till} transfers=${table.due} />`}
   </details>`;
 }

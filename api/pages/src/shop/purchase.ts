@@ -54,7 +54,7 @@ const Back = ({ next }: { next: () => void }): View => html`<button
   ${say('返回', 'Back')}
 </button>`;
 
-function Found({ bought, isChecked, ...scanned }: Scanned & Order): View {
+function Found({ bought, isChecked, isPaidElsewhere, ...scanned }: Scanned & Order): View {
   const { till, shown, sold, next } = scanned;
   const [isRefund, setRefund] = useState(false);
   const title = goods(bought.title, bought.quantity);
@@ -66,8 +66,16 @@ function Found({ bought, isChecked, ...scanned }: Scanned & Order): View {
   const proof = proofIn(shown, bought);
   const why = whyNot(bought, till, client.now()) || (proof === 'none' ? '' : proofText(proof));
   if (why) {
-    return html`<${Screen} look="bad" word=${stopWord()} title=${title}>
+    const isPaid = isPaidElsewhere && !['wrong', 'missing'].includes(proof);
+    const word = isPaid ? say('已付积分', 'PAID') : stopWord();
+    return html`<${Screen} look=${isPaid ? 'ask' : 'bad'} word=${word} title=${title}>
       <p>${why}</p>
+      ${isPaid && html`<p data-paid>
+        ${say(
+          '仅当原收银台对这笔订单仍显示“请稍候”时交付，且只交付一次。',
+          'Hand over only if the first till still shows WAIT for this order, and only once.',
+        )}
+      </p>`}
       ${mayRefund(till, bought.state) && html`<button
         class="key"
         data-refund

@@ -140,8 +140,8 @@ function waitingText(sent: Sent, isLate: boolean): string {
   }
   if (!isLate) return say('正在核销，请暂勿交付', 'Processing. Keep the goods for now');
   return say(
-    '网络异常，请暂勿交付。恢复后将自动显示结果，不会重复扣分。可先接待下一位，本单保留在“待处理订单”中。如久未恢复，请到备用收银台（另一家成员的网址）扫描此码：若显示刚刚已核销，即可交付，但只交付一次。',
-    'No connection. Keep the goods: the till retries, and never charges twice. You can serve the next customer meanwhile. If this lasts, scan the code at a spare till on another member’s site. If that shows it as sold just now, hand over the goods, but only once.',
+    '网络异常，请暂勿交付。恢复后将自动显示结果，不会重复扣分。可先接待下一位，本单保留在“待处理订单”中。如久未恢复，请到备用收银台（另一家成员的网址）扫描此码：若显示“已付积分”，即可交付，但只交付一次。',
+    'No connection. Keep the goods: the till retries, and never charges twice. You can serve the next customer meanwhile. If this lasts, scan the code at a spare till on another member’s site. If that shows PAID, hand over the goods, but only once.',
   );
 }
 

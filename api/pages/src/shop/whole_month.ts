@@ -15,6 +15,7 @@ import {
   type Names,
   companyName,
   dueOn,
+  isConfirmed,
   netText,
   totalText,
   transferReference,
@@ -115,8 +116,9 @@ export async function countersignAll(
 
 /** Confirms the transfers of the payers' tables: each statement's whole cents, under its transfer's reference. */
 export function confirmAll(till: Till, claims: ClearingMonth[], names: Names): Batch {
-  const closed = claims.filter(({ closing }) => closing);
   const referenceOf = (month: ClearingMonth): string => transferReference('TJ', month);
+  const repeats = claims.filter((each) => isConfirmed(each, referenceOf(each), `${dueOn(each)}`));
+  const closed = claims.filter((each) => each.closing && !repeats.includes(each));
   const tasks = closed.map((month): Task => {
     const reference = referenceOf(month);
     const body = { closings: [month.closing ?? ''], value: `${dueOn(month)}`, reference };
@@ -141,9 +143,16 @@ export function confirmAll(till: Till, claims: ClearingMonth[], names: Names): B
       run: () => sendProven(envelopeOf(command, till.signer)).then(() => say('已结清', 'paid')),
     };
   });
+  const again = say(
+    '相同的款项已确认过。如属分期付款，请展开该账单确认。',
+    'An equal payment is already confirmed. Open the statement to confirm a further instalment.',
+  );
   const skipped = claims
-    .filter(({ closing }) => !closing)
-    .map((month) => `${statementText(month, names)} ${say('请先关账。', 'Close it first.')}`);
+    .filter((month) => !closed.includes(month))
+    .map(
+      (month) =>
+        `${statementText(month, names)} ${month.closing ? again : say('请先关账。', 'Close it first.')}`,
+    );
   const about = say(
     '请对照银行流水，未到账的请取消勾选。确认后不能撤回。',
     'Compare with your bank statement, and untick what has not arrived. A confirmation cannot be undone.',

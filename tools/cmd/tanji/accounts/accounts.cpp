@@ -1,5 +1,7 @@
 #include "tools/cmd/tanji/accounts/accounts.h"
 
+#include "ledger/base/rules.h"
+#include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/cmd/terminal/subcommand.h"
@@ -305,7 +307,8 @@ void register_thaw_account(Group& group) {
 
 // The erasure comes last, so that it reaches the forfeited points. Before rules 7, the ledger
 // erases nothing while a closure is pending, as that of an account with keys is. Its erasure then
-// comes first, once a dry run has shown that the closure will follow.
+// comes first, once a dry run has shown that the closure will follow. A repeat goes on with the
+// step whose answer was lost.
 void close_and_erase(
     const CliContext& tool,
     const std::string& account,
@@ -324,26 +327,41 @@ void close_and_erase(
     const Draft erasure{
         .type = "account.erase", .body = json_object(holder).add("instruction", digest).text()
     };
-    SendOptions step;
-    step.other_keys = send.other_keys;
-    const bool erases = send.is_final() && facts.rules >= 3;
-    const bool erases_first = erases && facts.rules < 7 && !instruction;
-    if (erases_first) {
-        SendOptions trial = step;
-        trial.dry_run = true;
-        outcome_of(send_draft(tool, remote, facts, closure, trial));
-        outcome_of(send_draft(tool, remote, facts, erasure, step));
+    if (!send.is_final() || older_rules::lacks_erasure(facts.rules)) {
+        outcome_of(send_command(tool, remote, facts, closure, send));
+        if (!send.envelope.empty()) {
+            tool.log_info(tr("warning: this envelope erases nothing: also sign tanji account erase")
+            );
+        }
+        return;
     }
-    outcome_of(send_command(tool, remote, facts, closure, send));
-    if (erases && !erases_first) {
-        tool.log_info(tr("Erasing its history. If this fails, run tanji account erase"));
-        outcome_of(send_draft(tool, remote, facts, erasure, step));
+    const auto send_quietly = [&](const Draft& draft, bool dry_run) {
+        SendOptions step;
+        step.other_keys = send.other_keys;
+        step.dry_run = dry_run;
+        return send_draft(tool, remote, facts, draft, step).value();
+    };
+    const auto is_closed_or_closing = [&] {
+        const std::string code = send_quietly(closure, true).code;
+        return code == "account_closed" || code == "change_open";
+    };
+    const Repeats repeats(tool, remote, facts);
+    if (older_rules::refuses_erasure_while_closing(facts.rules) && !instruction) {
+        if (!repeats.has(closure)) {
+            conclude({send_quietly(closure, true)});
+            conclude({send_quietly(erasure, false)});
+        }
+        outcome_of(send_command(tool, remote, facts, closure, send));
+    } else if (repeats.has(erasure) && is_closed_or_closing()) {
+        outcome_of(send_command(tool, remote, facts, erasure, send));
+    } else {
+        const Delivered closed = send_command(tool, remote, facts, closure, send).value();
+        if (closed.applied()) {
+            conclude({send_quietly(erasure, false)});
+        }
+        conclude({closed});
     }
-    if (erases) {
-        tool.log_info("All members delete it within 7 days");
-    } else if (!send.envelope.empty()) {
-        tool.log_info(tr("warning: this envelope erases nothing: also sign tanji account erase"));
-    }
+    tool.log_info(tr("All members delete its history within 7 days"));
 }
 
 void register_close_account(Group& group) {
@@ -427,6 +445,17 @@ void register_show_checked_account(Group& account) {
     command.option("--cards", &options.cards, "the table that imports use");
 }
 
+// The account that an unanswered command opened for these keys, or else a random one.
+std::string account_for_keys(const Repeats& repeats, client::AccountOpen open) {
+    for (const Unanswered& earlier : repeats.commands()) {
+        open.account = text_of(earlier.command.body, "account");
+        if (!open.keys.empty() && repeats.has(open.draft())) {
+            return open.account;
+        }
+    }
+    return to_hex(random_bytes(UserId::length));
+}
+
 void register_open_account(Group& top) {
     Subcommand command = top.add("open", "open an account");
     command.examples("tanji open --key operator.pem --keys holder.pem");
@@ -437,9 +466,8 @@ void register_open_account(Group& top) {
         command.text("--owner", "the owner's name; only a commitment to it is sent");
     const auto& send = command.include(add_send_options);
     command.run([&](CliContext& tool) {
-        const auto account = given_account.empty() ? UserId::from(random_bytes(UserId::length))
-                                                   : UserId::from_hex(given_account);
-        if (!account || account->is_zero()) {
+        if (!given_account.empty() &&
+            UserId::from_hex(given_account).value_or(UserId{}).is_zero()) {
             fail("the id of an account has 32 hexadecimal digits");
         }
         std::vector<PublicKey> keys;
@@ -451,21 +479,25 @@ void register_open_account(Group& top) {
         }
         // Opening the commitment needs the salt. It is printed only this once, to stderr.
         const auto salt = *Salt::from(random_bytes(Salt::length));
-        if (!given_owner.empty()) {
+        const Hash owner = commit("owner", salt, given_owner);
+        client::AccountOpen open{given_account, venue ? "venue" : "user", keys, owner};
+        Remote remote(tool);
+        const auto facts = fetch_ledger_info(remote);
+        const Repeats repeats(tool, remote, facts);
+        if (open.account.empty()) {
+            open.account = account_for_keys(repeats, open);
+        }
+        if (!given_owner.empty() && !(send.is_final() && repeats.has(open.draft()))) {
             tool.log_info(fmt::format("owner salt, keep it: {}", salt.hex()));
         }
         if (!tool.json) {
-            tool.print("account  " + account->hex());
+            tool.print("account  " + open.account);
         }
-        const Hash owner = commit("owner", salt, given_owner);
-        const client::AccountOpen open{account->hex(), venue ? "venue" : "user", keys, owner};
-        Remote remote(tool);
-        const auto facts = fetch_ledger_info(remote);
         const auto opened = send_command(tool, remote, facts, open.draft(), sending);
         if (opened && opened->applied() && !send.dry_run) {
             // Later commands then need only the key.
             for (const PublicKey& key : keys) {
-                remember_account(facts.ledger, key_id(key), account->hex());
+                remember_account(facts.ledger, key_id(key), open.account);
             }
         }
         outcome_of(opened);

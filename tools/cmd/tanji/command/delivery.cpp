@@ -1,6 +1,5 @@
 #include "tools/cmd/tanji/command/delivery.h"
 
-#include "ledger/log/command.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/node_text.h"
 #include "tools/lib/text/ascii_json.h"
@@ -154,6 +153,19 @@ std::vector<OutboxEntry> load_outbox() {
         parcels.push_back(std::move(outbox_entry));
     }
     return parcels;
+}
+
+std::vector<Unanswered> unanswered_commands() {
+    std::vector<Unanswered> commands;
+    for (const std::string& name : file_names(folder())) {
+        ignore_errors([&] {
+            auto envelope =
+                unwrap(Exit::usage, ledger::read_envelope(read_outbox_entry(name).body));
+            auto command = unwrap(Exit::usage, ledger::read_command(envelope.payload));
+            commands.push_back({std::move(envelope), std::move(command)});
+        });
+    }
+    return commands;
 }
 
 Delivered deliver(

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "ledger/log/command.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/lib/client/compose.h"
 
@@ -24,6 +25,14 @@ struct OutboxEntry {
 void save_to_outbox(const OutboxEntry& outbox_entry);
 void forget(const CommandId& id);
 std::vector<OutboxEntry> load_outbox();
+
+// A command that is still in the outbox, so the ledger may or may not have executed it.
+struct Unanswered {
+    ledger::Envelope envelope;
+    ledger::Command command;
+};
+// Without batches, and without files that cannot be read, which `tanji resume` reports.
+std::vector<Unanswered> unanswered_commands();
 
 // The envelope as a request to POST /v1/commands.
 OutboxEntry pack(const ledger::Envelope& envelope);

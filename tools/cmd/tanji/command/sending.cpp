@@ -3,6 +3,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/governance/terms.h"
 #include "tools/cmd/tanji/command/envelope_view.h"
+#include "tools/cmd/tanji/command/repeats.h"
 #include "tools/lib/base/files.h"
 
 #include <algorithm>
@@ -123,6 +124,10 @@ std::optional<OutboxEntry> sign_draft(
     const Draft& draft,
     const SendOptions& send
 ) {
+    if (const auto earlier =
+            send.is_final() ? Repeats(tool, remote, facts).take(draft) : std::nullopt) {
+        return pack(*earlier);
+    }
     const auto keys = load_keys(tool, send.other_keys);
     const auto envelope = sign(compose(draft, facts, ttl_of(send)), keys);
     if (!send.envelope.empty()) {

@@ -65,7 +65,7 @@ void save_for_others(
 );
 
 // Signs a draft with --key and the other keys. Returns nothing if the envelope was saved for others
-// to sign.
+// to sign. For a repeat (repeats.h) it returns the earlier command, whose ID is not the draft's.
 std::optional<OutboxEntry> sign_draft(
     const CliContext& tool,
     Remote& remote,

@@ -4,6 +4,7 @@
 #include "ledger/state/execution/parsed_command.h"
 #include "tools/cmd/tanji/command/envelope_view.h"
 #include "tools/cmd/tanji/command/publication.h"
+#include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
@@ -250,7 +251,11 @@ std::vector<std::string_view> split(std::string_view text) {
 
 // Returns an envelope unchanged. Completes a bare command and signs it with --key.
 ledger::Envelope to_envelope(
-    const CliContext& tool, std::string_view json, const LedgerInfo& facts, const SendOptions& send
+    const CliContext& tool,
+    std::string_view json,
+    const LedgerInfo& facts,
+    const SendOptions& send,
+    Repeats& repeats
 ) {
     const auto value = parse_tolerant_json(json);
     const bool is_signed = value && value->find("payloadType") != nullptr;
@@ -261,6 +266,13 @@ ledger::Envelope to_envelope(
         return unwrap(Exit::usage, ledger::read_envelope(json));
     }
     auto payload = complete(json, facts, ttl_of(send));
+    if (send.is_final() && value && value->find("id") == nullptr) {
+        const auto command = unwrap(Exit::usage, ledger::read_command(payload));
+        const Draft draft{.type = command.type, .body = to_canonical_text(command.body)};
+        if (auto earlier = repeats.take(draft)) {
+            return *std::move(earlier);
+        }
+    }
     const auto keys = load_keys(tool, send.other_keys);
     return sign(std::move(payload), keys);
 }
@@ -271,7 +283,8 @@ Delivered send_one(
     const ledger::Envelope& envelope,
     const SendOptions& send
 ) {
-    const Delivery delivery = delivery_of(send);
+    Delivery delivery = delivery_of(send);
+    delivery.stays_in_outbox = true;  // a repeat of an interrupted list must find all its commands
     const auto outbox_entry = pack(envelope);
     if (!delivery.dry_run) {
         throw_if_refused(tool, remote, envelope, send);
@@ -477,8 +490,9 @@ void send_all(
     // Read and check all commands before sending the first one, so that an error in the last line
     // stops everything.
     std::vector<ledger::Envelope> envelopes;
+    Repeats repeats(tool, remote, facts);
     for (const std::string_view json : commands) {
-        envelopes.push_back(to_envelope(tool, json, facts, options));
+        envelopes.push_back(to_envelope(tool, json, facts, options, repeats));
     }
     if (!options.envelope.empty()) {
         return save_for_others(tool, envelopes.front(), options.envelope);
@@ -495,6 +509,9 @@ void send_all(
         }
         save_receipt(*delivered, options.save);
         all.push_back(std::move(*delivered));
+    }
+    if (!options.dry_run) {
+        std::ranges::for_each(all, forget, &Delivered::id);
     }
     print_outcomes(tool, all);
     conclude(all);

@@ -36,7 +36,7 @@ void add_gram_options(Subcommand& command, GramOptions& options) {
 Amount read_grams(const GramOptions& options) {
     const auto grams = parse_weight(options.amount);
     if (!grams) {
-        fail("{} is not a whole number of grams, such as 500g, 1.2kg or 3t", options.amount);
+        fail("{} is not whole grams with a unit, such as 500g, 1.2kg or 3t", options.amount);
     }
     if (!is_class(options.credit_class)) {
         fail("{} is not a class: expected scheme:methodology:region:year", options.credit_class);
@@ -108,8 +108,16 @@ bool is_own_saving(const CliContext& tool, const std::string& inventory, const G
 }
 
 // The commitment to a name given with --person. The name is kept on this machine before anything is
-// sent, because the commitment cannot be opened without it.
+// sent, because the commitment cannot be opened without it. An unanswered retirement for this name
+// lends its commitment, so that a repeat has the same body.
 std::string commit_to_person(const CliContext& tool, const std::string& person, bool dry_run) {
+    for (const Unanswered& earlier : unanswered_commands()) {
+        const auto commitment = Hash::from_hex(text_of(earlier.command.body, "commitment"));
+        const auto kept = try_call([&] { return find_person_name(commitment.value_or(Hash{})); });
+        if (kept && kept->name == person) {
+            return kept->commitment().hex();
+        }
+    }
     const PersonName name = new_person_name(person);
     if (!dry_run) {
         tool.log_info("the name is kept in " + save_person_name(name));

@@ -6,6 +6,7 @@
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/present_members.h"
+#include "tools/lib/table/csv.h"
 #include "tools/lib/table/table.h"
 
 #include <algorithm>
@@ -214,7 +215,7 @@ private:
     }
 
     void skip(const std::string& account, const std::string& reason) {
-        skipped_ += account + ',' + reason + '\n';
+        skipped_ += table::csv_field(account) + ',' + table::csv_field(reason) + '\n';
         ++reasons_[reason];
     }
 

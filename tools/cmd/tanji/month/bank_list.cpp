@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <regex>
 #include <string_view>
 #include <vector>
 
@@ -21,6 +22,20 @@ constexpr std::size_t account_number_min = 5;
 constexpr std::string_view decimal_signs = "0123456789";
 constexpr std::string_view identifier_signs =
     "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+
+// A spreadsheet shows a code of 10 to 15 digits as 308,584,001,016 or 308584001016.0.
+std::string without_number_format(const std::string& text) {
+    constexpr std::size_t formatted_max = 32;
+    static const std::regex number(R"(([1-9]\d{0,2}(?:[,. ']?\d{3}){3,4})(?:[.,]0{1,2})?)");
+    const std::string plain = table::ordinary(text);
+    std::smatch found;
+    if (plain.size() > formatted_max || !std::regex_match(plain, found, number)) {
+        return text;
+    }
+    std::string digits = found[1];
+    std::erase_if(digits, [](char c) { return !decimal_signs.contains(c); });
+    return digits;
+}
 
 class BankColumns {
 public:
@@ -75,7 +90,7 @@ public:
                 details.warning = rounding_note(row, column);
                 details.others.emplace_back();
             } else {
-                details.others.push_back(text_in(row, column));
+                details.others.push_back(without_number_format(text_in(row, column)));
             }
         }
         return details;

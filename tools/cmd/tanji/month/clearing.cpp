@@ -1,5 +1,6 @@
 #include "tools/cmd/tanji/month/clearing.h"
 
+#include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/tanji/month/settled.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/format.h"
@@ -101,6 +102,44 @@ std::vector<PaymentPart> split_payment(
         surplus -= fraction;
     }
     return parts;
+}
+
+void confirm_new_payment(
+    const CliContext& tool,
+    const std::vector<SettledMonth>& months,
+    Amount value,
+    const PaymentOptions& options
+) {
+    Int128 owed = 0;
+    for (const SettledMonth& month : months) {
+        if (!options.is_instalment) {
+            // Each of several closings knows only its share of a payment.
+            const auto amount = months.size() == 1 ? std::optional(value) : std::nullopt;
+            check_new_payment(month, options.reference, amount);
+        }
+        owed += month.value - month.paid;
+    }
+    if (value > owed) {
+        fail(
+            Exit::refused,
+            "{} is more than these closings still owe: {}",
+            exact_money(value),
+            value_text(months.front(), owed)
+        );
+    }
+    const PaymentPart whole{.closings = options.closings, .value = value};
+    auto parts = split_payment(months, whole);
+    if (parts.size() > 1 && !(options.send.envelope.empty() && options.send.save.empty())) {
+        tool.log_info(
+            tr("warning: as one command, this can leave the last closing a cent short; to avoid "
+               "that, confirm each closing separately")
+        );
+        parts = {whole};
+    }
+    for (const PaymentPart& part : parts) {
+        const std::string body = payment_body(part.closings, part.value, options.reference);
+        dispatch(tool, "clearing.paid", body, options.send);
+    }
 }
 
 // The programme whose payments are proposed: the one that was named, or the only one.
@@ -208,6 +247,9 @@ void add_payment_options(Subcommand& command, PaymentOptions& options) {
     command.option(
         "--reference", &options.reference, "of the bank transfer; for a month, the payment table's"
     );
+    command.option(
+        "--instalment", &options.is_instalment, "a further payment with an earlier one's reference"
+    );
     add_whole_month_options(command, options.statements);
     add_send_options(command, options.send);
 }
@@ -255,6 +297,19 @@ void register_payment_table(Group& clearing) {
     command.option("--csv", &options.csv, "write CSV");
 }
 
+void register_sent_payments(Group& clearing) {
+    Subcommand command = clearing.add("sent", "take transfers that you have made out of the table");
+    command.examples(
+        "tanji clearing sent 2026-12 --key ev.pem",
+        "tanji clearing sent 2026-12 TJ2026127F3A09C1 --undo --key ev.pem"
+    );
+    auto& options = command.run_with(mark_sent);
+    command.option("MONTH", &options.month, "such as 2026-12").required();
+    command.option("REFERENCES", &options.references, "of the payment table; default: all");
+    command.option("--member", &options.member, "who pays; default: the member that owns --key");
+    command.option("--undo", &options.undo, "list them again, as after a failed transfer");
+}
+
 void register_clearing(Group& top) {
     Group clearing = top.group("clearing", "reconcile, close and settle a month between members");
     clearing.examples(
@@ -270,6 +325,7 @@ void register_clearing(Group& top) {
     register_check_clearing(clearing);
     register_close_clearing(clearing);
     register_payment_table(clearing);
+    register_sent_payments(clearing);
     clearing.add("paid", "confirm a payment that you have received")
         .examples(
             "tanji clearing paid 2026-12 --key shop.pem",
@@ -369,41 +425,13 @@ void confirm_payment(CliContext& tool, const PaymentOptions& options) {
         }
     }
     auto reader = AuthorisedReader::open(tool);
-    auto months = find_closings(reader, options.closings);
-    Int128 owed = 0;
-    for (const SettledMonth& month : months) {
-        owed += month.value - month.paid;
+    const Draft draft{
+        .type = "clearing.paid", .body = payment_body(options.closings, *value, options.reference)
+    };
+    if (Repeats(tool, reader.remote(), fetch_ledger_info(reader.remote())).has(draft)) {
+        return dispatch(tool, draft, options.send);
     }
-    if (*value > owed) {
-        fail(
-            Exit::refused,
-            "{} is more than these closings still owe: {}",
-            exact_money(*value),
-            value_text(months.front(), owed)
-        );
-    }
-    for (const SettledMonth& month : months) {
-        if (month.paid > 0 && month.due() > 0) {
-            tool.log_info(
-                tr("warning: {} of closing {} is already confirmed, and this adds to it",
-                   value_text(month, month.paid),
-                   month.closing)
-            );
-        }
-    }
-    const PaymentPart whole{.closings = options.closings, .value = *value};
-    auto parts = split_payment(months, whole);
-    if (parts.size() > 1 && !(options.send.envelope.empty() && options.send.save.empty())) {
-        tool.log_info(
-            tr("warning: as one command, this can leave the last closing a cent short; to avoid "
-               "that, confirm each closing separately")
-        );
-        parts = {whole};
-    }
-    for (const PaymentPart& part : parts) {
-        const std::string body = payment_body(part.closings, part.value, options.reference);
-        dispatch(tool, "clearing.paid", body, options.send);
-    }
+    confirm_new_payment(tool, find_closings(reader, options.closings), *value, options);
 }
 
 void net_clearing(CliContext& tool, const ClearingOptions& options) {

@@ -58,6 +58,7 @@ struct PaymentOptions {
     ClearingOptions statements;         // which of that month
     std::string value;
     std::string reference;
+    bool is_instalment = false;  // it counts although an equal payment is confirmed
     SendOptions send;
 };
 void confirm_payment(CliContext& tool, const PaymentOptions& options);
@@ -71,5 +72,13 @@ struct PaymentTableOptions {
     bool csv = false;
 };
 void export_payments(CliContext& tool, const PaymentTableOptions& options);
+
+struct SentOptions {
+    std::string month;
+    std::vector<std::string> references;  // empty: all of the month's table
+    std::string member;                   // empty: the member that owns --key
+    bool undo = false;
+};
+void mark_sent(CliContext& tool, const SentOptions& options);
 
 }  // namespace tanji::tools

@@ -2,11 +2,15 @@
 // CSV. A transfer is the sum of the whole cents that are still due on the payee's statements, or a
 // reimbursement between sponsors. Whatever the table lacks is stated in the table itself, and gives
 // exit status 8. api/pages/src/shop/payment_table.ts writes the same cells.
+//
+// The ledger learns of a payment only when its payee confirms it, and never of a reimbursement. So
+// `tanji clearing sent` notes on this machine what the payer has sent, and the table omits that.
 
 #include "tools/cmd/tanji/month/bank_list.h"
 #include "tools/cmd/tanji/month/clearing.h"
 #include "tools/cmd/tanji/month/settled.h"
 #include "tools/cmd/tanji/month/sheet_writer.h"
+#include "tools/lib/base/files.h"
 #include "tools/lib/client/present_members.h"
 
 #include <algorithm>
@@ -99,6 +103,25 @@ BankTransfers reimbursement_transfers(
     return transfers;
 }
 
+// The file whose existence says that the transfer was sent.
+std::filesystem::path sent_mark(const LedgerInfo& facts, const std::string& reference) {
+    return state_folder() / "sent" / facts.ledger.hex() / reference;
+}
+
+std::string reference_of_transfer(
+    const BankTransfers::key_type& key, const std::string& month, const std::string& payer
+) {
+    const auto& [kind, payee, currency] = key;
+    return transfer_reference(kind, month, payer, payee, currency);
+}
+
+std::string transfer_text(const BankTransfers::value_type& transfer, const std::string& reference) {
+    const auto& [kind, payee, currency] = transfer.first;
+    return fmt::format(
+        "{}  {}  {} {}", reference, payee, exact_money(transfer.second.value), currency
+    );
+}
+
 Sheet payment_sheet(
     const CliContext& tool, const std::string& month, const std::string& payer, const BankList& list
 ) {
@@ -172,6 +195,17 @@ void export_payments(CliContext& tool, const PaymentTableOptions& options) {
     if (reimbursements) {
         transfers.merge(*reimbursements);
     }
+    const LedgerInfo facts = fetch_ledger_info(reader.remote());
+    std::erase_if(transfers, [&](const auto& transfer) {
+        const std::string reference = reference_of_transfer(transfer.first, options.month, payer);
+        const bool is_sent = std::filesystem::exists(sent_mark(facts, reference));
+        if (is_sent) {
+            tool.log_info(
+                tr("left out, because it was sent: {}", transfer_text(transfer, reference))
+            );
+        }
+        return is_sent;
+    });
     BankList accounts = bank_details(tool, options.accounts, transfers);
 
     const std::vector<Sheet> sheets{payment_sheet(tool, options.month, payer, accounts)};
@@ -228,8 +262,51 @@ void export_payments(CliContext& tool, const PaymentTableOptions& options) {
     for (const auto& [currency, total] : totals) {
         tool.log_info(tr("to pay: {} {}", exact_money(total), currency));
     }
+    if (!transfers.empty()) {
+        tool.log_info(tr("once your bank has sent them, run: tanji clearing sent {}", options.month)
+        );
+    }
     if (!gaps.empty()) {
         fail(Exit::partly, "{} is incomplete:{}", file, gaps);
+    }
+}
+
+void mark_sent(CliContext& tool, const SentOptions& options) {
+    check_month(options.month);
+    auto reader = AuthorisedReader::open(tool);
+    const std::string payer = settling_member(reader, options.member);
+    const auto months =
+        read_months(reader, {.month = options.month, .programme = {}, .member = payer});
+    BankTransfers transfers = statement_transfers(tool, months, payer);
+    // A table can be paid without its reimbursements.
+    ignore_errors([&] {
+        transfers.merge(reimbursement_transfers(tool, reader, options.month, payer));
+    });
+    std::map<std::string, std::string> texts;  // by reference
+    for (const auto& transfer : transfers) {
+        const std::string reference = reference_of_transfer(transfer.first, options.month, payer);
+        if (options.references.empty() || std::ranges::count(options.references, reference) > 0) {
+            texts[reference] = transfer_text(transfer, reference);
+        }
+    }
+    for (const std::string& reference : options.references) {
+        if (!texts.contains(reference)) {
+            fail(
+                Exit::not_found, "no transfer of {} has the reference {}", options.month, reference
+            );
+        }
+    }
+    if (texts.empty()) {
+        tool.log_info(tr("nothing is left to pay"));
+    }
+    const LedgerInfo facts = fetch_ledger_info(reader.remote());
+    for (const auto& [reference, text] : texts) {
+        if (options.undo) {
+            std::filesystem::remove(sent_mark(facts, reference));
+        } else {
+            save_file(sent_mark(facts, reference), text + '\n');
+        }
+        tool.log_info(options.undo ? tr("to pay again: {}", text) : tr("noted as sent: {}", text));
     }
 }
 

@@ -38,6 +38,9 @@ SettledMonth read_settled_month(const JsonValue& value) {
         month.owes.at(i
         ) = {.points = amount_of(owes[i], "points"), .value = amount_of(owes[i], "value")};
     }
+    for (const JsonValue& payment : list_of(value, "payments")) {
+        month.payments.emplace_back(text_of(payment, "reference"), amount_of(payment, "value"));
+    }
     return month;
 }
 
@@ -119,6 +122,23 @@ void check_over(const SettledMonth& month) {
             month.month,
             local_time_text(month.ends_at)
         );
+    }
+}
+
+void check_new_payment(
+    const SettledMonth& month, const std::string& reference, std::optional<Amount> value
+) {
+    for (const auto& [known, paid] : month.payments) {
+        if (known == reference && paid == value.value_or(paid)) {
+            fail(
+                Exit::refused,
+                "{} {} with the reference {} is already confirmed. If your bank has received "
+                "another such payment, add --instalment",
+                exact_money(paid),
+                month.currency,
+                reference
+            );
+        }
     }
 }
 

@@ -46,6 +46,7 @@ struct SettledMonth {
     TimeMs ends_at = 0;
     bool one_signature = false;  // is enough to close it
     std::string closing;
+    std::vector<std::pair<std::string, Amount>> payments = {};  // confirmed: reference and value
 
     Amount payable() const { return whole_cents(value); }
     Amount due() const { return whole_cents(value - paid); }
@@ -59,6 +60,11 @@ struct SettledMonth {
 
 // Fails as refused while the month is running.
 void check_over(const SettledMonth& month);
+
+// Fails as refused if the month has a payment with this reference, and with `value` if it is given.
+void check_new_payment(
+    const SettledMonth& month, const std::string& reference, std::optional<Amount> value
+);
 
 void print_months(const CliContext& tool, const std::vector<SettledMonth>& months);
 

@@ -18,15 +18,14 @@ namespace {
 namespace fs = std::filesystem;
 
 // A taxpayer number such as 9144030019217411E3 passes for a number with an exponent.
-bool is_changed_by_spreadsheets(std::string_view text) {
+bool looks_like_number(std::string_view text) {
     const auto others = std::ssize(text) - std::ranges::count_if(text, is_digit);
-    const bool is_number = !text.empty() && is_digit(text.front()) &&
-                           (others == 0 || (others == 1 && text.contains('E')));
-    return begins_like_formula(text) || is_number;
+    return !text.empty() && is_digit(text.front()) &&
+           (others == 0 || (others == 1 && text.contains('E')));
 }
 
 std::string quoted_cell(const std::string& text) {
-    return table::csv_field((is_changed_by_spreadsheets(text) ? "'" : "") + text);
+    return table::csv_field((looks_like_number(text) ? "'" : "") + text);
 }
 
 struct CsvCell {
@@ -357,15 +356,6 @@ private:
 };
 
 }  // namespace
-
-bool begins_like_formula(std::string_view text) {
-    constexpr std::array<std::string_view, 10> signs{
-        "=", "+", "-", "@", "\t", "\r", "＝", "＋", "－", "＠"
-    };
-    return std::ranges::any_of(signs, [&](std::string_view sign) {
-        return text.starts_with(sign);
-    });
-}
 
 std::string to_text(const LocalTime& time) {
     return date_time_text(time.time / 1'000, time.utc_offset_minutes);

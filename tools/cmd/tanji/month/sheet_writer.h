@@ -65,9 +65,6 @@ std::unique_ptr<SheetWriter> make_workbook(
     std::uint32_t rows_max = sheet_rows_max
 );
 
-// Whether a spreadsheet takes a cell that begins so for a formula. Full-width signs count, too.
-bool begins_like_formula(std::string_view text);
-
 // A CSV file in UTF-8 for each sheet. The first one is `path`, and the others have their numbers in
 // their names. Text that a spreadsheet would take for a formula or a number begins with an
 // apostrophe.

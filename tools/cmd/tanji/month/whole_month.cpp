@@ -352,11 +352,11 @@ void confirm_month(CliContext& tool, const PaymentOptions& payment) {
             check_over(month);
             fail(Exit::refused, "close it first: tanji clearing close {}", month.month);
         }
-        const std::string body = payment_body(
-            {month.closing},
-            month.due(),
-            payment.reference.empty() ? reference_of(month) : payment.reference
-        );
+        const auto reference = payment.reference.empty() ? reference_of(month) : payment.reference;
+        if (!payment.is_instalment) {
+            check_new_payment(month, reference, month.due());
+        }
+        const std::string body = payment_body({month.closing}, month.due(), reference);
         const std::string payload = compose("clearing.paid", run.facts, body, ttl_of(options.send));
         return run.submit(sign(payload, run.keys), "paid");
     });

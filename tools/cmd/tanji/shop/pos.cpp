@@ -6,12 +6,12 @@
 #include "ledger/carbon/points/clearing.h"
 #include "ledger/log/mask.h"
 #include "tools/cmd/tanji/command/sending.h"
-#include "tools/cmd/tanji/month/sheet_writer.h"
 #include "tools/cmd/tanji/remote/day_option.h"
 #include "tools/cmd/tanji/shop/offline_sales.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/node_urls.h"
+#include "tools/lib/table/csv.h"
 #include "tools/lib/text/edited_text.h"
 
 #include <algorithm>
@@ -205,11 +205,6 @@ void print_sales(
     tool.print(sums_text(tool, sales));
 }
 
-// A text that begins like a formula gets an apostrophe, so that a spreadsheet shows it as text.
-std::string csv_cell(std::string_view text) {
-    return csv_quoted((begins_like_formula(text) ? "'" : "") + std::string(text));
-}
-
 void print_csv(const CliContext& tool, const JsonValue::Array& sales, int utc_offset_minutes) {
     tool.out
         << "day,time,kind,offer,title,quantity,points,money,currency,till,invoice,redemption\r\n";
@@ -222,13 +217,13 @@ void print_csv(const CliContext& tool, const JsonValue::Array& sales, int utc_of
             minute_text(time, utc_offset_minutes),
             text_of(sale, "kind"),
             text_of(sale, "offer"),
-            csv_cell(title_of(tool, sale)),
+            table::csv_field(title_of(tool, sale)),
             number_of(sale, "quantity"),
             to_decimal(signed_amount(sale, "points")),
             exact_money(signed_amount(sale, "value")),
             text_of(sale, "currency"),
             till == 0 ? std::string() : std::to_string(till),
-            csv_cell(text_of(sale, "invoice")),
+            table::csv_field(text_of(sale, "invoice")),
             text_of(sale, "redemption")
         );
     }

@@ -9,6 +9,7 @@
 #include "ledger/carbon/points/offer.h"
 #include "ledger/log/command.h"
 #include "tools/cmd/tanji/check/proven_sending.h"
+#include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/cmd/tanji/shop/pos.h"
@@ -202,7 +203,8 @@ void redeem(CliContext& tool, const RedeemOptions& options) {
     draft.id = id;
     auto reserved = send_draft(tool, remote, facts, draft, options.send);
     if (reserved) {
-        print_reserved(tool, *reserved, options.send, to_text(pickup));
+        const auto code = reserved->id == id ? pickup : pickup_code_of(keys.front(), reserved->id);
+        print_reserved(tool, *reserved, options.send, to_text(code));
     }
     // Remember the holder's account, so that --account can be omitted next time. Not for
     // custodians, whose key signs for many accounts.
@@ -235,21 +237,6 @@ void conclude_step(const CliContext& tool, const Delivered& step, const SendOpti
     print_outcomes(tool, {step});
     print_state(tool, step, send);
     conclude({step});
-}
-
-// The same refund in the outbox: its answer was lost, so the ledger may have executed it.
-std::optional<OutboxEntry> unanswered_refund(const CommandId& redemption, Amount points) {
-    for (OutboxEntry& outbox_entry :
-         try_call([&] { return load_outbox(); }).value_or(std::vector<OutboxEntry>())) {
-        const auto envelope = ledger::read_envelope(outbox_entry.body);
-        const auto command = ledger::read_command(envelope ? envelope->payload : Bytes());
-        if (command && command->type == "redemption.refund" &&
-            text_of(command->body, "redemption") == redemption.hex() &&
-            amount_of(command->body, "points") == points) {
-            return std::move(outbox_entry);
-        }
-    }
-    return std::nullopt;
 }
 
 // Says what the cashier may not expect of this refund. Returns whether it deserves a question.
@@ -320,7 +307,6 @@ void register_refund_redemption(Group& top) {
         );
         const auto sale =
             reply ? std::optional(client::read_redemption(*reply, facts.rules)) : std::nullopt;
-        const bool sends = send.is_final();
         std::optional<std::uint64_t> units;
         if (wanted) {
             units = static_cast<std::uint64_t>(*wanted);
@@ -328,27 +314,12 @@ void register_refund_redemption(Group& top) {
             units = stock == "return" ? sale->refunded_units(points) : 0;
         }
         const bool is_doubtful = sale && warn_of_refund(tool, remote, *sale, points, units.value());
-        if (const auto earlier =
-                sends ? unanswered_refund(shown.redemption, points) : std::nullopt) {
-            const Delivered again =
-                deliver_proven(tool, remote, *earlier, send.until, delivery_of(send));
-            save_receipt(again, send.save);
-            // The node refuses a command after its time, also one that it has executed.
-            const bool is_old = again.code == "command_expired";
-            if (!is_old || (sale && contains(sale->commands, again.id.hex()))) {
-                tool.log_info(
-                    tr("this repeats refund {}, whose answer was lost: no second refund is made",
-                       again.id.hex())
-                );
-                is_old ? check_applied(tool, remote, again.id) : conclude_step(tool, again, send);
-                return;
-            }
-        }
-        if (is_doubtful && sends && tool.is_interactive() &&
+        const client::RedemptionRefund refund{shown.redemption.hex(), points, units, stock, reason};
+        if (is_doubtful && send.is_final() && tool.is_interactive() &&
+            !Repeats(tool, remote, facts).has(refund.draft()) &&
             !tool.confirm(tr("Refund it anyway?"))) {
             fail(Exit::usage, tr("nothing was refunded"));
         }
-        const client::RedemptionRefund refund{shown.redemption.hex(), points, units, stock, reason};
         const auto sent = send_proven(tool, remote, facts, refund.draft(), send);
         if (sent) {
             conclude_step(tool, *sent, send);

@@ -73,25 +73,21 @@ void print_offline(const CliContext& tool) {
 }
 
 // A confirmation of this redemption whose answer was lost, or that was not certified in time.
-std::optional<OutboxEntry> unanswered(const CommandId& redemption) {
-    for (const OutboxEntry& outbox_entry :
-         try_call([&] { return load_outbox(); }).value_or(std::vector<OutboxEntry>())) {
-        const auto envelope = ledger::read_envelope(outbox_entry.body);
-        const auto command =
-            envelope ? ledger::read_command(envelope->payload) : Result<ledger::Command>();
-        if (envelope && command && command->type == "redemption.confirm" &&
-            text_of(command->body, "redemption") == redemption.hex()) {
-            return outbox_entry;
+// Unlike other repeats, it is known by its order alone, which the ledger sells once.
+std::optional<Unanswered> unanswered(const CommandId& redemption) {
+    for (Unanswered& each : unanswered_commands()) {
+        if (each.command.type == "redemption.confirm" &&
+            text_of(each.command.body, "redemption") == redemption.hex()) {
+            return std::move(each);
         }
     }
     return std::nullopt;
 }
 
 bool is_in_outbox(const CommandId& command) {
-    const auto parcels = try_call([&] { return load_outbox(); });
-    return parcels && std::ranges::any_of(*parcels, [&](const OutboxEntry& outbox_entry) {
-               return outbox_entry.id == command;
-           });
+    return std::ranges::any_of(unanswered_commands(), [&](const Unanswered& each) {
+        return each.command.id == command;
+    });
 }
 
 struct SellOptions {
@@ -213,19 +209,18 @@ void reprint_voucher(
 // Sends the same bytes again, so that it is no second sale. Returns nothing if the ledger refused
 // them.
 std::optional<Delivered> ask_again(
-    const CliContext& tool, PosSession& counter, const Sale& sale, const OutboxEntry& lost
+    const CliContext& tool, PosSession& counter, const Sale& sale, const Unanswered& lost
 ) {
     const SendOptions& send = sale.options.send;
     const auto redemption = fetch_agreed_redemption(tool, counter, sale.shown.redemption);
-    auto delivered = send_sale(tool, counter.remote, lost, send);
+    auto delivered = send_sale(tool, counter.remote, pack(lost.envelope), send);
     if (!delivered.applied()) {
         return std::nullopt;
     }
     if (tool.json) {
         print_outcomes(tool, {delivered});
     } else {
-        const auto payload = unwrap(Exit::usage, ledger::read_envelope(lost.body)).payload;
-        const JsonValue body = unwrap(Exit::usage, ledger::read_command(payload)).body;
+        const JsonValue& body = lost.command.body;
         print_sale(tool, delivered, send, redemption, amount_of(body, "points"));
         reprint_voucher(tool, sale, body, flag_of(delivered.outcome, "certified"));
     }

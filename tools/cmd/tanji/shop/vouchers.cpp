@@ -6,6 +6,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/base/rules.h"
 #include "tools/cmd/tanji/check/proven_sending.h"
+#include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/shop/pos.h"
 #include "tools/cmd/tanji/shop/secrets.h"
@@ -223,9 +224,11 @@ void register_use_voucher(Group& vouchers) {
         const auto facts = fetch_ledger_info(remote);
         require_selling_rules(facts);
         const auto known = find_by_code(tool, remote, subject);
-        check_usable(known);
         const Json body = json_object({{"voucher", known.commitment}});
         const Draft draft{.type = "voucher.use", .id = new_id(now_ms()), .body = body.text()};
+        if (!Repeats(tool, remote, facts).has(draft)) {
+            check_usable(known);
+        }
         const auto sent = send_proven(tool, remote, facts, draft, send);
         if (sent && sent->code == "voucher_used") {
             // Says when another till used it, if the node shows that.

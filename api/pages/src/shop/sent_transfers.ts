@@ -1,0 +1,53 @@
+// The bank transfers that this member has made, as noted in this browser. The ledger learns of a payment only when its
+// payee confirms it, and never of a reimbursement, so the payment table would list them again.
+import { recall, remember } from '../memory.js';
+import { moneyText } from '../parts/money.js';
+import { say } from '../text.js';
+import { type View, html, useState } from '../view.js';
+import type { Till } from './till.js';
+
+export interface Listed {
+  reference: string;
+  payee: string;
+  value: bigint;
+  currency: string;
+}
+
+const placeOf = ({ ledger }: Till, reference: string): string => `transfer ${ledger} ${reference}`;
+
+export const isSent = (till: Till, { reference }: Listed): boolean =>
+  recall(placeOf(till, reference)) !== null;
+
+export function SentTransfers({ till, transfers }: { till: Till; transfers: Listed[] }): View {
+  const [changes, setChanges] = useState(0);
+  const note = (some: Listed[], hasLeft: boolean): void => {
+    for (const { reference } of some) remember(placeOf(till, reference), hasLeft ? 'sent' : null);
+    setChanges(changes + 1);
+  };
+  const choice = (transfer: Listed): View => html`<label>
+    <input
+      type="checkbox"
+      data-sent=${transfer.reference}
+      checked=${isSent(till, transfer)}
+      onChange=${() => note([transfer], !isSent(till, transfer))}
+    />
+    <span>
+      ${transfer.reference} · ${transfer.payee} · ${moneyText(transfer.value, transfer.currency)}
+    </span>
+  </label>`;
+  if (!transfers.length) return null;
+  return html`<div class="batch">
+    <p>
+      ${say(
+        '银行汇出后请在此勾选。勾选的款项不再列入本浏览器导出的清单。',
+        'Tick what your bank has sent. Tables from this browser then leave it out.',
+      )}
+    </p>
+    ${transfers.map(choice)}
+    <p class="buttons">
+      <button type="button" data-all-sent onClick=${() => note(transfers, true)}>
+        ${say('全部已汇出', 'All are sent')}
+      </button>
+    </p>
+  </div>`;
+}

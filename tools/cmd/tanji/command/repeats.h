@@ -1,0 +1,36 @@
+// Recognises the repeat of a command whose outcome is unknown: the outbox has one of the same type,
+// body and signer. That one is sent again instead of a new one, and the ledger executes it once. An
+// answer removes it from the outbox, so the same request after that is a second command.
+
+#pragma once
+
+#include "tools/cmd/tanji/command/delivery.h"
+
+#include <optional>
+#include <vector>
+
+namespace tanji::tools {
+
+class Repeats {
+public:
+    // REQUIRES: `tool` and `remote` outlive this object.
+    Repeats(const CliContext& tool, Remote& remote, const LedgerInfo& facts);
+
+    // For callers whose own checks would refuse a repeat, because the first attempt took effect.
+    bool has(const Draft& draft) const;
+    // The envelope to send instead of the draft, if any. Tells the user. Each is returned once.
+    std::optional<ledger::Envelope> take(const Draft& draft);
+
+    const std::vector<Unanswered>& commands() const { return commands_; }
+
+private:
+    bool is_repeated_by(const Unanswered& earlier, const Draft& draft) const;
+    bool is_obsolete(const ledger::Command& earlier) const;
+
+    const CliContext& tool_;
+    Remote& remote_;
+    TimeMs ledger_time_;
+    std::vector<Unanswered> commands_;  // of this ledger
+};
+
+}  // namespace tanji::tools
