@@ -243,7 +243,7 @@ api::Diagnostics HealthMonitor::diagnostics() const {
     warn("records", lacks);
     if (const std::string fault = dependencies_.snapshots.fault();
         lacks.empty() && !fault.empty()) {
-        warn("snapshots", "the last snapshot could not be written: " + fault);
+        warn("snapshots", "the node needs a new snapshot: " + fault);
     }
     for (const AnchorState& state : dependencies_.anchors.states()) {
         const char* code = state.missing > 0 ? "behind_anchor" : "anchor";

@@ -193,7 +193,7 @@ std::string NodeErasure::why_here(BlockIndex erased) const {
     }
     if (const std::string fault = dependencies_.snapshots.fault();
         !has_snapshot && !fault.empty()) {
-        return "the last snapshot could not be written: " + fault;
+        return "the node needs a new snapshot: " + fault;
     }
     if (dependencies_.snapshots.is_large()) {
         return "this node writes a snapshot within four days, and purges a day later if that is "

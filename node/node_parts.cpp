@@ -288,9 +288,23 @@ void Node::Parts::start_scrubbing() {
             .settled = [this] { return settled.load(); },
             .has_read = [this](std::uint64_t bytes
                         ) { context.metrics.add(Counter::log_scrubbed_bytes_total, bytes); },
-            .read_others = [this](const auto& rest
-                           ) { return read_tables(context.directory, rest); },
-            .total_bytes = [this] { return ledger_store_bytes(context.directory); },
+            .read_others =
+                [this](const auto& rest) {
+                    const Status read = read_tables(context.directory, rest);
+                    if (read) {
+                        snapshots->scrub(rest);
+                    }
+                    return read;
+                },
+            .total_bytes =
+                [this] {
+                    const SnapshotFolder folder(context.directory.snapshots());
+                    std::uint64_t bytes = ledger_store_bytes(context.directory);
+                    for (const ledger::SnapshotManifest& manifest : folder.kept()) {
+                        bytes += folder.bytes_on_disk(manifest.block);
+                    }
+                    return bytes;
+                },
         },
         Scrubber::Pace{}
     );

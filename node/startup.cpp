@@ -51,11 +51,12 @@ void Opening::log_repaired(const std::vector<std::string>& notes) {
 }
 
 ledger::RocksOptions Opening::ledger_options() const {
+    // Sales keep half of the cores. Before 8.4, RocksDB runs one thread if it is asked for two.
+    const unsigned half = std::clamp(std::thread::hardware_concurrency() / 2, 1U, 4U);
     return {
         .cache_bytes = cache_bytes(context_.config) / 2,
         .flush_bytes = static_cast<std::uint64_t>(context_.config.storage.flush_mb) << 20U,
-        // Sales keep half of the cores.
-        .purge_threads = std::clamp(std::thread::hardware_concurrency() / 2, 1U, 4U),
+        .purge_threads = half == 2 ? 3 : half,
     };
 }
 

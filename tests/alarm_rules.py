@@ -24,7 +24,7 @@ SAMPLES = 26 * 3600 // INTERVAL_S
 # When an alarm rings that is not there within an hour.
 HOURS = {"TanjiDiskSoonFull": 8, "TanjiBackupOld": 25, "TanjiBackupMissing": 25}
 PEERS = ("wallet", "registry", "certco")
-CHECKS = ("log_store", "ledger_store", "leader_known", "lag", "joined", "executes", "clock", "disk",
+CHECKS = ("log_store", "ledger_store", "leader_known", "reads", "lag", "joined", "executes", "clock", "disk",
           "not_recovering", "not_quarantined", "not_draining")
 
 

@@ -15,7 +15,7 @@ from pathlib import Path
 tokens = re.compile(r'''//[^\n]*|R"(\w*)\(.*?\)\1"|'(?:\\.|[^\\'])'|(?P<text>(?:"(?:\\.|[^\\"\n])*"\s*)+)''', re.S)
 writes = re.compile(r"\b((?:INSERT|REPLACE)(?: OR \w+)? INTO|DELETE FROM|(?<!DO )(?<!FOR )UPDATE) +(\w*) *(\(?)")
 # These never write to the database of a running gateway.
-writes_to_copies = {(f"tools/gateway/backup/{module}.cpp", "marks") for module in ("backups", "database_move")}
+writes_to_copies = {(f"tools/gateway/backup/{name}.cpp", "marks") for name in ("backups", "database_move", "storage")}
 
 
 def strings_in(source: str) -> Iterator[tuple[int, str]]:

@@ -314,6 +314,20 @@ Result<ArchiveFiles::ViewPtr> ArchiveFiles::restore(
     );
 }
 
+Result<Bytes> ArchiveFiles::read_single_leaf(const ledger::View& view, LeafIndex index) const {
+    TRY_ASSIGN(Bytes text, fetch_(single_leaf_name(index)));
+    const auto width = static_cast<std::uint32_t>(index % tile_entries + 1);
+    if (!view.tile(0, index / tile_entries, width)->ends_with(ledger::leaf_hash(text).view())) {
+        return changed_file(single_leaf_name(index));
+    }
+    return text;
+}
+
+Status ArchiveFiles::check_bundle(const ledger::View& view, std::uint64_t tile) const {
+    ledger::State rows(view);
+    return add_bundle(rows, view, tile);
+}
+
 Status ArchiveFiles::add_bundle(ledger::State& rows, const ledger::View& view, std::uint64_t tile)
     const {
     TRY_ASSIGN(const Bytes file, fetch_(bundle_name(tile)));
@@ -351,13 +365,9 @@ Status ArchiveFiles::add(
                     break;
                 }
             }
-            auto text = fetch_(single_leaf_name(index));
+            auto text = read_single_leaf(view, index);
             if (!text) {
                 return bundled && text.error().code == ErrorCode::pruned ? *bundled : refusal(text);
-            }
-            const auto width = static_cast<std::uint32_t>(index - first + 1);
-            if (!view.tile(0, tile, width)->ends_with(ledger::leaf_hash(*text).view())) {
-                return changed_file(single_leaf_name(index));
             }
             rows.put(ledger::schema::leaf(index), *text);
         }

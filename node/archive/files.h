@@ -54,6 +54,11 @@ public:
     // As api::Archive::restore(), but it blocks, and refuses a changed file with `digest_mismatch`.
     Result<ViewPtr> restore(const ViewPtr& view, const api::Archive::Wanted& wanted);
 
+    // Like restore(), but they read the file even if the ledger still has its leaves. REQUIRES: the
+    // leaves are in the tree.
+    Result<Bytes> read_single_leaf(const ledger::View& view, LeafIndex index) const;
+    Status check_bundle(const ledger::View& view, std::uint64_t tile) const;
+
 private:
     Result<Bytes> bundle(const ViewPtr& view, std::uint64_t tile);
     Result<Bytes> batch(const ledger::View& view, const CommandId& id) const;

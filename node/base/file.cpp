@@ -52,7 +52,6 @@ bool write_all(int file, ByteView content) {
 namespace fs = std::filesystem;
 
 constexpr std::size_t copied_bytes_max = 64U << 20U;
-constexpr std::string_view being_written = ".new";  // write_file() gives this name at first
 
 std::unexpected<Error> not_written(const std::string& path) {
     return refuse(ErrorCode::internal, "cannot write {}: {}", path, errno_message(errno));
@@ -64,13 +63,6 @@ bool has_same_owner(const std::string& file, const std::string& folder) {
     struct stat of_folder{};
     return ::stat(file.c_str(), &of_file) == 0 && ::stat(folder.c_str(), &of_folder) == 0 &&
            (of_file.st_uid == of_folder.st_uid || of_folder.st_uid == 0);
-}
-
-bool is_up_to_date(const std::string& copy, const std::string& file) {
-    struct stat of_copy{};
-    struct stat of_file{};
-    return ::stat(copy.c_str(), &of_copy) == 0 && ::stat(file.c_str(), &of_file) == 0 &&
-           of_copy.st_size == of_file.st_size && of_copy.st_mtime >= of_file.st_mtime;
 }
 
 }  // namespace
@@ -285,31 +277,6 @@ Status link_or_copy(const std::string& from, const std::string& to) {
     const bool is_linked =
         has_same_owner(from, folder_of(to)) && ::link(from.c_str(), to.c_str()) == 0;
     return is_linked ? Status{} : copy_file(from, to);
-}
-
-Status link_or_copy_new(const std::string& from, const std::string& to) {
-    std::error_code none;
-    bool has_new = false;
-    for (const auto& entry : fs::directory_iterator(from, none)) {
-        const std::string name = entry.path().filename().string();
-        const std::string there = to + "/" + name;
-        if (entry.is_directory(none)) {
-            TRY(link_or_copy_new(entry.path().string(), there));
-            continue;
-        }
-        if (name.ends_with(being_written) || is_up_to_date(there, entry.path().string())) {
-            continue;
-        }
-        auto copied = make_directory(to);
-        fs::remove(there, none);
-        copied = copied ? link_or_copy(entry.path().string(), there) : copied;
-        // The file may be deleted meanwhile.
-        if (!copied && copied.error().code != ErrorCode::not_found) {
-            return copied;
-        }
-        has_new = true;
-    }
-    return has_new ? sync_directory(to) : Status{};
 }
 
 Status copy_file(const std::string& from, const std::string& to) {

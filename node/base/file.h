@@ -95,9 +95,6 @@ Status copy_folder(const std::string& from, const std::string& to);
 // Makes a hard link to a file, or copies it where that is impossible. The caller syncs the folder.
 // REQUIRES: neither file is ever changed in place.
 Status link_or_copy(const std::string& from, const std::string& to);
-// Does that for each file below a folder that the other one lacks, or has in an older version. Does
-// nothing if there is no such folder. Everything is on disk when this returns.
-Status link_or_copy_new(const std::string& from, const std::string& to);
 
 // A folder for temporary files. It is deleted together with the object, and so is what an
 // interrupted process left there.

@@ -1,5 +1,6 @@
 #include "node/recovery/backup.h"
 
+#include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/base/json_fields.h"
 #include "ledger/base/text.h"
@@ -12,10 +13,12 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <sstream>
 #include <utility>
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 namespace tanji::node {
@@ -46,7 +49,124 @@ std::string returned_file(const std::string& path, const CommandId& batch) {
     return returned_records_folder(path) + "/" + batch.hex();
 }
 
+constexpr std::size_t copied_file_bytes_max = 256U << 20U;
+
+bool is_up_to_date(const std::string& copy, const std::string& file) {
+    struct stat of_copy{};
+    struct stat of_file{};
+    return ::stat(copy.c_str(), &of_copy) == 0 && ::stat(file.c_str(), &of_file) == 0 &&
+           of_copy.st_size == of_file.st_size && of_copy.st_mtime >= of_file.st_mtime;
+}
+
+std::string checksum_line(const std::string& name, const std::string& digest) {
+    return digest + " " + name + "\n";
+}
+
 }  // namespace
+
+Result<Checksums> Checksums::read(const BackupFiles& files) {
+    TRY_ASSIGN(const auto text, read_file(files.checksums(), SIZE_MAX));
+    Checksums list;
+    list.files_ = files;
+    std::istringstream lines(text.value_or(""));
+    for (std::string line; std::getline(lines, line) && !lines.eof();) {  // without a torn line
+        list.bytes_ += line.size() + 1;
+        const std::size_t blank = line.find(' ');
+        list.digests_[line.substr(blank + 1)].insert(line.substr(0, blank));
+    }
+    return list;
+}
+
+Status Checksums::copy_new(const std::string& data_dir, const std::string& name) {
+    const std::string from = data_dir + "/" + name;
+    std::error_code none;
+    if (fs::is_directory(from, none)) {
+        for (const auto& entry : fs::directory_iterator(from, none)) {
+            TRY(copy_new(data_dir, name + "/" + entry.path().filename().string()));
+        }
+        return {};
+    }
+    const bool is_there = digests_.contains(name) && is_up_to_date(files_.path + "/" + name, from);
+    const bool is_being_written = name.ends_with(".new");
+    return is_there || is_being_written ? Status() : copy(from, name);
+}
+
+Status Checksums::copy(const std::string& from, const std::string& name) {
+    TRY_ASSIGN(const auto content, read_file(from, copied_file_bytes_max));
+    if (!content) {
+        return {};  // the node has none, or has deleted it meanwhile
+    }
+    const std::string digest = sha256(*content).hex();
+    const std::string to = files_.path + "/" + name;
+    TRY(digests_.contains(name) ? add(name, digest) : Status());
+    TRY(write_file(to, *content, secret_mode, Existing::replace));
+    TRY(add(name, digest));
+    TRY(sync_file_contents(to));
+    const Status stored = check(name);
+    if (!stored) {
+        TRY(remove_folder(to));  // or the next run would take it for done
+    }
+    return stored;
+}
+
+Status Checksums::add(const std::string& name, const std::string& digest) {
+    if (!digests_[name].insert(digest).second) {
+        return {};
+    }
+    TRY_ASSIGN(auto list, AppendOnlyFile::open(files_.checksums(), bytes_));
+    TRY(list.append(checksum_line(name, digest)));
+    bytes_ = list.size();
+    return list.sync();
+}
+
+Status Checksums::forget_deleted(const std::string& data_dir) {
+    const auto is_deleted = [&](const auto& listed) {
+        return !exists(files_.path + "/" + listed.first) && !exists(data_dir + "/" + listed.first);
+    };
+    if (std::erase_if(digests_, is_deleted) == 0) {
+        return {};
+    }
+    std::string text;
+    for (const auto& [name, digests] : digests_) {
+        for (const std::string& digest : digests) {
+            text += checksum_line(name, digest);
+        }
+    }
+    bytes_ = text.size();
+    return write_file(files_.checksums(), text, secret_mode, Existing::replace);
+}
+
+Status Checksums::check(const std::string& name) const {
+    const std::string path = files_.path + "/" + name;
+    TRY_ASSIGN(const auto content, read_file(path, copied_file_bytes_max));
+    if (!content) {
+        const bool may_be_dropped =
+            name.starts_with("records/") || name.starts_with("evidence/leader-fault-");
+        return may_be_dropped ? Status() : refuse(ErrorCode::internal, "{} is missing", path);
+    }
+    const auto listed = digests_.find(name);
+    return listed != digests_.end() && listed->second.contains(sha256(*content).hex())
+               ? Status()
+               : refuse(ErrorCode::internal, "{} has changed since it was written", path);
+}
+
+std::vector<std::string> Checksums::find_damage() const {
+    std::vector<std::string> suspects;
+    for (const auto& [name, digests] : digests_) {
+        if (!check(name)) {
+            suspects.push_back(name);
+        }
+    }
+    // A run may have replaced a file since this list was read.
+    const Checksums newest = read(files_).value_or(*this);
+    std::vector<std::string> found;
+    for (const std::string& name : suspects) {
+        if (const Status whole = newest.check(name); !whole) {
+            found.push_back(whole.error().detail);
+        }
+    }
+    return found;
+}
 
 std::string to_text(const BackupHead& head) {
     JsonWriter out;
@@ -98,13 +218,15 @@ Backup::Backup(
     std::optional<DirectoryLock> lock,
     BackupHead head,
     ledger::Genesis genesis,
-    BackupBlocks blocks
+    BackupBlocks blocks,
+    Checksums checksums
 )
     : files_(std::move(files)),
       lock_(std::move(lock)),
       head_(std::move(head)),
       genesis_(std::move(genesis)),
-      blocks_(std::move(blocks)) {}
+      blocks_(std::move(blocks)),
+      checksums_(std::move(checksums)) {}
 
 Result<Backup> Backup::open(const std::string& path) {
     BackupFiles files = {.path = path};
@@ -125,8 +247,14 @@ Result<Backup> Backup::open(const std::string& path) {
         );
     }
     auto blocks = BackupBlocks::open(files.blocks(), head.block);
+    TRY_ASSIGN(auto checksums, Checksums::read(files));
     return Backup(
-        std::move(files), std::move(lock), std::move(head), std::move(*genesis), std::move(blocks)
+        std::move(files),
+        std::move(lock),
+        std::move(head),
+        std::move(*genesis),
+        std::move(blocks),
+        std::move(checksums)
     );
 }
 
@@ -176,18 +304,24 @@ BackupBlocks::File BackupBlocks::measure(const std::string& path) {
 }
 
 BackupBlocks BackupBlocks::open(const std::string& folder, BlockIndex last) {
+    BackupBlocks found;
+    found.folder_ = folder;
     std::map<BlockIndex, File> all;
     std::error_code none;
     for (const auto& entry : fs::directory_iterator(folder, none)) {
         const auto first = first_block_in(entry.path().filename().string());
-        if (first && *first <= last) {
-            if (File file = measure(entry.path().string()); !file.ends.empty()) {
-                all.emplace(*first, std::move(file));
-            }
+        if (!first || *first > last) {
+            continue;
+        }
+        File file = measure(entry.path().string());
+        const std::size_t blocks = file.ends.size();
+        if (*first + blocks <= last && file.begin_of(blocks) != entry.file_size(none)) {
+            found.torn_files_.push_back(file.path);
+        }
+        if (blocks > 0) {
+            all.emplace(*first, std::move(file));
         }
     }
-    BackupBlocks found;
-    found.folder_ = folder;
     while (!all.empty()) {
         auto newest = all.extract(std::prev(all.end()));
         const BlockIndex first = newest.key();
@@ -200,6 +334,34 @@ BackupBlocks BackupBlocks::open(const std::string& folder, BlockIndex last) {
         found.files_.insert(std::move(newest));
     }
     return found;
+}
+
+std::optional<ledger::BlockHeader> header_of_whole(ByteView block) {
+    const auto header = ledger::decode_header(block.substr(0, ledger::header_bytes));
+    if (!header) {
+        return std::nullopt;
+    }
+    const auto commands =
+        ledger::split_body(block.substr(ledger::header_bytes), header->command_count);
+    const bool is_whole = commands && ledger::body_root(*commands) == header->body_root;
+    return is_whole ? std::optional(*header) : std::nullopt;
+}
+
+BlockIndex BackupBlocks::first_linked(
+    BlockIndex first,
+    BlockIndex last,
+    Hash wanted,
+    const std::function<bool(const ledger::BlockHeader&)>& accepts
+) const {
+    BlockIndex linked = last + 1;
+    for (; linked > std::max(first, first_) && linked <= last_ + 1; --linked) {
+        const auto header = header_of_whole(read(linked - 1).value_or(""));
+        if (!header || ledger::hash_of(*header) != wanted || !accepts(*header)) {
+            break;
+        }
+        wanted = header->prev_hash;
+    }
+    return linked;
 }
 
 BackupBlocks::End BackupBlocks::end() const {

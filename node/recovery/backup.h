@@ -10,13 +10,16 @@
 #include "ledger/base/result.h"
 #include "ledger/base/time.h"
 #include "ledger/governance/genesis.h"
+#include "ledger/log/block.h"
 #include "ledger/snapshot/stored_records.h"
 #include "node/snapshot/folder.h"
 #include "node/storage/directory.h"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -37,6 +40,17 @@ public:
 
     // The stored bytes. The caller checks them. REQUIRES: first() <= index <= last().
     Result<Bytes> read(BlockIndex index) const;
+
+    // Follows the hashes back from block `last`, whose hash is `wanted`, at most to block `first`.
+    // Returns the oldest block from which all are whole and accepted, or else `last + 1`.
+    BlockIndex first_linked(
+        BlockIndex first,
+        BlockIndex last,
+        Hash wanted,
+        const std::function<bool(const ledger::BlockHeader&)>& accepts
+    ) const;
+    // Files in which a wrong length or a torn end hides blocks of the backup.
+    const std::vector<std::string>& torn_files() const { return torn_files_; }
 
     // The last file, up to block last(). It has no blocks if there is none.
     struct End {
@@ -65,9 +79,13 @@ private:
 
     std::string folder_;
     std::map<BlockIndex, File> files_;  // by their first block
+    std::vector<std::string> torn_files_;
     BlockIndex first_ = 0;
     BlockIndex last_ = 0;
 };
+
+// The header of a block whose body matches it.
+std::optional<ledger::BlockHeader> header_of_whole(ByteView block);
 
 // The path of the file that begins with that block.
 std::string block_file_in(const std::string& folder, BlockIndex first);
@@ -83,6 +101,33 @@ struct BackupFiles {
     std::string genesis() const { return path + "/genesis.json"; }
     std::string snapshots() const { return path + "/snapshots"; }
     std::string blocks() const { return path + "/blocks"; }
+    std::string checksums() const { return path + "/checksums"; }
+};
+
+// The SHA-256 of the files that a backup copies as they are, because no hash in the ledger covers
+// all of them. A file gets its first line after it is written, and another one before it is
+// replaced. So it matches one of its lines after a crash too, and while a check reads beside a run.
+class Checksums {
+public:
+    static Result<Checksums> read(const BackupFiles& files);
+
+    // Copies a file of a data directory, or all files below a folder, unless the backup has them.
+    // Everything is on disk and was read back when this returns.
+    Status copy_new(const std::string& data_dir, const std::string& name);
+    // Removes the lines of files that neither the backup nor the node has any more, such as those
+    // of an archive that was uploaded.
+    Status forget_deleted(const std::string& data_dir);
+    // A sentence for each listed file that has changed or is missing.
+    std::vector<std::string> find_damage() const;
+
+private:
+    Status copy(const std::string& from, const std::string& name);
+    Status add(const std::string& name, const std::string& digest);
+    Status check(const std::string& name) const;
+
+    BackupFiles files_;
+    std::map<std::string, std::set<std::string>> digests_;  // in hex, by the file's name
+    std::uint64_t bytes_ = 0;                               // of the list's whole lines
 };
 
 // How far a backup reaches. Each run writes this last, so everything up to here is complete.
@@ -117,6 +162,7 @@ public:
     SnapshotFolder snapshots() const { return SnapshotFolder(files_.snapshots()); }
     // They end before head().block if some cannot be read.
     const BackupBlocks& blocks() const { return blocks_; }
+    const Checksums& checksums() const { return checksums_; }
 
     // A block, or nothing if it is not here or cannot be read. Keeps a reference to this object.
     ledger::BlockReader block_reader() const;
@@ -127,7 +173,8 @@ private:
         std::optional<DirectoryLock> lock,
         BackupHead head,
         ledger::Genesis genesis,
-        BackupBlocks blocks
+        BackupBlocks blocks,
+        Checksums checksums
     );
 
     BackupFiles files_;
@@ -135,6 +182,7 @@ private:
     BackupHead head_;
     ledger::Genesis genesis_;
     BackupBlocks blocks_;
+    Checksums checksums_;
 };
 
 // The file `last-backup` in the data directory: from it the node knows how old its backup is.

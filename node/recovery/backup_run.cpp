@@ -12,7 +12,6 @@
 #include "node/base/file.h"
 #include "node/recovery/snapshot_copy.h"
 #include "node/replica/cosigner_set.h"
-#include "node/snapshot/alliance_history.h"
 #include "node/storage/directory.h"
 #include "node/storage/log_store.h"
 #include "node/storage/superblock.h"
@@ -44,7 +43,7 @@ public:
 
     // Refused with `bad_request` if the block does not follow.
     Status add(BlockIndex index, ByteView bytes);
-    // Everything is on disk when this returns.
+    // Everything is on disk when this returns, and the next reader reads it from there.
     Status finish();
     const Hash& last_hash() const { return before_; }
 
@@ -75,13 +74,8 @@ BlockAppender::BlockAppender(
       end_(there.end()) {}
 
 Status BlockAppender::check(BlockIndex index, ByteView bytes) {
-    const auto header =
-        ledger::decode_header(bytes.substr(0, std::min(bytes.size(), ledger::header_bytes)));
-    const bool is_there = header && header->index == index && header->ledger == ledger_;
-    const auto commands =
-        is_there ? ledger::split_body(bytes.substr(ledger::header_bytes), header->command_count)
-                 : refuse(ErrorCode::internal, "another block is stored in its place");
-    if (!commands || ledger::body_root(*commands) != header->body_root) {
+    const auto header = header_of_whole(bytes);
+    if (!header || header->index != index || header->ledger != ledger_) {
         return refuse(ErrorCode::internal, "block {} of the node is damaged", index);
     }
     if (!before_.is_zero() && header->prev_hash != before_) {
@@ -98,14 +92,16 @@ Status BlockAppender::check(BlockIndex index, ByteView bytes) {
 }
 
 Status BlockAppender::write() {
-    auto written = file_ ? file_->append(waiting_) : Status{};
-    waiting_.clear();
-    return written;
+    return file_->append(std::exchange(waiting_, {}));
 }
 
 Status BlockAppender::finish() {
-    auto written = write();
-    return written && file_ ? file_->sync() : written;
+    if (!file_) {
+        return {};
+    }
+    TRY(write());
+    TRY(file_->sync());
+    return sync_file_contents(block_file_in(files_.blocks(), end_.first));
 }
 
 Status BlockAppender::begin_file(BlockIndex index) {
@@ -259,7 +255,7 @@ Result<BackupSource> read_source(const std::string& data_dir) {
 
 inline constexpr std::size_t snapshots_retained = 2;
 
-// Deletes all but the newest snapshots.
+// Deletes all but the newest snapshots. REQUIRES: kept > 0.
 Status drop_snapshots(const BackupFiles& files, std::size_t kept);
 
 namespace fs = std::filesystem;
@@ -301,12 +297,9 @@ Status drop_erased_snapshots(
 }
 
 Status drop_snapshots(const BackupFiles& files, std::size_t kept) {
-    const auto all = SnapshotFolder(files.snapshots()).kept();
-    for (std::size_t i = kept; i < all.size(); ++i) {
-        const auto path = fmt::format("{}/{:020}", files.snapshots(), all[i].block);
-        TRY(remove_folder(path));
-    }
-    return {};
+    const SnapshotFolder folder(files.snapshots());
+    const auto all = folder.kept();
+    return all.size() < kept ? Status() : folder.drop_before(all[kept - 1].block);
 }
 
 // Keeps the blocks that the node keeps, and those that the older snapshot needs. Deletes what the
@@ -330,9 +323,9 @@ Status drop_old(const BackupFiles& files, const BackupSource& source, bool has_n
     return blocks.first() <= erased ? blocks.truncate_before(first) : blocks.retain_from(first);
 }
 
-constexpr std::size_t alliance_bytes_max = 64U << 20U;
-// Anchors, fork evidence, records that no block here has, and the debts that the report lists.
-constexpr std::array other_folders = {"anchors", "evidence", "records", "report"};
+// Decisions, anchors, fork evidence, records that no block here has, and the debts that the report
+// lists.
+constexpr std::array copied_names = {"alliance.json", "anchors", "evidence", "records", "report"};
 constexpr int failed_steps_max = 3;
 constexpr std::uint64_t bytes_between_looks = 64U << 20U;  // at the free space
 
@@ -357,6 +350,7 @@ Status check_is_free(const BackupFiles& files) {
         "lost+found",
         "copied-elsewhere",
         "backup.json",
+        "checksums",
         "genesis.json",
         "alliance.json",
         "snapshots",
@@ -417,6 +411,7 @@ private:
     };
     Begun begun_blocks() const;
     Status take_blocks(const Begun& begun, const Progress& progress);
+    Status read_back(BlockIndex first) const;
     Status take_files() const;
     bool has_state_for(BlockIndex first) const;
     Result<bool> commit_blocks(const Progress& progress);
@@ -521,9 +516,7 @@ BackupStep::Begun BackupStep::begun_blocks() const {
     for (BlockIndex last = before_ ? before_->block : 0; last > 0; --last) {
         auto there = BackupBlocks::open(files_.blocks(), last);
         last = there.last();
-        const auto block = last == 0 ? Result<Bytes>("") : there.read(last);
-        const auto header = block ? ledger::decode_header(block->substr(0, ledger::header_bytes))
-                                  : std::unexpected(block.error());
+        const auto header = header_of_whole(last == 0 ? "" : there.read(last).value_or(""));
         if (header && (last < before_->block || ledger::hash_of(*header) == before_->block_hash)) {
             return {.blocks = std::move(there), .last_hash = ledger::hash_of(*header)};
         }
@@ -557,32 +550,38 @@ Status BackupStep::take_blocks(const Begun& begun, const Progress& progress) {
     }
     status = status ? appender.finish() : status;
     done_.head.block_hash = appender.last_hash();
-    return status;
+    return status && next <= source_.last ? read_back(next) : status;
+}
+
+Status BackupStep::read_back(BlockIndex first) const {
+    const BlockIndex linked =
+        BackupBlocks::open(files_.blocks(), source_.last)
+            .first_linked(first, source_.last, done_.head.block_hash, [](auto&) { return true; });
+    if (linked > first) {
+        return refuse(
+            ErrorCode::internal,
+            "block {} in {} has changed since it was written",
+            linked - 1,
+            files_.blocks()
+        );
+    }
+    return {};
 }
 
 // Files that are small, or never change.
 Status BackupStep::take_files() const {
-    const auto decisions = read_file(alliance_file(source_.directory.path), alliance_bytes_max);
-    for (const auto& [path, content] :
-         {std::pair(files_.genesis(), std::optional(source_.genesis)),
-          std::pair(alliance_file(files_.path), decisions ? *decisions : std::nullopt)}) {
-        const auto there = read_file(path, alliance_bytes_max);
-        if (!content || (there && *there == content)) {
-            continue;
-        }
-        TRY(write_file(path, *content, secret_mode, Existing::replace));
+    if (read_file(files_.genesis(), source_.genesis.size()) != std::optional(source_.genesis)) {
+        TRY(write_file(files_.genesis(), source_.genesis, secret_mode, Existing::replace));
     }
-    for (const char* folder : other_folders) {
-        const std::string name = std::string("/") + folder;
-        const auto copied = link_or_copy_new(source_.directory.path + name, files_.path + name);
-        if (!copied) {
-            return copied;
-        }
+    TRY_ASSIGN(auto checksums, Checksums::read(files_));
+    TRY(checksums.forget_deleted(source_.directory.path));
+    for (const char* name : copied_names) {
+        TRY(checksums.copy_new(source_.directory.path, name));
     }
     // Without an object store, this folder has the only copy of what the horizon has deleted.
     return exists(source_.directory.archive_password())
                ? Status()
-               : link_or_copy_new(source_.directory.archive(), files_.path + "/archive");
+               : checksums.copy_new(source_.directory.path, "archive");
 }
 
 // Whether a restore could execute blocks that begin there.

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <utility>
 
 #include <fmt/format.h>
@@ -20,17 +21,6 @@ namespace tanji::node {
 namespace {
 
 constexpr std::size_t bytes_at_once = 16U << 20U;
-
-bool has_whole_body(ByteView block, const Hash& hash) {
-    const auto header =
-        ledger::decode_header(block.substr(0, std::min(block.size(), ledger::header_bytes)));
-    if (!header || ledger::hash_of(*header) != hash) {
-        return false;
-    }
-    const auto commands =
-        ledger::split_body(block.substr(ledger::header_bytes), header->command_count);
-    return commands && ledger::body_root(*commands) == header->body_root;
-}
 
 class Restoring {
 public:
@@ -50,7 +40,6 @@ public:
 private:
     Status load(const std::function<void(BlockIndex block, BlockIndex last)>& progress);
     Status fill_log();
-    BlockIndex first_linked() const;
     Status append_blocks(LogStore& log, BlockIndex first);
     Status copy_files() const;
     Status write_superblock() const;
@@ -83,26 +72,6 @@ Status Restoring::load(const std::function<void(BlockIndex, BlockIndex)>& progre
     return {};
 }
 
-// The first block from which hashes lead on to the restored state. Older ones were not executed,
-// so one of them may be damaged.
-BlockIndex Restoring::first_linked() const {
-    const BackupBlocks& blocks = backup_.blocks();
-    if (!state_.snapshot) {
-        return blocks.first();
-    }
-    BlockIndex first = state_.snapshot->block + 1;
-    Hash wanted = state_.snapshot->block_hash;
-    while (first > blocks.first() && first <= blocks.last() + 1) {
-        const auto block = blocks.read(first - 1);
-        if (!block || !has_whole_body(*block, wanted)) {
-            break;
-        }
-        wanted = ledger::decode_header(block->substr(0, ledger::header_bytes))->prev_hash;
-        --first;
-    }
-    return first;
-}
-
 Status Restoring::fill_log() {
     TRY_ASSIGN(
         auto log,
@@ -110,7 +79,7 @@ Status Restoring::fill_log() {
             {.directory = directory_.log(), .identity = {identity_.ledger, identity_.node}}
         )
     );
-    const BlockIndex linked = first_linked();
+    const BlockIndex linked = state_.first_linked;
     if (linked == 1) {
         return append_blocks(*log, 2);  // block 1 is there
     }
@@ -220,6 +189,7 @@ public:
     void execute(const std::function<void(BlockIndex block, BlockIndex last)>& progress);
     Status check_certificate();
     void check_voters(const std::optional<Hash>& confirmed_policy);
+    void check_unused_files();
     BackupState take() { return std::move(state_); }
 
 private:
@@ -249,7 +219,7 @@ Status BackupLoading::load_snapshot() {
             continue;
         }
         if (const auto whole = folder.check(manifest); !whole) {
-            note("the snapshot of block {}: {}", manifest.block, whole.error().detail);
+            state_.errors.push_back(snapshot_fault(manifest.block, whole.error().detail));
             continue;
         }
         state_.snapshot = manifest;
@@ -381,6 +351,29 @@ void BackupLoading::check_voters(const std::optional<Hash>& confirmed_policy) {
                                  endorses(backup_.head().certificate) || endorses(proof.note);
 }
 
+void BackupLoading::check_unused_files() {
+    const BackupBlocks& blocks = backup_.blocks();
+    const BlockReplay executed(store_, backup_.head().ledger, backup_.block_reader(), {});
+    if (const auto& snapshot = state_.snapshot) {
+        state_.first_linked =
+            blocks.first_linked(1, snapshot->block, snapshot->block_hash, [&](const auto& header) {
+                return executed.has_whole_signature(header);
+            });
+    }
+    if (blocks.last() > 0 && state_.first_linked > blocks.first()) {
+        note("block {} is damaged or missing", state_.first_linked - 1);
+    }
+    for (const std::string& path : blocks.torn_files()) {
+        note("{} ends within a block", path);
+    }
+    for (std::string& damage : executed.find_damage(backup_.snapshots())) {
+        if (std::ranges::find(state_.errors, damage) == state_.errors.end()) {
+            state_.errors.push_back(std::move(damage));
+        }
+    }
+    std::ranges::move(backup_.checksums().find_damage(), std::back_inserter(state_.errors));
+}
+
 }  // namespace
 
 Result<BackupState> restore_backup(
@@ -404,6 +397,7 @@ Result<BackupState> load_state(
     loading.execute(progress);
     TRY(loading.check_certificate());
     loading.check_voters(confirmed_policy);
+    loading.check_unused_files();
     return loading.take();
 }
 

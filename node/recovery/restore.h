@@ -27,20 +27,23 @@ struct BackupState {
     // The snapshot that was loaded. Nothing: all blocks were executed.
     std::optional<ledger::SnapshotManifest> snapshot;
     ledger::Head head;  // after the last executed block
+    // The first block from which hashes lead on to that state.
+    BlockIndex first_linked = 1;
     // The leaves that a certificate proves, from genesis on. 0: there is none.
     TreeSize certified = 0;
     // Whether certificates lead from genesis, or from a confirmed policy, to the state's voters.
     bool are_voters_endorsed = false;
     // The batch whose records are missing, so that no block after head.block could be executed.
     std::string waits_for;
-    // What is damaged or missing. The state is right, but ends earlier or began with an older
-    // snapshot.
+    // What is damaged or missing in any file. The state is right, but may end earlier or have begun
+    // with an older snapshot.
     std::vector<std::string> errors;
 };
 
 // Loads the newest whole snapshot into an empty store, executes the blocks after it, and flushes.
 // Verifies every hash and signature, and the certificate with the keys that genesis and the
-// decisions of the governors name. `progress` gets the block that was executed and the last one.
+// decisions of the governors name. Then reads the files that the state did not need. `progress`
+// gets the block that was executed and the last one.
 //
 // Refused if no state can be made, or if it contradicts the certificate. Then the store is useless.
 Result<BackupState> load_state(

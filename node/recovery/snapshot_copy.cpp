@@ -87,6 +87,7 @@ Status SnapshotCopy::complete(ByteView hashes) const {
     TRY(take_file("header"));
     TRY(take_file("manifest"));
     TRY(write_file(copy + "/hashes", hashes, secret_mode, Existing::replace));
+    TRY(making_.check_labels(manifest_));
     TRY(remove_folder(progress_file()));
     TRY(remove_folder(path_in(to_)));
     TRY(rename_synced(copy, path_in(to_)));

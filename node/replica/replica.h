@@ -182,6 +182,8 @@ public:
     std::size_t overdue() const;
     // What this node accuses the leader of, as a constant text. Empty if nothing.
     std::string_view complaint() const { return leader_watch_.complaint(); }
+    // False while this node has a leader, but has waited too long for it to confirm any read.
+    bool can_read() const { return !reading_.is_overdue() || complaint().empty(); }
 
 private:
     void propose_pending();

@@ -139,6 +139,7 @@ private:
         bool leads = false;
         consensus::Index lag = 0;
         bool caught_up = false;
+        bool can_read = true;
         bool fit = true;
         bool in_step = true;
         bool clock_off = false;

@@ -298,6 +298,7 @@ void NodeService::set_status(const Replica& replica) {
     standing.lag = target - std::min(target, status.applied);
     has_replayed_ = has_replayed_ || standing.lag == 0;
     standing.caught_up = standing.lag <= (is_alone && !has_replayed_ ? 0 : ready_lag_blocks);
+    standing.can_read = replica.can_read();
     standing.fit = status.fit;
     standing.in_step =
         status.in_step || status.leader == 0;  // without a leader, that is the reason
@@ -337,6 +338,7 @@ std::vector<api::Check> NodeService::readiness() {
             now.leader_known,
             now.leads ? "this leader has not committed a block yet" : diagnose_no_leader
         ),
+        check("reads", now.can_read, "the leader does not confirm the reads of this node"),
         check("lag", now.caught_up, fmt::format("{} blocks are not applied yet", now.lag)),
         check(
             "joined",

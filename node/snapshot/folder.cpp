@@ -1,5 +1,6 @@
 #include "node/snapshot/folder.h"
 
+#include "ledger/base/text.h"
 #include "ledger/log/block.h"
 #include "ledger/log/merkle.h"
 #include "ledger/state/rocks/thread_priority.h"
@@ -31,6 +32,10 @@ constexpr int zstd_level = 1;
 
 std::string chunk_in(const std::string& folder, std::uint32_t number) {
     return fmt::format("{}/chunk-{:08}", folder, number);
+}
+
+std::unexpected<Error> changed(const std::string& path) {
+    return refuse(ErrorCode::internal, "{} has changed since it was written", path);
 }
 
 Result<Bytes> read_whole(const std::string& path, std::size_t max) {
@@ -105,8 +110,8 @@ private:
         TRY_ASSIGN(const auto frame, write_chunk(folder_, number, chunk));
         TRY(sync_file_contents(path));
         TRY_ASSIGN(const auto stored, read_whole(path, frame.size()));
-        if (stored != frame) {
-            return refuse(ErrorCode::internal, "{} has changed since it was written", path);
+        if (decompress_chunk(stored, chunk.size()) != chunk) {
+            return changed(path);
         }
         return {};
     }
@@ -149,7 +154,11 @@ Status load(const std::string& folder, const SnapshotManifest& manifest, ledger:
 }
 
 // Reads the chunks again from disk and returns their hashes. Refused if they do not match the root.
-Result<Bytes> read_again(const std::string& folder, const SnapshotManifest& manifest) {
+Result<Bytes> read_again(
+    const std::string& folder,
+    const SnapshotManifest& manifest,
+    const SnapshotFolder::Rest& rest = [](std::uint64_t) { return true; }
+) {
     TRY(sync_folder_contents(folder));
     Bytes hashes;
     ledger::TreeBuilder tree;
@@ -158,11 +167,48 @@ Result<Bytes> read_again(const std::string& folder, const SnapshotManifest& mani
         const Hash hash = ledger::leaf_hash(chunk.bytes);
         tree.append(hash);
         hashes.append(hash.view());
+        if (!rest(chunk.frame.empty() ? chunk.bytes.size() : chunk.frame.size())) {
+            return refuse(ErrorCode::draining, "the reading was ended");
+        }
     }
     if (tree.root() != manifest.chunk_root) {
-        return refuse(ErrorCode::internal, "{} has changed since it was written", folder);
+        return changed(folder);
     }
     return hashes;
+}
+
+Result<Bytes> read_from_disk(const std::string& path, std::size_t max) {
+    TRY(sync_file_contents(path));
+    return read_whole(path, max);
+}
+
+Status check_labels_in(const std::string& folder, const SnapshotManifest& manifest) {
+    TRY_ASSIGN(const auto stored, read_from_disk(folder + "/manifest", ledger::manifest_bytes));
+    if (stored != encode_manifest(manifest)) {
+        return changed(folder + "/manifest");
+    }
+    TRY_ASSIGN(const auto head, read_from_disk(folder + "/header", ledger::header_bytes));
+    const auto header = ledger::decode_header(head);
+    if (!header || ledger::hash_of(*header) != manifest.block_hash) {
+        return changed(folder + "/header");
+    }
+    TRY_ASSIGN(const auto hashes, read_from_disk(folder + "/hashes", hashes_bytes_max));
+    ledger::TreeBuilder tree;
+    for (std::size_t at = 0; at + Hash::length <= hashes.size(); at += Hash::length) {
+        tree.append(*Hash::from(ByteView(hashes).substr(at, Hash::length)));
+    }
+    return tree.root() == manifest.chunk_root ? Status() : changed(folder + "/hashes");
+}
+
+Status check_all_files(
+    const std::string& folder, BlockIndex block, const SnapshotFolder::Rest& rest
+) {
+    const auto manifest = manifest_in(folder);
+    if (!manifest || manifest->block != block) {
+        return changed(folder + "/manifest");
+    }
+    TRY(read_again(folder, *manifest, rest));
+    return check_labels_in(folder, *manifest);
 }
 
 }  // namespace
@@ -176,20 +222,33 @@ std::optional<Bytes> decompress_chunk(ByteView frame, std::size_t size) {
     return chunk;
 }
 
+std::string snapshot_fault(BlockIndex block, std::string_view cause) {
+    return fmt::format("the snapshot of block {}: {}", block, cause);
+}
+
 std::string SnapshotFolder::of(BlockIndex block) const {
     return fmt::format("{}/{:020}", path_, block);
 }
 
-std::vector<SnapshotManifest> SnapshotFolder::kept() const {
-    std::vector<SnapshotManifest> found;
+std::set<BlockIndex> SnapshotFolder::named_blocks() const {
+    std::set<BlockIndex> blocks;
     std::error_code none;
     for (const auto& entry : fs::directory_iterator(path_, none)) {
-        const auto manifest = manifest_in(entry.path().string());
-        if (manifest && entry.path().string() == of(manifest->block)) {
+        if (const auto block = parse_int<BlockIndex>(entry.path().filename().string())) {
+            blocks.insert(*block);
+        }
+    }
+    return blocks;
+}
+
+std::vector<SnapshotManifest> SnapshotFolder::kept() const {
+    std::vector<SnapshotManifest> found;
+    for (const BlockIndex block : named_blocks()) {
+        if (const auto manifest = manifest_in(of(block)); manifest && manifest->block == block) {
             found.push_back(*manifest);
         }
     }
-    std::ranges::sort(found, std::ranges::greater(), &SnapshotManifest::block);
+    std::ranges::reverse(found);
     return found;
 }
 
@@ -233,6 +292,7 @@ Result<std::optional<SnapshotManifest>> SnapshotFolder::make(
           {"manifest", encode_manifest(*manifest)}}) {
         TRY(write_own(making() + "/" + name, content));
     }
+    TRY(check_labels_in(making(), *manifest));
     TRY(remove_folder(of(manifest->block)));
     TRY(rename_synced(making(), of(manifest->block)));
     TRY(drop_old(certified()));
@@ -247,11 +307,18 @@ Status SnapshotFolder::drop_until(BlockIndex last, TreeSize certified) {
     const bool is_certified = std::any_of(all.begin(), old, [&](const SnapshotManifest& manifest) {
         return manifest.size <= certified;
     });
-    if (!is_certified) {
-        return {};
-    }
-    for (auto each = old; each != all.end(); ++each) {
-        TRY(remove_folder(of(each->block)));
+    return is_certified ? drop_before(last + 1) : Status();
+}
+
+// The manifest goes first, so that nobody takes the rest for a damaged snapshot.
+Status SnapshotFolder::drop(BlockIndex block) const {
+    TRY(remove_folder(of(block) + "/manifest"));
+    return remove_folder(of(block));
+}
+
+Status SnapshotFolder::drop_before(BlockIndex first) const {
+    for (const BlockIndex block : named_blocks()) {
+        TRY(block < first ? drop(block) : Status());
     }
     return {};
 }
@@ -269,7 +336,7 @@ Status SnapshotFolder::load_tree(const SnapshotManifest& manifest) const {
     }
     tree_root_ = builder.size() == manifest.chunks ? builder.root() : Hash();
     if (tree_root_ != manifest.chunk_root) {
-        return refuse(ErrorCode::internal, "{} has changed since it was written", path);
+        return changed(path);
     }
     return {};
 }
@@ -298,6 +365,24 @@ Result<SnapshotFolder::Piece> SnapshotFolder::piece(
 Status SnapshotFolder::check(const SnapshotManifest& manifest) const {
     const auto hashes = read_again(of(manifest.block), manifest);
     return hashes ? Status{} : std::unexpected(hashes.error());
+}
+
+Status SnapshotFolder::check_labels(const SnapshotManifest& manifest) const {
+    return check_labels_in(of(manifest.block), manifest);
+}
+
+std::vector<std::string> SnapshotFolder::find_damage(const Rest& rest) const {
+    std::vector<std::string> found;
+    for (const BlockIndex block : named_blocks()) {
+        const Status whole = check_all_files(of(block), block, rest);
+        if (!whole && whole.error().code == ErrorCode::draining) {
+            break;
+        }
+        if (!whole && exists(of(block) + "/manifest")) {  // else it has been dropped
+            found.push_back(snapshot_fault(block, whole.error().detail));
+        }
+    }
+    return found;
 }
 
 Result<Hash> SnapshotFolder::hash_of_chunk(const SnapshotManifest& manifest, std::uint32_t number)
@@ -363,6 +448,9 @@ Status SnapshotFolder::commit_fetched() {
         return abort_download();  // other nodes could not use it
     }
     TRY(write_own(taking() + "/hashes", *hashes));
+    if (!check_labels_in(taking(), *manifest)) {
+        return abort_download();
+    }
     TRY(remove_folder(of(manifest->block)));
     TRY(rename_synced(taking(), of(manifest->block)));
     return drop_old(UINT64_MAX);
@@ -379,7 +467,7 @@ Status SnapshotFolder::load_fetched(const Fetching& fetched, ledger::Store& stor
 // Without a certificate, the oldest one stays: the other nodes may have one that covers it.
 Status SnapshotFolder::drop_old(TreeSize certified) {
     const auto all = kept();
-    if (all.size() <= newest_retained) {
+    if (all.size() < newest_retained) {
         return {};
     }
     const auto offered = std::ranges::find_if(all, [&](const SnapshotManifest& manifest) {
@@ -390,9 +478,9 @@ Status SnapshotFolder::drop_old(TreeSize certified) {
         if (all[i].block == third) {
             continue;
         }
-        TRY(remove_folder(of(all[i].block)));
+        TRY(drop(all[i].block));
     }
-    return {};
+    return drop_before(std::min(third, all[newest_retained - 1].block));
 }
 
 }  // namespace tanji::node

@@ -22,6 +22,9 @@ namespace tanji::node {
 // Nothing unless the zstd frame holds exactly `size` bytes. No frame can demand more memory.
 std::optional<Bytes> decompress_chunk(ByteView frame, std::size_t size);
 
+// The sentence that reports a damaged snapshot.
+std::string snapshot_fault(BlockIndex block, std::string_view cause);
+
 // Each snapshot has its own folder:
 //
 //   <block, 20 digits>/  a complete snapshot: manifest, header, hashes and
@@ -57,6 +60,9 @@ public:
     // leaves.
     Status drop_until(BlockIndex last, TreeSize certified);
 
+    // Deletes the snapshots of blocks below `first`, also damaged and half-deleted ones.
+    Status drop_before(BlockIndex first) const;
+
     // A chunk of a retained snapshot, and its inclusion proof. Refused if the disk returns other
     // bytes than were written. REQUIRES: one thread at a time.
     struct Piece {
@@ -68,6 +74,17 @@ public:
 
     // Reads all chunks of a retained snapshot. Refused unless they are those of its manifest.
     Status check(const ledger::SnapshotManifest& manifest) const;
+
+    // Reads the manifest, the header and the list of hashes of a snapshot, which may be incomplete.
+    // Refused unless they match. Its state can be loaded without them.
+    Status check_labels(const ledger::SnapshotManifest& manifest) const;
+
+    // Reads every file of every snapshot, and returns a sentence for each damaged snapshot. `rest`
+    // is called after so many bytes, and returns false to end.
+    using Rest = std::function<bool(std::uint64_t bytes)>;
+    std::vector<std::string> find_damage(const Rest& rest = [](std::uint64_t) {
+        return true;
+    }) const;
 
     // Reads one chunk of a snapshot, which may be incomplete. REQUIRES: number < manifest.chunks.
     Result<Hash> hash_of_chunk(const ledger::SnapshotManifest& manifest, std::uint32_t number)
@@ -99,6 +116,9 @@ public:
 
 private:
     std::string of(BlockIndex block) const;
+    // The blocks that have a folder, whatever is in it.
+    std::set<BlockIndex> named_blocks() const;
+    Status drop(BlockIndex block) const;
     std::string making() const { return path_ + "/making"; }
     std::string taking() const { return path_ + "/fetching"; }
     Status drop_old(TreeSize certified);

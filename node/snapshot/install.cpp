@@ -331,6 +331,36 @@ Status BlockReplay::check_signature(const ledger::BlockHeader& header) const {
                : bad_block("block {} is not signed by a log key of the membership", header.index);
 }
 
+// Nobody signs the first block of a ledger.
+bool BlockReplay::has_whole_signature(const ledger::BlockHeader& header) const {
+    return header.leader.is_zero() ? header.signature.is_zero()
+                                   : check_signature(header).has_value();
+}
+
+bool BlockReplay::matches(const ledger::SnapshotManifest& manifest) const {
+    const auto state = view();
+    std::uint64_t membership = 0;
+    for (const ledger::MembershipRow& row : state->membership_history().memberships) {
+        membership = row.policy_from() <= manifest.size ? row.membership.number : membership;
+    }
+    return manifest.ledger == ledger_ && manifest.membership == membership &&
+           manifest.size <= head().size && manifest.root == state->root_at(manifest.size);
+}
+
+std::vector<std::string> BlockReplay::find_damage(const SnapshotFolder& folder) const {
+    std::vector<std::string> found = folder.find_damage();
+    for (const ledger::SnapshotManifest& manifest : folder.kept()) {
+        const auto header = ledger::decode_header(folder.header(manifest.block).value_or(""));
+        if (header && manifest.block <= head().block &&
+            !(has_whole_signature(*header) && matches(manifest))) {
+            found.push_back(
+                snapshot_fault(manifest.block, "its manifest or header does not match the ledger")
+            );
+        }
+    }
+    return found;
+}
+
 // Nodes are never removed from the membership history, only added.
 void BlockReplay::take_log_keys(const ledger::MembershipHistory& membership_history) {
     for (std::size_t i = log_keys_.size(); i < membership_history.nodes.size(); ++i) {

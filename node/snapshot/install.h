@@ -92,12 +92,20 @@ public:
     // if the block needs records that are missing here. Then nothing was changed.
     Status apply(BlockIndex index, ByteView bytes);
 
+    // For a header whose hash is proven, because that does not cover the signature. REQUIRES: the
+    // block is not after head().
+    bool has_whole_signature(const ledger::BlockHeader& header) const;
+    // Reads all snapshots, and compares what their manifests say with the executed blocks. Returns
+    // a sentence for each damaged one.
+    std::vector<std::string> find_damage(const SnapshotFolder& folder) const;
+
     const ledger::Head& head() const { return replayed_.head(); }
     std::shared_ptr<const ledger::View> view() const { return replayed_.view(); }
 
 private:
     Status check_hash_chain(const ledger::BlockHeader& header) const;
     Status check_signature(const ledger::BlockHeader& header) const;
+    bool matches(const ledger::SnapshotManifest& manifest) const;
     void take_log_keys(const ledger::MembershipHistory& membership_history);
     Status execute(const ledger::DecodedBlock& block);
     Status lend_records(const ledger::MissingRecords& missing);

@@ -209,9 +209,15 @@ void Snapshots::log_missing(const ledger::Reader& at, const ledger::Head& head) 
     dependencies_.note_missing(missing, head.block);
 }
 
-void Snapshots::note_fault(std::string why) {
+void Snapshots::scrub(const SnapshotFolder::Rest& rest) {
+    for (std::string& damage : folder_.find_damage(rest)) {
+        note_fault(std::move(damage), "snapshot.unreadable");
+    }
+}
+
+void Snapshots::note_fault(std::string why, std::string_view event) {
     if (!why.empty()) {
-        dependencies_.log(true, "snapshot.not_written", 0, why);
+        dependencies_.log(true, event, 0, why);
     }
     dependencies_.metrics.set(Gauge::snapshot_failed, why.empty() ? 0 : 1);
     const std::lock_guard lock(mutex_);

@@ -101,9 +101,12 @@ public:
     // What this node waits for to get a snapshot, as part of a sentence. Empty if it needs none.
     // Any thread may call.
     std::string waits_for() const;
-    // Why the newest snapshot that was due could not be written. Empty if it was. Any thread may
-    // call.
+    // Why the newest snapshot that was due could not be written, or which one was found damaged
+    // since. Empty if neither. Any thread may call.
     std::string fault() const;
+    // Reads all snapshots on the caller's thread. Only a new snapshot mends a damaged one, so that
+    // is a fault(), and no reason to stop the node.
+    void scrub(const SnapshotFolder::Rest& rest);
     void tick();
     // Stops the threads. A snapshot that is being written is dropped.
     void stop();
@@ -114,7 +117,7 @@ private:
     std::vector<SnapshotPoint> kept_points(TreeSize certified) const;
     bool skips_regular(const ledger::Reader& at) const;
     void make(const ledger::Reader& at);
-    void note_fault(std::string why);
+    void note_fault(std::string why, std::string_view event = "snapshot.not_written");
     void log_missing(const ledger::Reader& at, const ledger::Head& head);
     TreeSize certified_on_disk();
     void allow_pruning();

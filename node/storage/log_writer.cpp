@@ -11,9 +11,6 @@ namespace {
 
 using Steady = std::chrono::steady_clock;
 
-// With less free space, blocks are deleted although their records cannot be saved.
-constexpr std::uint64_t free_while_waiting = 4ULL << 30;
-
 double seconds_since(Steady::time_point start) {
     return std::chrono::duration<double>(Steady::now() - start).count();
 }
@@ -86,8 +83,7 @@ void LogWriter::prune(BlockIndex first, std::function<void()> done) {
         const auto saved = record_archive_.persist(log_, first, callbacks_.eraser(), [this] {
             return !stopping_;
         });
-        const std::uint64_t free = free_bytes({.path = log_.directory()}).value_or(0);
-        if (saved ? *saved : free < free_while_waiting) {
+        if (saved.value_or(false)) {
             if (const auto pruned = log_.prune(first); !pruned) {
                 stop_process(pruned.error().detail);
             }

@@ -55,7 +55,7 @@ public:
 
     // Deletes blocks below `first`, then calls `done` on the event loop's thread. Before that, it
     // saves the records in them (old_records.h). If that fails, the blocks stay until the next
-    // call, unless the disk has little space. `done` is not called if no block was deleted.
+    // call. `done` is not called if no block was deleted.
     void prune(BlockIndex first, std::function<void()> done);
 
     // Removes from the saved records what users have erased, as RecordArchive::erase(), and then

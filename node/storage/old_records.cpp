@@ -11,7 +11,6 @@
 #include <chrono>
 #include <filesystem>
 #include <string_view>
-#include <tuple>
 #include <utility>
 #include <variant>
 
@@ -23,7 +22,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::uint64_t saved_between_looks = 64ULL << 20;  // at the free space
+// The records leave the node that much space, or on a small disk as much as they take.
+constexpr std::uint64_t free_beside_records = 1ULL << 30;
+constexpr std::uint64_t many_records_bytes = 8ULL << 30;
 constexpr std::string_view batch_type = R"("activity.submit")";
 constexpr std::string_view container_end = ".container";
 constexpr std::size_t signature_bytes_max = 64U << 10U;
@@ -101,9 +102,7 @@ Bytes find_old_batch(const std::string& data_dir, const CommandId& batch) {
         .value_or("");
 }
 
-RecordArchive::RecordArchive(const std::string& data_dir, std::uint64_t max)
-    : folder_(data_dir + "/old-records"),
-      max_(max) {}
+RecordArchive::RecordArchive(const std::string& data_dir) : folder_(data_dir + "/old-records") {}
 
 // An operator may take some of the files away meanwhile.
 RecordArchive::Content RecordArchive::read() const {
@@ -113,16 +112,10 @@ RecordArchive::Content RecordArchive::read() const {
         const std::string& path = entry.path().native();
         struct stat found{};
         if (path.ends_with(container_end) && ::stat(path.c_str(), &found) == 0) {
-            const auto bytes = static_cast<std::uint64_t>(found.st_size);
-            content.bytes += bytes;
-            content.batches.push_back(
-                {.written_ns = changed_ns(found), .bytes = bytes, .container = path}
-            );
+            content.bytes += static_cast<std::uint64_t>(found.st_size);
+            content.containers.push_back(path);
         }
     }
-    std::ranges::sort(content.batches, {}, [](const SavedBatch& batch) {
-        return std::tie(batch.written_ns, batch.container);
-    });
     return content;
 }
 
@@ -137,33 +130,16 @@ void RecordArchive::look() {
     const Content content = read();
     changed_ns_ = begun - changed > settled_ns ? changed : -1;
     const std::lock_guard lock(mutex_);
-    sums_ = {.batches = content.batches.size(), .bytes = content.bytes};
-}
-
-// As much as stays free, so that the records never fill the disk.
-std::uint64_t RecordArchive::room(std::uint64_t used) const {
-    const std::uint64_t free = free_bytes({.path = folder_}).value_or(0);
-    return std::min(max_, (used + free) / 2);
-}
-
-void RecordArchive::make_room(Content& saved) const {
-    const std::uint64_t max = room(saved.bytes);
-    auto oldest = saved.batches.begin();
-    for (; oldest != saved.batches.end() && saved.bytes > max; ++oldest) {
-        std::error_code gone;
-        fs::remove(oldest->container, gone);
-        fs::remove(signature_of(oldest->container), gone);
-        saved.bytes -= oldest->bytes;
-    }
-    saved.batches.erase(saved.batches.begin(), oldest);
+    sums_ = {.batches = content.containers.size(), .bytes = content.bytes};
 }
 
 Status RecordArchive::save(const std::string& path, ByteView content) const {
     return write_file(path, content, secret_mode, Existing::replace);
 }
 
-Status RecordArchive::archive_block(ByteView block, const Redactor& without_erased, Content& saved)
-    const {
+Status RecordArchive::archive_block(
+    ByteView block, const Redactor& without_erased, std::uint64_t& used
+) const {
     const auto header = ledger::decode_header(block.substr(0, ledger::header_bytes));
     const auto commands =
         header ? ledger::split_body(block.substr(ledger::header_bytes), header->command_count)
@@ -187,18 +163,13 @@ Status RecordArchive::archive_block(ByteView block, const Redactor& without_eras
         const auto& [type, payload, signatures] = command->envelope;
         const Bytes container = ledger::to_container(payload, *records);
         const std::string path = fmt::format("{}/{}{}", folder_, batch->id.hex(), container_end);
-        const bool is_again = exists(path);  // the node ended before it deleted the block
-        auto done = save(path, container);
-        done = done ? save(signature_of(path), ledger::to_signature_header(signatures)) : done;
-        if (!done) {
-            return done;
+        used += container.size();
+        const std::uint64_t free = free_bytes({.path = folder_}).value_or(UINT64_MAX);
+        if (free < std::min(used, free_beside_records)) {
+            return refuse(ErrorCode::storage_full, "the disk has only {} MB free", free >> 20U);
         }
-        if (!is_again) {
-            saved.bytes += container.size();
-            saved.batches.push_back(
-                {.written_ns = now_ns(), .bytes = container.size(), .container = path}
-            );
-        }
+        TRY(save(path, container));
+        TRY(save(signature_of(path), ledger::to_signature_header(signatures)));
     }
     return {};
 }
@@ -209,27 +180,19 @@ Result<bool> RecordArchive::persist(
     const Redactor& without_erased,
     const std::function<bool()>& go_on
 ) {
-    if (first <= log.first() || exists(folder_ + "/kept-by")) {
-        return true;
-    }
-    Status status = make_directory(folder_);
-    Content saved = read();
-    std::uint64_t looked = saved.bytes;
+    Status status;
     bool is_whole = true;
-    const auto keep_next = [&](BlockIndex, ByteView block) {
-        is_whole = go_on();
-        status = is_whole ? archive_block(block, without_erased, saved) : status;
-        if (saved.bytes >= looked + saved_between_looks) {
-            make_room(saved);
-            looked = saved.bytes;
-        }
-        return is_whole && status;
-    };
-    if (status) {
-        const auto read = log.scan(log.first(), first - 1, keep_next);
-        status = read ? status : read;
+    if (first > log.first() && !exists(folder_ + "/kept-by")) {
+        std::uint64_t used = read().bytes;
+        const auto scanned = log.scan(log.first(), first - 1, [&](BlockIndex, ByteView block) {
+            is_whole = go_on();
+            status = is_whole ? archive_block(block, without_erased, used) : status;
+            return is_whole && status;
+        });
+        status = scanned ? status : scanned;
     }
-    make_room(saved);
+    const std::lock_guard lock(mutex_);
+    failure_ = status ? "" : status.error().detail;
     return status ? Result<bool>(is_whole) : std::unexpected(status.error());
 }
 
@@ -252,12 +215,11 @@ Status RecordArchive::erase_in(const std::string& container, const Redactor& wit
 Status RecordArchive::erase(
     const Redactor& without_erased, const std::function<bool(std::uint64_t bytes)>& rest
 ) {
-    for (const SavedBatch& batch : read().batches) {
+    for (const std::string& container : read().containers) {
+        TRY(erase_in(container, without_erased));
         std::error_code taken;
-        const auto written = fs::last_write_time(batch.container, taken);
-        TRY(erase_in(batch.container, without_erased));
-        fs::last_write_time(batch.container, written, taken);  // the oldest still goes first
-        if (!rest(batch.bytes)) {
+        const std::uint64_t bytes = fs::file_size(container, taken);
+        if (!rest(taken ? 0 : bytes)) {
             return {};
         }
     }
@@ -265,22 +227,24 @@ Status RecordArchive::erase(
 }
 
 std::string RecordArchive::warning() const {
-    Sums sums;
-    {
-        const std::lock_guard lock(mutex_);
-        sums = sums_;
+    const std::uint64_t free = free_bytes({.path = folder_}).value_or(UINT64_MAX);
+    const std::lock_guard lock(mutex_);
+    if (!failure_.empty()) {
+        return fmt::format(
+            "this node prunes no blocks, because it cannot save their records in {}: {}",
+            folder_,
+            failure_
+        );
     }
-    const std::uint64_t max = room(sums.bytes);
-    if (sums.batches == 0 || sums.bytes < max / 2) {
+    if (sums_.batches == 0 || sums_.bytes < std::min(many_records_bytes, free / 3)) {
         return {};
     }
     return fmt::format(
-        "{} has {} MB of records of {} batches, which may be nowhere else. From {} MB on, this "
-        "node deletes the oldest for good: take the files to where they stay",
+        "{} has {} MB of records of {} batches, which may be nowhere else: take the files to where "
+        "they stay, before they fill the disk",
         folder_,
-        sums.bytes >> 20U,
-        sums.batches,
-        max >> 20U
+        sums_.bytes >> 20U,
+        sums_.batches
     );
 }
 

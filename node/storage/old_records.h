@@ -1,6 +1,6 @@
 // An archive of the activity records whose blocks this node has pruned. A court or an audit may
-// want them long after the ledger needs them. They wait in the folder `old-records`, within a quota
-// that evicts the oldest, until an operator moves them to long-term storage. If the folder has a
+// want them long after the ledger needs them. They wait in the folder `old-records` until an
+// operator moves them to long-term storage, and the node never deletes them. If the folder has a
 // file `kept-by`, another member keeps them, and this node saves none. Erasure of personal data
 // also reaches this archive, and the other leftover files of a node.
 
@@ -26,14 +26,11 @@ public:
     // are none.
     using Redactor = std::function<Bytes(Bytes stored)>;
 
-    // The folder takes about this much space at most, and never more than stays free on its disk.
-    static constexpr std::uint64_t folder_bytes_max = 16ULL << 30;
-
-    explicit RecordArchive(const std::string& data_dir, std::uint64_t max = folder_bytes_max);
+    explicit RecordArchive(const std::string& data_dir);
 
     // Saves the batches in the blocks of the log below `first`, each as the two files that `tanji
-    // import` writes. They are on disk when it returns. If there is no room otherwise, it deletes
-    // the oldest files. Refused if a file cannot be written. Returns false if `go_on` did.
+    // import` writes. They are on disk when it returns. Refused if a file cannot be written, or
+    // would fill the disk: the blocks must then stay. Returns false if `go_on` did.
     // REQUIRES: one thread, which also calls erase() and look().
     Result<bool> persist(
         const LogStore& log,
@@ -50,19 +47,13 @@ public:
     // Reads the folder if files came or went since the last call. With hundreds of thousands of
     // files, that takes seconds.
     void look();
-    // What an operator should know while there is still time to copy the records, as of the last
-    // look(). Empty as long as they fill less than half of their room. Any thread may call.
+    // Why the last persist() failed, or that the records take much space, as of the last look().
+    // Empty if neither. Any thread may call.
     std::string warning() const;
 
 private:
-    // The two files of a batch.
-    struct SavedBatch {
-        std::int64_t written_ns = 0;  // since 1970
-        std::uint64_t bytes = 0;
-        std::string container;  // the path of the larger one
-    };
     struct Content {
-        std::vector<SavedBatch> batches;  // the oldest first
+        std::vector<std::string> containers;  // the larger of a batch's two files
         std::uint64_t bytes = 0;
     };
     struct Sums {
@@ -71,17 +62,16 @@ private:
     };
 
     Content read() const;
-    Status archive_block(ByteView block, const Redactor& without_erased, Content& saved) const;
+    // Adds to `used`, the bytes in the folder.
+    Status archive_block(ByteView block, const Redactor& without_erased, std::uint64_t& used) const;
     Status erase_in(const std::string& container, const Redactor& without_erased) const;
     Status save(const std::string& path, ByteView content) const;
-    void make_room(Content& saved) const;
-    std::uint64_t room(std::uint64_t used) const;
 
     std::string folder_;
-    std::uint64_t max_;
     std::int64_t changed_ns_ = 0;  // of the folder, when look() read it
     mutable std::mutex mutex_;
-    Sums sums_;  // protected by mutex_
+    Sums sums_;            // protected by mutex_
+    std::string failure_;  // of the last persist(); protected by mutex_
 };
 
 // The stored command of a batch in `old-records`, not verified. Empty if it is not there.

@@ -40,7 +40,7 @@ namespace tanji::node {
     gauge(ledger_ahead_seconds, "How far ledger time is ahead of this node's clock")               \
     gauge(join_possible, "1 while a new node can get the state from this one")                     \
     gauge(ready, "1 while all checks of /readyz pass")                                             \
-    gauge(snapshot_failed, "1 if the last snapshot could not be written")                          \
+    gauge(snapshot_failed, "1 if a snapshot could not be written or is damaged")                   \
     gauge(event_keys_end_timestamp_seconds,                                                        \
         "Start of the first year without an event key. 0: the ledger has none")                    \
     gauge(backup_timestamp_seconds, "Time of the last backup by `tanjid backup`. 0: none")         \

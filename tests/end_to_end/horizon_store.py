@@ -115,6 +115,9 @@ def at_end(story):
     assert any(story.spool("restored").glob(f"private/hashes/*/*/*/{story.old_batch}"))
     for name in ("certco", "joiner", "restored"):
         story.run("tanjid", "fsck", "--data-dir", f"city/{name}/data")
+    archived = next(story.spool("restored").glob(f"private/hashes/*/*/*/{story.old_batch}"))
+    archived.write_bytes(archived.read_bytes()[:-1])
+    story.run("tanjid", "fsck", "--data-dir", "city/restored/data", refused="does not match the ledger")
 
     story.run("tanjid", "init", "--keys-only", "--member", "metro", "--address", f"127.0.0.1:{story.port + 1}",
               "--data-dir", "city/successor/data", "--out", "city/metro")

@@ -73,6 +73,21 @@ is_renewed() {
 }
 await is_renewed
 
+# A mirror that took a stamp in an earlier week gets its renewal.
+tanji mirror "$api" site >/dev/null
+mirrored=$(ls site/log/anchors/*/"$(basename "$(stamps short | head -n 1)")")
+python3 - "$mirrored" "$(ls renewed/*.tsr | grep -v renewal)" <<'END'
+import base64, pathlib, re, sys
+anchor, first = map(pathlib.Path, sys.argv[1:])
+anchor.write_bytes(re.sub(rb'(?<="proof":")[^"]*', base64.b64encode(first.read_bytes()), anchor.read_bytes()))
+END
+tanji anchor save "$mirrored" --to mirrored >/dev/null
+! ls mirrored/*.renewal-1.tsr 2>/dev/null || fail "the stamp still has its renewal"
+echo 0 >site/log/anchors/week
+tanji mirror "$api" site >/dev/null
+tanji anchor save "$mirrored" --to mirrored >/dev/null
+ls mirrored/*.renewal-1.tsr >/dev/null || fail "the mirror lacks the renewal"
+
 kill "$node"
 wait "$node" || fail "the node ended with $?"
 node=

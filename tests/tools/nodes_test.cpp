@@ -1,6 +1,7 @@
 // --node names several nodes: one of them is asked, and the next one if it fails.
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
+#include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/command_line.h"
 #include "tools/lib/client/remote.h"
 
@@ -163,6 +164,30 @@ TEST_F(NodesTest, TheListShowsWhereTheyAreNow) {
         "1     metro   a.example:8461  yes    yes, leads\n"
         "5     rail    b.example:8461  no     no\n"
     );
+}
+
+TEST_F(NodesTest, TheReceiptOfARecordWaitsForTheQuorumOrFails) {
+    std::atomic<int> certified = 0;
+    std::atomic<int> step = 1;
+    const FakeNode node([&](const FakeRequest& request) -> FakeReply {
+        if (request.target == "/v1/ledger") {
+            return {.body = fmt::format(R"({{"size":3,"certified_size":{}}})", certified += step)};
+        }
+        return {.body = fmt::format(R"({{"certified":{}}})", certified >= 3)};
+    });
+    tool.node = node.url();
+    const ReceiptOptions options = {
+        .id = std::string(32, 'a'), .record = 0, .account = {}, .upgrade = true, .save = {}
+    };
+    fetch_receipt(tool, options);
+    EXPECT_EQ(out.str(), "{\"certified\":true}\n");
+
+    certified = 0;
+    step = 0;
+    tool.timeout_s = 1;
+    const auto fetched = try_call([&] { return fetch_receipt(tool, options); });
+    ASSERT_FALSE(fetched);
+    EXPECT_EQ(fetched.error().cause, Exit::uncertified);
 }
 
 }  // namespace

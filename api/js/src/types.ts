@@ -122,12 +122,13 @@ export interface ReadPage extends Page<PersonRead> {
   node_member: string;
   other_nodes: string[];
   since: number;
+  reads_more: boolean;
 }
 
 export interface Reads extends Page<PersonRead & { node_member: string }> {
   /** The list is complete from this time on, in Unix milliseconds. */
   since: number;
-  /** Members whose nodes have such lists, too, and were not asked or did not answer. */
+  /** Members whose nodes have such lists, too, and were not asked or did not answer in full. */
   missing: string[];
 }
 

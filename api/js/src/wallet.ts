@@ -13,6 +13,8 @@ import type { Page, ReadPage, Reads, State, Surroundings } from './types.js';
 
 /** For questions to every node: one that is down should not stop the others. */
 const answerWithinMs = 5000;
+/** A node looks into a limited number of batches for each request, and remembers them. */
+const readsRequestsMax = 10;
 
 async function readsAtAllNodes(
   { state, read }: Inside,
@@ -24,14 +26,18 @@ async function readsAtAllNodes(
   const all: Reads['data'] = [];
   const asked: string[] = [];
   const others: string[] = [];
+  const unfinished: string[] = [];
   let [next, since]: [string | null, number] = [null, 0];
   let fault: unknown;
   const ask = async (node: string) => {
     const { call: one } = connect([node], around.request, answerWithinMs, answerWithinMs);
-    const page = await read<ReadPage>(`/v1/accounts/${state.account}${path}`, one);
+    const readPage = () => read<ReadPage>(`/v1/accounts/${state.account}${path}`, one);
+    let page = await readPage();
+    for (let n = 1; page.reads_more && n < readsRequestsMax; n++) page = await readPage();
     const { node_member } = page;
     all.push(...page.data.map((each) => ({ ...each, node_member })));
     asked.push(node_member);
+    if (page.reads_more) unfinished.push(node_member);
     others.push(...page.other_nodes);
     next = page.next || next;
     since = Math.max(since, page.since);
@@ -40,11 +46,12 @@ async function readsAtAllNodes(
   if (!asked.length) throw fault;
   const data = all.sort((a, b) => b.time - a.time).slice(0, limit);
   const last = data[data.length - 1];
+  const missing = others.filter((member) => !asked.includes(member)).concat(unfinished);
   return {
     data,
     next: last && (next || all.length > limit) ? `${last.time}` : null,
     since,
-    missing: others.filter((member, i) => !asked.includes(member) && others.indexOf(member) === i),
+    missing: missing.filter((member, i) => missing.indexOf(member) === i),
   };
 }
 

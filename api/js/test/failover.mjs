@@ -132,9 +132,25 @@ async function aServerGetsFourSlots() {
   assert.deepEqual(await hanging(), [1, 2, 3, 5].map((n) => urls[n]));
 }
 
+/** A node with many new batches looks into only some of them for each request. */
+async function readsAreFinishedOrNamedAsMissing() {
+  let unfinished = 0;
+  const busy = overFetch(async (url, options) => {
+    const response = await fetch(url, options);
+    if (!url.includes('/reads?') || !response.ok) return response;
+    return globalThis.Response.json({ ...(await response.json()), node_member: 'busy', reads_more: unfinished-- > 0 });
+  });
+  const wallet = await walletWith([api], busy);
+  unfinished = 2;
+  assert.ok(!(await wallet.reads()).missing.includes('busy'));
+  assert.equal(unfinished, -1, 'the wallet asks until the node has finished');
+  unfinished = Infinity;
+  assert.ok((await wallet.reads()).missing.includes('busy'));
+}
+
 const cases = [
   ...[readsMoveOnAndStay, aCommandMovesOn, aSlowLineStillWorks, aFailedCallMovesTheNextOn, aCachedAnswerSetsNoClock],
-  ...[abandonedRequestsAreAborted, aServerGetsFourSlots],
+  ...[abandonedRequestsAreAborted, aServerGetsFourSlots, readsAreFinishedOrNamedAsMissing],
 ];
 const results = await Promise.allSettled(cases.map((each) => each()));
 const failed = results.flatMap(({ reason }, i) => (reason ? [`kit: ${cases[i].name}: ${reason.stack}`] : []));

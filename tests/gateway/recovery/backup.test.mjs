@@ -267,6 +267,20 @@ test('a damaged database fails `check`, and its backup replaces no older one', a
   assert.deepEqual(filesIn('spared'), [older]);
 });
 
+test('a backup with one changed value is not restored', async () => {
+  await wallet.sql("INSERT INTO marks VALUES ('canary', 'as written')");
+  const copy = await wallet.backup();
+  const bytes = fs.readFileSync(copy);
+  bytes.write('A', bytes.indexOf('as written'));
+  fs.writeFileSync(copy, bytes);
+  if (isPostgres) {
+    await psql('postgres', 'CREATE DATABASE changed;');
+    await assert.rejects(psql('changed', bytes.toString()), /a value has changed/);
+  } else {
+    assert.match(await wallet.tool(`check ${withDatabase(copy)}`, { status: 5 }), /a value has changed/);
+  }
+});
+
 test('a backup logs in with a password, and a truncated dump restores nothing', { skip: !isPostgres }, async () => {
   const password = `${fresh()}@ #'$`;
   write('postgresql/pg_hba.conf', `host all keeper 127.0.0.1/32 scram-sha-256\n${read('postgresql/pg_hba.conf')}`);

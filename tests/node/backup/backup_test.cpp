@@ -1,13 +1,20 @@
 #include "node/recovery/backup.h"
 
+#include "ledger/anchor/anchor.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "node/base/file.h"
+#include "node/ledger_thread.h"
 #include "node/recovery/restore.h"
 #include "tests/node/backup/saved_node.h"
+#include "tests/support/seed.h"
+#include "tools/cmd/tanjid/fsck.h"
+#include "tools/cmd/tanjid/stopped_node.h"
 
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <map>
+#include <random>
 #include <set>
 #include <string>
 #include <vector>
@@ -82,7 +89,13 @@ TEST(Backup, HasNoKeyAndNoSuperblock) {
     EXPECT_THAT(
         names_in(node.backup()),
         UnorderedElementsAre(
-            "alliance.json", "backup.json", "blocks", "genesis.json", "lock", "snapshots"
+            "alliance.json",
+            "backup.json",
+            "blocks",
+            "checksums",
+            "genesis.json",
+            "lock",
+            "snapshots"
         )
     );
 }
@@ -254,6 +267,41 @@ TEST_F(SlicedBackup, RefusesAChunkWithOtherContent) {
     expect_restores(6, 0);
 }
 
+TEST_F(SlicedBackup, RefusesASnapshotWithAnotherHeader) {
+    test::flip_bit(folder_of(chunk(0)) + "/header", 100);
+    expect_refused(node_.back_up(), ErrorCode::internal, "header has changed");
+    expect_restores(6, 0);
+}
+
+TEST(Backup, ACheckAcceptsAFileThatARunReplacesMeanwhileAndReportsADeletedOne) {
+    SavedNode node;
+    node.grow(1);
+    const std::string stamp = node.directory().anchors() + "/stamp";
+    ASSERT_TRUE(write_file(stamp, "stamped", public_mode, Existing::replace));
+    ASSERT_TRUE(node.back_up());
+    auto reader = Backup::open(node.backup()).value();
+    ASSERT_TRUE(reader.allow_runs());
+    ASSERT_TRUE(write_file(stamp, "stamped and renewed", public_mode, Existing::replace));
+    ASSERT_TRUE(node.back_up());
+    EXPECT_EQ(test::content_of(node.backup() + "/anchors/stamp"), "stamped and renewed");
+    EXPECT_THAT(reader.checksums().find_damage(), IsEmpty());
+    std::filesystem::remove(node.backup() + "/anchors/stamp");
+    EXPECT_THAT(reader.checksums().find_damage(), ElementsAre(HasSubstr("stamp is missing")));
+}
+
+TEST(Backup, NeedsNoArchiveOnceTheNodeHasUploadedIt) {
+    SavedNode node;
+    node.grow(1);
+    const std::string archive = node.directory().archive();
+    ASSERT_TRUE(write_file(archive + "/public/leaves", "old", secret_mode, Existing::replace));
+    ASSERT_TRUE(node.back_up());
+    ASSERT_TRUE(remove_folder(node.backup() + "/archive"));
+    EXPECT_THAT(node.state()->errors, ElementsAre(HasSubstr("leaves is missing")));
+    ASSERT_TRUE(remove_folder(archive));
+    ASSERT_TRUE(node.back_up());
+    EXPECT_THAT(node.state()->errors, IsEmpty());
+}
+
 TEST(Backup, GrowsDuringACheckAndDeletesAfterIt) {
     SavedNode node;
     node.grow(5);
@@ -342,7 +390,10 @@ TEST(Backup, MendsATornEnd) {
     ASSERT_TRUE(node.back_up());
     const std::string blocks = node.backup() + "/blocks/00000000000000000001";
     std::filesystem::resize_file(blocks, std::filesystem::file_size(blocks) - 9);
-    EXPECT_THAT(node.state()->errors, ElementsAre(HasSubstr("blocks 6 to 6 are missing")));
+    EXPECT_THAT(
+        node.state()->errors,
+        ElementsAre(HasSubstr("blocks 6 to 6 are missing"), HasSubstr("ends within a block"))
+    );
     EXPECT_EQ(node.back_up()->new_blocks, 1);
     EXPECT_THAT(node.state()->errors, IsEmpty());
 }
@@ -546,6 +597,147 @@ TEST(Restore, RefusesTheBackupOfAnotherLedger) {
     );
     ASSERT_FALSE(restored);
     EXPECT_EQ(restored.error().code, ErrorCode::wrong_ledger);
+}
+
+// Changes one byte in a copy of a backup or of a data directory, in each file in turn. The check
+// reports it, or the copy gives a node exactly what the original does. TANJI_FLIP_ROUNDS and
+// TANJI_SEED select other runs than the short default.
+class ChangedByte : public testing::Test {
+protected:
+    using Rows = std::map<std::string, std::string>;
+    // What a node gets from the folder. Nothing if the check reports damage.
+    using Outcome = std::function<std::optional<Rows>(const std::string& folder)>;
+
+    // The oldest blocks are pruned, and both snapshots are newer than the next ones.
+    ChangedByte() {
+        node_.grow(4);
+        node_.make_snapshot();
+        node_.replace(2);
+        node_.make_snapshot();
+        node_.grow(2);
+        node_.prune(3);
+        const ledger::Anchor anchor = {
+            .kind = ledger::AnchorKind::witness,
+            .source = "witness.example",
+            .note = node_.city.certificate(),
+            .time = node_.city.now,
+            .proof = "a cosignature",
+        };
+        const std::string name = ledger::file_name(ledger::entry_of(anchor));
+        add_file("anchors/" + name, ledger::to_text(anchor));
+    }
+
+    void add_file(const std::string& name, const std::string& content) const {
+        const std::string path = node_.directory().path + "/" + name;
+        ASSERT_TRUE(write_file(path, content, secret_mode, Existing::replace));
+    }
+
+    static std::vector<std::string> files_in(const std::string& folder) {
+        std::vector<std::string> names;
+        for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
+            if (entry.is_regular_file() && entry.file_size() > 0) {
+                names.push_back(entry.path().lexically_relative(folder));
+            }
+        }
+        std::ranges::sort(names);
+        return names;
+    }
+
+    // The blocks, the state after them, and the files that the node cannot make again.
+    static Rows rows_of_node(const std::string& data_dir) {
+        Rows rows;
+        const StoppedNode node = open_stopped_node(data_dir, "the test").value();
+        BlockReplay replay(*node.ledger, node.who.ledger, block_reader(*node.log), {});
+        for (BlockIndex index = node.log->first(); index <= node.log->last(); ++index) {
+            const Bytes block = node.log->block(index).value().value();
+            EXPECT_TRUE(index <= replay.head().block || replay.apply(index, block));
+            rows["block " + std::to_string(index)] = block;
+        }
+        node.ledger->scan({}, {}, [&](ByteView key, ByteView value) {
+            if (!ledger::schema::is_local(key)) {
+                rows["row " + to_hex(key)] = value;
+            }
+            return true;
+        });
+        const SnapshotFolder snapshots(node.directory.snapshots());
+        for (const ledger::SnapshotManifest& manifest : snapshots.kept()) {
+            const auto chunk = snapshots.piece(manifest, 0);
+            rows["snapshot " + std::to_string(manifest.block)] = chunk ? chunk->bytes : "";
+        }
+        for (const std::string& name : files_in(data_dir)) {
+            const bool is_database = name.starts_with("log/") || name.starts_with("ledger/");
+            if (!is_database && !name.ends_with(".zst") && name != "mark") {
+                rows[name] = test::content_of(data_dir + "/" + name);
+            }
+        }
+        return rows;
+    }
+
+    std::optional<Rows> outcome_in_copy(
+        const std::string& folder, const Outcome& outcome, const std::function<void()>& change
+    ) const {
+        std::filesystem::remove_all(copy_);
+        std::filesystem::copy(folder, copy_, std::filesystem::copy_options::recursive);
+        change();
+        return outcome(copy_);
+    }
+
+    void expect_reported_or_equal(const std::string& folder, const Outcome& outcome) const {
+        const auto original = outcome_in_copy(folder, outcome, [] {});
+        ASSERT_TRUE(original);
+        const std::vector<std::string> names = files_in(folder);
+        const char* asked = std::getenv("TANJI_FLIP_ROUNDS");
+        const std::size_t rounds = asked != nullptr ? std::stoull(asked) : 2 * names.size();
+        std::mt19937_64 random(tests::chosen_seed());
+        for (std::size_t round = 0; round < rounds; ++round) {
+            const std::string& name = names[round % names.size()];
+            std::string content = test::content_of(folder + "/" + name);
+            const std::size_t at = random() % content.size();
+            const auto bits = static_cast<char>(round % 3 == 0 ? 1 : 1 + random() % 255);
+            content[at] = static_cast<char>(content[at] ^ bits);
+            const auto changed = outcome_in_copy(folder, outcome, [&] {
+                test::put_content(copy_ + "/" + name, content);
+            });
+            EXPECT_TRUE(!changed || changed == original)
+                << "round " << round << ": " << name << ", byte " << at;
+        }
+    }
+
+    SavedNode node_;
+    const test::TemporaryDirectory place_{test::memory_folder()};
+    const std::string copy_ = place_ / "copy";
+};
+
+TEST_F(ChangedByte, InABackupIsReportedOrChangesNothing) {
+    for (const char* name : {"archive/public/leaves/0/1", "evidence/fork", "report/debts.json"}) {
+        add_file(name, "a backup does not look into this");
+    }
+    ASSERT_TRUE(node_.back_up());
+    node_.grow(1);
+    node_.make_snapshot();
+    node_.grow(1);
+    ASSERT_TRUE(node_.back_up());
+    expect_reported_or_equal(node_.backup(), [&](const std::string& folder) -> std::optional<Rows> {
+        auto backup = Backup::open(folder);
+        const auto store = ledger::make_memory_store();
+        const auto state =
+            backup ? load_state(*backup, *store, [](auto, auto) {}) : refusal(backup);
+        if (!state || !state->errors.empty()) {
+            return std::nullopt;
+        }
+        const ScratchDirectory scratch(node_.file("new"));
+        const NewNode made = new_node(node_, "new");
+        EXPECT_TRUE(restore_backup(*backup, made.directory, made.identity, [](auto, auto) {}));
+        return rows_of_node(made.directory.path);
+    });
+}
+
+TEST_F(ChangedByte, InADataDirectoryIsReportedOrChangesNothing) {
+    const DataDirectory directory = node_.stop();
+    std::filesystem::remove(alliance_file(directory.path));  // the node makes it again
+    expect_reported_or_equal(directory.path, [](const std::string& folder) {
+        return fsck(folder, [](auto, auto) {}) ? std::optional(rows_of_node(folder)) : std::nullopt;
+    });
 }
 
 TEST(NewBackup, MayBeTheRootOfAFileSystem) {

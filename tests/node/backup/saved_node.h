@@ -30,7 +30,7 @@ public:
         const NodeIdentity identity = {
             .ledger = city.ledger_id(),
             .node = 1,
-            .log_key = ledger::test::key_named("node/log").id(),
+            .log_key = key_id(ledger::parse_vkey(city.membership_history().node(1)->log)->key),
         };
         EXPECT_TRUE(create_storage(
             directory(), identity, {.bytes = first, .hash = ledger::hash_of(*header)}
@@ -89,6 +89,14 @@ public:
         store_->write({{"~padding", Bytes(chunks * ledger::snapshot_chunk_bytes, 'x')}});
     }
     void prune(BlockIndex first) { ASSERT_TRUE(log_->prune(first)); }
+    // Closes the node's files.
+    DataDirectory stop() {
+        replay_.reset();
+        store_.reset();
+        log_.reset();
+        lock_.reset();
+        return directory();
+    }
 
     Result<BackupDone> back_up(TimeMs now = 1'000) const {
         return write_backup(

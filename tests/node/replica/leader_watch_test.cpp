@@ -172,12 +172,14 @@ TEST_F(StalledLeader, AnOverdueReadGoesThroughTheOthersAndIsTimedBeyondItsDeadli
     replica_->received(3, ReadIndexReply{sent_to<ReadIndex>(2).back().request, 1});
     pass(11);
     EXPECT_EQ(answer_, "expired") << "node 3 had not been asked";
+    EXPECT_FALSE(replica_->can_read());
     EXPECT_TRUE(complains());
     replica_->received(3, ReadIndexReply{sent_to<ReadIndex>(3).at(0).request, 1});
     pass(2);
     EXPECT_TRUE(complains()) << "that answer came too late for any read";
     replica_->received(3, ReadIndexReply{sent_to<ReadIndex>(3).back().request, 1});
     pass(1);
+    EXPECT_TRUE(replica_->can_read());
     EXPECT_FALSE(complains());
 }
 

@@ -106,6 +106,23 @@ TEST_F(OwnSnapshots, SayWhyTheLastOneCouldNotBeWritten) {
     snapshots.stop();
 }
 
+TEST_F(OwnSnapshots, TheScrubReportsADamagedOneUntilThereIsANewOne) {
+    have_two_and_a_new_certificate();
+    Snapshots snapshots(parts());
+    const auto go_on = [](std::uint64_t) { return true; };
+    snapshots.scrub(go_on);
+    snapshots.scrub([](std::uint64_t) { return false; });
+    EXPECT_EQ(snapshots.fault(), "");
+    test::flip_bit(place_ / "snapshots/00000000000000000004/manifest", 0);
+    snapshots.scrub(go_on);
+    EXPECT_THAT(snapshots.fault(), testing::HasSubstr("the snapshot of block 4"));
+    EXPECT_EQ(alarms_, 1);
+    snapshots.due(state_);
+    EXPECT_TRUE(tests::holds_soon([&] { return snapshots.fault().empty(); }));
+    snapshots.stop();
+    EXPECT_FALSE(std::filesystem::exists(place_ / "snapshots/00000000000000000004"));
+}
+
 // An earlier flush would let a crash take the new snapshot for good.
 TEST_F(OwnSnapshots, TheOldestGoesAfterTheCertificateOfTheNextIsOnTheDisk) {
     have_two_and_a_new_certificate();

@@ -4,6 +4,7 @@
 #include "ledger/log/batch.h"
 #include "ledger/log/block.h"
 #include "ledger/log/command.h"
+#include "tests/node/storage/pretended_disk.h"
 #include "tests/node/storage/storage_fixture.h"
 
 #include <chrono>
@@ -74,11 +75,7 @@ protected:
         std::ranges::sort(names);
         return names;
     }
-    std::string warning_of(std::uint64_t max) const {
-        RecordArchive records(directory_.path, max);
-        records.look();
-        return records.warning();
-    }
+    void TearDown() override { test::pretend_free(folder_of_records(), std::nullopt); }
     // Nobody has erased anything.
     static Bytes whole(Bytes stored) { return stored; }
     std::string folder_of_records() const { return directory_.path + "/old-records"; }
@@ -111,32 +108,27 @@ TEST_F(RecordArchiveTest, EachBatchOfADeletedBlockBecomesAFileThatItsProviderCou
     );
 }
 
-TEST_F(RecordArchiveTest, TheOldestGoWhenThereIsNoRoomAndTheOperatorIsWarnedBefore) {
+TEST_F(RecordArchiveTest, AFullDiskStopsThePruningAndDeletesNothing) {
     append({batch('7')});
     append({batch('8')});
-    append({batch('9')});
-    RecordArchive large(directory_.path);
-    EXPECT_TRUE(persist(large, 3));
-    EXPECT_THAT(warning_of(RecordArchive::folder_bytes_max), IsEmpty());
-    std::uint64_t bytes = 0;
-    for (const std::string& name : files()) {
-        const fs::path path = folder_of_records() + "/" + name;
-        bytes += path.extension() == ".container" ? fs::file_size(path) : 0;
-        fs::last_write_time(path, fs::last_write_time(path) - std::chrono::hours(1));
-    }
-    EXPECT_THAT(warning_of(2 * bytes), HasSubstr("this node deletes the oldest"));
-    RecordArchive small(directory_.path, 2 * bytes + bytes / 4);  // not enough for three batches
-    EXPECT_TRUE(persist(small, 5));
-    const auto left = files();
-    EXPECT_EQ(std::ranges::count(left, id_of('9') + ".container"), 1) << "the newest stays";
-    EXPECT_EQ(left.size(), 4U) << "the oldest goes with its signature";
-    EXPECT_EQ(std::ranges::count(left, id_of('7') + ".container"), 0);
+    RecordArchive records(directory_.path);
+    EXPECT_TRUE(persist(records, 3));
+    test::pretend_free(folder_of_records(), 0);
+    EXPECT_FALSE(records.persist(log(), 4, whole, [] { return true; }));
+    EXPECT_EQ(files(), (std::vector{id_of('7') + ".container", id_of('7') + ".signature"}));
+    EXPECT_THAT(records.warning(), HasSubstr("prunes no blocks"));
+
+    test::pretend_free(folder_of_records(), std::nullopt);
+    EXPECT_TRUE(persist(records, 4));
+    EXPECT_EQ(files().size(), 4U);
+    EXPECT_THAT(records.warning(), IsEmpty());
 }
 
 TEST_F(RecordArchiveTest, TheWarningEndsWhenSomebodyHasTakenTheFiles) {
     append({batch('7')});
-    RecordArchive records(directory_.path, 500);
+    RecordArchive records(directory_.path);
     EXPECT_TRUE(persist(records, 3));
+    test::pretend_free(folder_of_records(), 0);
     EXPECT_THAT(records.warning(), IsEmpty()) << "it reads no files by itself";
     // The files go within one tick of the file system's clock, so the folder's time stays the same.
     const auto recent = fs::file_time_type::clock::now() + std::chrono::minutes(1);
@@ -156,8 +148,6 @@ TEST_F(RecordArchiveTest, SavedFilesLoseWhatPeopleHaveErasedSince) {
     RecordArchive records(directory_.path);
     EXPECT_TRUE(persist(records, 3));
     const std::string file = folder_of_records() + "/" + id_of('7') + ".container";
-    const auto written = fs::last_write_time(file) - std::chrono::hours(1);
-    fs::last_write_time(file, written);
     const std::string other =
         test::content_of(folder_of_records() + "/" + id_of('8') + ".container");
 
@@ -181,7 +171,6 @@ TEST_F(RecordArchiveTest, SavedFilesLoseWhatPeopleHaveErasedSince) {
     EXPECT_TRUE(left->records.front().is_erased());
     EXPECT_EQ(ledger::records_root(left->records), ledger::records_root(rides(1850)))
         << "the provider's signature still fits";
-    EXPECT_EQ(fs::last_write_time(file), written) << "the oldest files still go first";
     EXPECT_EQ(test::content_of(folder_of_records() + "/" + id_of('8') + ".container"), other);
 }
 

@@ -104,7 +104,7 @@ int FromBackup::prepare(InitOptions& options) {
 void FromBackup::print() const {
     std::cout << "state   block " << state_.head.block << ", from " << path_ << "\n";
     for (const std::string& fault : state_.errors) {
-        std::cout << "note    " << fault << ". The other nodes have it\n";
+        std::cout << "note    " << fault << ". The other nodes have the ledger\n";
     }
     if (!state_.waits_for.empty()) {
         std::cout << "note    " << state_.waits_for << ". The node will ask the others\n";

@@ -1,22 +1,30 @@
 #include "tools/cmd/tanjid/fsck.h"
 
+#include "ledger/anchor/anchor.h"
+#include "ledger/base/text.h"
+#include "ledger/carbon/points/clearing.h"
 #include "ledger/ledger.h"
 #include "ledger/log/policy.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "ledger/state/rocks/rocks_store.h"
 #include "ledger/state/store/schema.h"
+#include "ledger/state/store/tag_expiry.h"
 #include "ledger/verify/audit/invariants.h"
+#include "node/archive/files.h"
 #include "node/base/file.h"
 #include "node/ledger_thread.h"
 #include "node/replica/cosigner_set.h"
 #include "node/service/stopped_block.h"
 #include "node/snapshot/folder.h"
 #include "node/snapshot/install.h"
+#include "node/startup.h"
 #include "node/storage/crash_marker.h"
+#include "node/storage/hash_chain.h"
 #include "node/storage/superblock.h"
 #include "tools/cmd/tanjid/stopped_node.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 
 namespace tanji::node {
@@ -31,6 +39,75 @@ using Progress = std::function<void(std::uint64_t block, std::uint64_t last)>;
 template <typename... Args>
 auto differs(fmt::format_string<Args...> message, Args&&... args) {
     return refuse(ErrorCode::internal, message, std::forward<Args>(args)...);
+}
+
+// Also the blocks that are not executed again.
+Status check_log(const LogStore& log, const Hash& ledger) {
+    Superblock unmarked;
+    unmarked.ledger = ledger;
+    HashChain chain(unmarked);
+    bool is_whole = true;
+    if (log.first() <= log.last()) {
+        TRY(log.scan(log.first(), log.last(), [&](BlockIndex index, ByteView bytes) {
+            is_whole = chain.take(index, bytes);
+            return is_whole;
+        }));
+    }
+    return is_whole ? Status() : differs("{}", chain.fault());
+}
+
+// The name of an anchor's file has its digest.
+Status check_anchors(const std::string& folder) {
+    std::error_code none;
+    for (const auto& file : std::filesystem::directory_iterator(folder, none)) {
+        const auto entry = ledger::read_file_name(file.path().filename().string());
+        if (!entry) {
+            continue;
+        }
+        TRY_ASSIGN(const auto text, read_file(file.path(), ledger::anchor_bytes_max));
+        const auto anchor = ledger::read_anchor(text.value_or(""));
+        if (!anchor || ledger::id_of(*anchor) != entry->id) {
+            return differs("{} has changed since it was written", file.path().string());
+        }
+    }
+    return {};
+}
+
+// Checks a file of single leaves, batches or months, which its name identifies.
+Status check_archived(
+    ArchiveFiles& files, const ArchiveFiles::ViewPtr& view, const std::filesystem::path& path
+) {
+    const std::string name = path.filename().string();
+    const auto id = CommandId::from_hex(name.substr(0, name.find('-')));
+    const auto index = parse_int<LeafIndex>(name);
+    if (id && ledger::find_batch(*view, *id)) {
+        TRY(files.restore(view, api::Archive::Batch{*id}));
+    } else if (id && ledger::find_closing(*view, *id)) {
+        TRY(files.restore(view, api::Archive::MonthRows{.closing = *id}));
+    } else if (index && *index < view->head().size) {
+        TRY(files.read_single_leaf(*view, *index));
+    }
+    return {};
+}
+
+// A file that is not here may be in the object store.
+Status check_archive(const std::string& folder, const ArchiveFiles::ViewPtr& view) {
+    const auto fetch = [&](const std::string& name) -> Result<Bytes> {
+        TRY_ASSIGN(const auto content, read_file(folder + "/" + name, SIZE_MAX));
+        return content ? Result<Bytes>(*content) : refuse(ErrorCode::pruned, "it is not here");
+    };
+    const auto unless_absent = [](const Status& checked) {
+        return checked || checked.error().code == ErrorCode::pruned ? Status() : checked;
+    };
+    ArchiveFiles files(fetch, {});
+    for (std::uint64_t tile = 0; tile < view->head().size / ledger::tile_entries; ++tile) {
+        TRY(unless_absent(files.check_bundle(*view, tile)));
+    }
+    std::error_code none;
+    for (const auto& file : std::filesystem::recursive_directory_iterator(folder, none)) {
+        TRY(unless_absent(check_archived(files, view, file.path())));
+    }
+    return {};
 }
 
 class Check {
@@ -49,6 +126,7 @@ private:
     Status replay(BlockReplay& again, BlockIndex last, const Progress& progress);
     std::optional<Bytes> own_records(const ledger::MissingRecords& missing) const;
     Status check_state();
+    Status check_files(const BlockReplay& again) const;
     Status compare(const ledger::Store& again);
     Status check_stored_records(TimeMs now) const;
     Status check_certificates(const ledger::View& view);
@@ -213,6 +291,8 @@ Status Check::check_superblock(const ledger::View& view) const {
 
 Status Check::run(const Progress& progress, const LogIdentity& who) {
     who_ = who;
+    TRY(check_log(log_, who_.ledger));
+    TRY(read_tables(directory_, [](std::uint64_t) { return true; }));
     stored_head_ =
         ledger::load<ledger::Head>(stored_, ledger::schema::head()).value_or(ledger::Head{});
     TRY_ASSIGN(auto scratch, ledger::open_rocks_store(scratch_folder_.path(), {}));
@@ -242,7 +322,26 @@ Status Check::run(const Progress& progress, const LogIdentity& who) {
     report_.blocks = log_.last();
     report_.leaves = again.head().size;
     report_.root = again.head().root.hex();
-    return check_stored_records(again.head().time);
+    TRY(check_stored_records(again.head().time));
+    return check_files(again);
+}
+
+Status Check::check_files(const BlockReplay& again) const {
+    const auto view = again.view();
+    const ledger::MembershipHistory history = view->membership_history();
+    if (const ledger::NodeRow* own = history.node(who_.node)) {
+        const KeyId log_key = key_id(ledger::parse_vkey(own->log)->key);
+        TRY_ASSIGN(const auto identity, read_file(directory_.identity(), SIZE_MAX));
+        if (identity != identity_text({who_.ledger, who_.node, log_key})) {
+            return differs("{} is not that of node {}", directory_.identity(), who_.node);
+        }
+    }
+    if (const auto damage = again.find_damage(SnapshotFolder(directory_.snapshots()));
+        !damage.empty()) {
+        return differs("{}", damage.front());
+    }
+    TRY(check_anchors(directory_.anchors()));
+    return check_archive(directory_.archive(), view);
 }
 
 Status Check::check_state() {

@@ -1,7 +1,8 @@
 // The offline integrity check of a stopped node's data directory. It verifies the hash chain and
 // signatures of the blocks, the superblock, all invariants and all cosigned checkpoints. It replays
 // the blocks into a scratch store, from a snapshot if the log is pruned, and compares every
-// replicated key with the node's state. It repairs nothing.
+// replicated key with the node's state. It also reads all snapshots and anchors, and the archived
+// files that are on this disk. It repairs nothing.
 
 #pragma once
 

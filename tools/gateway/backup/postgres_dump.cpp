@@ -53,6 +53,30 @@ FROM pg_index WHERE indrelid IN (TABLE own) AND indisvalid
     AND ('pg_class'::regclass::oid, indexrelid) NOT IN (TABLE dependent)
 ORDER BY 2, 1)";
 
+// How a value reads as text must be the same where the script is written and where it runs.
+constexpr std::string_view text_settings =
+    "SET LOCAL bytea_output = hex; SET LOCAL DateStyle = ISO; SET LOCAL TimeZone = UTC;"
+    " SET LOCAL IntervalStyle = postgres; SET LOCAL extra_float_digits = 3;\n";
+
+// A statement that fails unless the table has the rows that it has now, in any order.
+std::string check_of_rows(
+    tools::Postgres& server, const std::string& table, const std::string& columns
+) {
+    const std::string sum = fmt::format(
+        "SELECT coalesce(sum(('x' || encode(sha256(convert_to(ROW({})::text, 'UTF8')), 'hex'))"
+        "::bit(60)::bigint), 0) FROM {}",
+        columns,
+        table
+    );
+    return fmt::format(
+        "DO $check$ #variable_conflict use_column\n"  // a column may be named `found`
+        "BEGIN IF ({}) <> {} THEN RAISE 'this backup is damaged, so restore an earlier one: a "
+        "value has changed'; END IF; END $check$;\n",
+        sum,
+        server.run(sum).at(0).at(0)
+    );
+}
+
 }  // namespace
 
 void dump_postgres(tools::Postgres& server, const std::string& file, const std::string& sql) {
@@ -68,13 +92,15 @@ void dump_postgres(tools::Postgres& server, const std::string& file, const std::
         " WHERE name IN ('idle_in_transaction_session_timeout', 'transaction_timeout')",
         names.at(0).at(0)
     ));
+    server.run(std::string(text_settings));
     const std::string schema =
         server.run("SELECT relnamespace::regnamespace FROM pg_class WHERE oid = 'marks'::regclass")
             .at(0)
             .at(0);
     std::ofstream script(file);
     script << "\\set ON_ERROR_STOP on\nSET client_encoding = 'UTF8';\nSET statement_timeout = 0;\n"
-           << "BEGIN;\n";
+           << "BEGIN;\n"
+           << text_settings;
     if (schema != "public") {
         script << fmt::format("CREATE SCHEMA IF NOT EXISTS {};\n", schema);
     }
@@ -86,7 +112,7 @@ void dump_postgres(tools::Postgres& server, const std::string& file, const std::
         if (script) {
             server.copy_out(fmt::format("SELECT {} FROM {}", table[1], table[0]), script);
         }
-        script << "\\.\n";
+        script << "\\.\n" << check_of_rows(server, table[0], table[1]);
     }
     for (const auto& statement : select(dump_constraints_and_indexes)) {
         script << statement[0] << ";\n";

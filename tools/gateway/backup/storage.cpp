@@ -1,10 +1,14 @@
 #include "tools/gateway/backup/storage.h"
 
+#include "ledger/base/crypto.h"
 #include "ledger/base/text.h"
 #include "tools/gateway/backup/postgres_dump.h"
 #include "tools/lib/base/durability.h"
 #include "tools/lib/base/failure.h"
 #include "tools/lib/postgres/postgres.h"
+
+#include <functional>
+#include <span>
 
 #include <sqlite3.h>
 
@@ -18,19 +22,22 @@ namespace {
     );
 }
 
-// Returns the first value that the statement selects, if any.
-std::string run_on_file(const std::string& file, const std::string& sql) {
+using TakeValue = std::function<void(std::string_view)>;
+
+// Passes on each value that the statements select.
+void scan_file(const std::string& file, const std::string& sql, TakeValue take) {
     sqlite3* opened = nullptr;
     int status = sqlite3_open_v2(file.c_str(), &opened, SQLITE_OPEN_READWRITE, nullptr);
     const std::unique_ptr<sqlite3, int (*)(sqlite3*)> closes(opened, sqlite3_close);
-    std::string selected;
-    const auto keep = [](void* to, int, char** values, char**) {
-        *static_cast<std::string*>(to) = values[0];
+    const auto take_row = [](void* to, int count, char** values, char**) {
+        for (const char* value : std::span(values, static_cast<std::size_t>(count))) {
+            (*static_cast<TakeValue*>(to))(value == nullptr ? "" : value);
+        }
         return 0;
     };
     if (status == SQLITE_OK) {
         sqlite3_busy_timeout(opened, 30'000);
-        status = sqlite3_exec(opened, sql.c_str(), keep, &selected, nullptr);
+        status = sqlite3_exec(opened, sql.c_str(), take_row, &take, nullptr);
     }
     const std::string error = file + ": " + sqlite3_errmsg(opened);
     if (status == SQLITE_CORRUPT || status == SQLITE_NOTADB) {
@@ -39,12 +46,48 @@ std::string run_on_file(const std::string& file, const std::string& sql) {
     if (status != SQLITE_OK) {
         tools::fail(tools::Cause::unavailable, Message(error));
     }
+}
+
+// Returns the last value that the statements select, if any.
+std::string run_on_file(const std::string& file, const std::string& sql) {
+    std::string selected;
+    scan_file(file, sql, [&](std::string_view value) { selected = value; });
     return selected;
 }
 
+// Selects the statements that read all values. A backup or a move sets marks in its source.
+constexpr std::string_view reading_all_values = R"(
+SELECT 'SELECT sql FROM sqlite_master;' || group_concat(printf('SELECT %s FROM "%w" NOT INDEXED %s',
+    (SELECT group_concat(printf('quote("%w")', name)) FROM pragma_table_info(tables.name)), name,
+    CASE name WHEN 'marks' THEN 'WHERE name NOT GLOB ''backup.*'' AND name <> ''move.id''' END), ';')
+FROM sqlite_master AS tables WHERE type = 'table')";
+
+// The digest of a copy holds until a gateway upgrades its tables or has started on it. Either
+// changes this name of its mark.
+constexpr std::string_view digest_mark_name = R"('backup.digest.'
+    || (SELECT value FROM marks WHERE name = 'backup.copy') || '.'
+    || (SELECT schema_version FROM pragma_schema_version))";
+
+std::string digest_of_values(const std::string& file) {
+    Sha256 digest;
+    const std::string statements = run_on_file(file, std::string(reading_all_values));
+    scan_file(file, statements, [&](std::string_view value) { digest.update(value).update(","); });
+    return digest.finish().hex();
+}
+
 void check_sqlite_file(const std::string& file) {
-    if (const std::string found = run_on_file(file, "PRAGMA quick_check(1)"); found != "ok") {
+    const std::string found =
+        run_on_file(file, "PRAGMA cache_size=-65536; PRAGMA integrity_check(1)");
+    if (found != "ok") {
         fail_as_damaged(file + ": " + found.substr(found.rfind('\n') + 1));
+    }
+    if (run_on_file(file, "SELECT name FROM sqlite_master WHERE name = 'marks'").empty()) {
+        return;
+    }
+    const std::string written =
+        run_on_file(file, fmt::format("SELECT value FROM marks WHERE name = {}", digest_mark_name));
+    if (!written.empty() && written != digest_of_values(file)) {
+        fail_as_damaged(file + ": a value has changed since the backup");
     }
 }
 
@@ -78,6 +121,15 @@ void copy_database(Database& db, const std::string& file, const std::string& sql
     }
     db.copy_to(file);
     run_on_file(file, "PRAGMA journal_mode=OFF;" + sql);
+    run_on_file(
+        file,
+        fmt::format(
+            "PRAGMA journal_mode=OFF; DELETE FROM marks WHERE name GLOB 'backup.digest.*';"
+            " INSERT INTO marks (name, value) VALUES ({}, '{}')",
+            digest_mark_name,
+            digest_of_values(file)
+        )
+    );
     check_sqlite_file(file);
 }
 

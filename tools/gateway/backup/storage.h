@@ -16,10 +16,13 @@ inline constexpr tools::Postgres::Options whole_database_options{
 };
 
 // Writes a consistent copy, on which `sql` has run. That of SQLite is a database that has passed
-// quick_check. That of PostgreSQL is a script for psql, which restores all or nothing.
+// check_pages(), with a digest of its rows. That of PostgreSQL is a script for psql, which restores
+// all or nothing, and nothing if a row has changed.
 void copy_database(Database& db, const std::string& file, const std::string& sql);
 
-// Reads all tables, and fails if a page is damaged. Other faults are left to Gateway::start().
+// Reads all tables, and fails if a page is damaged. With SQLite, it also fails if an index differs
+// from its table, or if a value has changed in a copy on which no gateway has run. Other faults are
+// left to Gateway::start().
 void check_pages(Database& db);
 
 // Why a crash or failover of PostgreSQL would lose acknowledged writes, or nothing.

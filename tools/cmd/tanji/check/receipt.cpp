@@ -18,8 +18,10 @@
 #include "tools/lib/text/ascii_json.h"
 
 #include <algorithm>
+#include <chrono>
 #include <map>
 #include <set>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -98,6 +100,24 @@ std::string fetch_command(
     return remote.get_text(target, fields ? *fields : Fields{});
 }
 
+// The routes of records cannot wait, and a record's receipt proves several leaves.
+void await_certificate_of_all(const CliContext& tool, Remote& remote) {
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(tool.timeout_s);
+    JsonValue head = remote.get_json("/v1/ledger");
+    const std::uint64_t size = number_of(head, "size");
+    while (number_of(head, "certified_size") < size && std::chrono::steady_clock::now() < deadline
+    ) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(200));
+        head = remote.get_json("/v1/ledger");
+    }
+}
+
+bool says_certified(const JsonValue& receipt) {
+    const JsonValue* attestation = receipt.find("attestation");
+    return flag_of(receipt, "certified") &&
+           (attestation == nullptr || flag_of(*attestation, "certified"));
+}
+
 void save_or_print(const CliContext& tool, const std::string& text, const std::string& file) {
     if (file.empty()) {
         tool.print(text);
@@ -145,7 +165,9 @@ void fetch_receipt(CliContext& tool, const ReceiptOptions& options) {
     Remote remote(tool);
     std::string target =
         fmt::format("/v1/{}/{}/receipt", is_leaf ? "leaves" : "commands", options.id);
-    if (options.upgrade) {
+    if (options.upgrade && options.record) {
+        await_certificate_of_all(tool, remote);
+    } else if (options.upgrade) {
         target += fmt::format("?until=certified&wait={}", std::min(tool.timeout_s, 30U));
     }
     const auto text = options.record ? receipt_of_record(tool, remote, options)
@@ -158,7 +180,7 @@ void fetch_receipt(CliContext& tool, const ReceiptOptions& options) {
     unwrap(std::move(anchored));
     unwrap(std::move(sealed));
     const auto receipt = parse_tolerant_json(text);
-    if (options.upgrade && !options.record && receipt && !flag_of(*receipt, "certified")) {
+    if (options.upgrade && receipt && !says_certified(*receipt)) {
         fail(Exit::uncertified, "the quorum has not certified {} yet: try again later", options.id);
     }
 }

@@ -265,22 +265,30 @@ void add_anchor(AuditSource& source, MirrorFolder& mirror, const std::string& pa
     if (!anchor || !path.ends_with("/" + file_name(entry_of(*anchor)))) {
         not_proven("{} is not the anchor that its name says", path);
     }
-    mirror.add(path, text);
+    // Renewals lengthen a time stamp, and another source may lack those that the mirror has.
+    const std::string held = try_call([&] { return mirror.read(path); }).value_or("");
+    const auto earlier = ledger::read_anchor(held);
+    if (!earlier || id_of(*earlier) != id_of(*anchor) || held.size() <= text.size()) {
+        mirror.add(path, text);
+    }
 }
 
-std::size_t mirror_day(AuditSource& source, MirrorFolder& mirror, const std::string& day) {
+std::size_t mirror_day(
+    AuditSource& source, MirrorFolder& mirror, const std::string& day, bool rereads_stamps
+) {
     const std::string folder = "anchors/" + day + "/";
     const auto theirs = list_in(source, folder + "names");
     FileNames names;
     add_lines(names, try_call([&] { return mirror.read(folder + "names"); }));
     const std::size_t before = names.size();
     for (const std::string& name : theirs) {
-        if (!ledger::read_file_name(name) ||
-            (names.contains(name) && fs::exists(mirror.log() / folder / name))) {
-            continue;
+        const auto entry = ledger::read_file_name(name);
+        const bool is_held = names.contains(name) && fs::exists(mirror.log() / folder / name);
+        const bool is_stamp = entry && entry->kind == ledger::AnchorKind::timestamp;
+        if (entry && (!is_held || (is_stamp && rereads_stamps))) {
+            add_anchor(source, mirror, folder + name);
+            names.insert(name);
         }
-        add_anchor(source, mirror, folder + name);
-        names.insert(name);
     }
     mirror.add(folder + "names", lines_of(names));
     return names.size() - before;
@@ -289,6 +297,9 @@ std::size_t mirror_day(AuditSource& source, MirrorFolder& mirror, const std::str
 // Adds the anchors that the mirror does not have yet, and returns their number. A mirror that reads
 // several nodes in turn has the anchors of all. Only their form is checked here: an anchor that
 // contradicts the ledger is evidence, which an audit finds.
+//
+// A node renews a time stamp of any age under its old name, a month before its certificate ends. So
+// the first run of each week reads all stamps again.
 std::size_t mirror_anchors(
     AuditSource& source, MirrorFolder& mirror, const MirrorOptions& options
 ) {
@@ -296,18 +307,22 @@ std::size_t mirror_anchors(
     std::erase_if(theirs, [](const std::string& day) { return !parse_date(day); });
     FileNames days;
     add_lines(days, try_call([&] { return mirror.read("anchors/days"); }));
+    const std::string week = std::to_string(now_ms() / (7 * ms_per_day)) + "\n";
+    const bool reads_all =
+        options.all || try_call([&] { return mirror.read("anchors/week"); }).value_or("") != week;
     std::size_t count = 0;
     auto left = std::ssize(theirs);
     for (const std::string& day : theirs) {
-        if (left-- > overlap_days && days.contains(day) && !options.all) {
+        if (left-- > overlap_days && days.contains(day) && !reads_all) {
             continue;
         }
-        const auto added = mirror_day(source, mirror, day);
+        const auto added = mirror_day(source, mirror, day, reads_all);
         count += added;
         days.insert(day);
     }
     if (!days.empty()) {
         mirror.add("anchors/days", lines_of(days));
+        mirror.add("anchors/week", week);
     }
     return count;
 }
