@@ -65,9 +65,9 @@ without_servers() {
         printf '#!/bin/sh\nexit 101\n' | as_root tee "$policy" >/dev/null
         as_root chmod 755 "$policy"
     fi
-    "$@"
+    "$@" || return
     if command -v systemctl >/dev/null; then
-        as_root systemctl --quiet disable "${servers[@]}" 2>/dev/null || true
+        as_root systemctl --quiet disable "${servers[@]}" || echo "warning: these may start at boot: ${servers[*]}" >&2
     fi
 }
 
