@@ -209,6 +209,13 @@ void give_store(TS_VERIFY_CTX* check, X509_STORE* store) {
 #endif
 }
 
+// OpenSSL's time stamp code cannot verify such a signature, and would call it invalid.
+bool is_signed_with_pss(TS_RESP& response) {
+    const auto* const signers = PKCS7_get_signer_info(TS_RESP_get_token(&response));
+    const PKCS7_SIGNER_INFO* const signer = sk_PKCS7_SIGNER_INFO_value(signers, 0);
+    return signer != nullptr && OBJ_obj2nid(signer->digest_enc_alg->algorithm) == NID_rsassaPss;
+}
+
 // Verifies a response against a request: a received one, or one that only names the digest.
 Result<ProvenTimestamp> check_response(TS_REQ& request, ByteView bytes, std::string_view roots) {
     ERR_clear_error();
@@ -219,6 +226,12 @@ Result<ProvenTimestamp> check_response(TS_REQ& request, ByteView bytes, std::str
     TS_VERIFY_CTX_add_flags(check.get(), TS_VFY_SIGNATURE);
     give_store(check.get(), store.release());
     if (TS_RESP_verify_response(check.get(), read.response.get()) != 1) {
+        if (is_signed_with_pss(*read.response)) {
+            return refuse(
+                ErrorCode::signature_invalid,
+                "the time stamp is signed with RSA-PSS, which is not supported"
+            );
+        }
         return openssl_refusal();
     }
     return proven_by(*read.response, read.time);

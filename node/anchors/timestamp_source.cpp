@@ -1,6 +1,5 @@
 #include "node/anchors/timestamp_source.h"
 
-#include "ledger/base/json.h"
 #include "node/base/file.h"
 
 #include <algorithm>
@@ -16,28 +15,6 @@ constexpr TimeMs renewed_before_ms = 30 * ms_per_day;
 constexpr std::size_t every_anchor = std::numeric_limits<std::size_t>::max();
 constexpr TimeMs never = std::numeric_limits<TimeMs>::max();
 constexpr std::size_t roots_bytes_max = 4U << 20U;
-constexpr std::string_view reply_type = "application/timestamp-reply";
-
-Status check_http(const api::ClientReply& reply) {
-    if (reply.status != 200) {
-        return refuse(
-            ErrorCode::bad_request,
-            "the time stamp authority answered {}{}",
-            reply.status,
-            response_excerpt(reply.body)
-        );
-    }
-    const std::string* const type = reply.field("Content-Type");
-    if (type == nullptr || !type->starts_with(reply_type)) {
-        return refuse(
-            ErrorCode::bad_request,
-            "the time stamp authority answered with {} instead of {}",
-            type != nullptr && is_plain_text(*type) ? *type : "an unknown content type",
-            reply_type
-        );
-    }
-    return {};
-}
 
 }  // namespace
 
@@ -110,14 +87,15 @@ Result<bool> TimestampSource::attempt(const ledger::View& view, bool stamps) {
 
 Result<bool> TimestampSource::stamp(const std::string& note) {
     TRY_ASSIGN(auto answer, ask(note));
-    auto saved = persist({
+    ledger::Anchor anchor{
         .kind = ledger::AnchorKind::timestamp,
         .source = state().source,
         .note = note,
         .time = answer.proven.time,
         .proof = std::move(answer.response),
-    });
-    TRY(saved);
+    };
+    TRY(prove_timestamp(anchor, trusted_roots_pem_));  // readers are stricter than OpenSSL
+    TRY(persist(anchor));
     stamped_at_ = tools().now();
     certificate_expiry_ = answer.proven.certificate_ends;
     renews_ = true;
@@ -127,7 +105,14 @@ Result<bool> TimestampSource::stamp(const std::string& note) {
 Result<TimestampSource::Answer> TimestampSource::ask(ByteView stamped) const {
     const Bytes request = ledger::make_timestamp_request(stamped).value();
     TRY_ASSIGN(auto reply, send_(post_request(target_, "application/timestamp-query", request)));
-    TRY(check_http(reply));
+    if (reply.status != 200) {
+        return refuse(
+            ErrorCode::bad_request,
+            "the time stamp authority answered {}{}",
+            reply.status,
+            response_excerpt(reply.body)
+        );
+    }
     TRY_ASSIGN(auto proven, ledger::check_timestamp_reply(request, reply.body, trusted_roots_pem_));
     return Answer{.response = std::move(reply.body), .proven = std::move(proven)};
 }
@@ -152,6 +137,7 @@ Result<bool> TimestampSource::renew_some() {
     for (std::size_t i = 0; i < anchors.size(); ++i) {
         proofs[i].renewals.push_back({.list = list, .response = answer.response});
         anchors[i].proof = to_bytes(proofs[i]);
+        TRY(prove_timestamp(anchors[i], trusted_roots_pem_));
         TRY(tools().store.renew(anchors[i]));
         ends_[id_of(anchors[i])] = certificate_expiry_;
     }

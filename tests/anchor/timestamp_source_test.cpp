@@ -23,12 +23,8 @@ constexpr TimeMs hour_ms = 3'600'000;
 constexpr TimeMs start_ms = 1'795'219'300'000;
 constexpr std::string_view desk = "stamps.example/tsr";
 
-api::ClientReply reply_with(int status, std::string type, std::string body) {
-    return {
-        .status = status,
-        .fields = {{.name = "content-type", .value = std::move(type)}},
-        .body = std::move(body),
-    };
+api::ClientReply reply_with(int status, std::string body) {
+    return {.status = status, .fields = {}, .body = std::move(body)};
 }
 
 class TimestampSourceTest : public testing::Test {
@@ -54,12 +50,11 @@ protected:
             .every = hour_ms,
             .send = [&](const api::ClientRequest& request) -> Result<api::ClientReply> {
                 ++asked_;
-                return says_ ? *says_
-                             : reply_with(
-                                   200,
-                                   "application/timestamp-reply",
-                                   authority.stamp(request.body, now_ / 1'000)
-                               );
+                Bytes stamp = authority.stamp(request.body, now_ / 1'000);
+                if (is_length_indefinite_) {
+                    stamp = "\x30\x80" + stamp.substr(4) + Bytes(2, '\0');
+                }
+                return says_ ? *says_ : reply_with(200, stamp);
             },
         });
     }
@@ -78,6 +73,7 @@ protected:
     test::AnchoredLedger ledger_;
     TimeMs now_ = start_ms;
     std::optional<Result<api::ClientReply>> says_;
+    bool is_length_indefinite_ = false;  // BER, which OpenSSL reads and our readers do not
     int asked_ = 0;
 };
 
@@ -92,6 +88,14 @@ TEST_F(TimestampSourceTest, KeepsAStampThatAReaderCanVerify) {
     const auto proven = prove_timestamp(*anchor, authority_.root_pem());
     ASSERT_TRUE(proven) << proven.error().detail;
     EXPECT_EQ(proven->time / 1'000, start_ms / 1'000);
+}
+
+TEST_F(TimestampSourceTest, KeepsNoStampThatAReaderWouldRefuse) {
+    is_length_indefinite_ = true;
+    TimestampSource stamps = source(authority_);
+    stamps.work({});
+    EXPECT_EQ(stamps.state().failed, "the proof is not a time stamp response in DER");
+    EXPECT_EQ(stored(), 0U);
 }
 
 TEST_F(TimestampSourceTest, StampsAGrownLedgerOnceAnHour) {
@@ -130,17 +134,15 @@ TEST_F(TimestampSourceTest, SaysWhyThereIsNoStamp) {
         failure_after(refuse(ErrorCode::outcome_unknown, "cannot connect")), "cannot connect"
     );
     EXPECT_EQ(
-        failure_after(reply_with(503, "text/plain", "closed on Sundays\n")),
+        failure_after(reply_with(503, "closed on Sundays\n")),
         "the time stamp authority answered 503: closed on Sundays"
     );
     EXPECT_EQ(
-        failure_after(reply_with(200, "text/html", "<html>")),
-        "the time stamp authority answered with text/html instead of application/timestamp-reply"
+        failure_after(reply_with(200, "<html>")), "the answer is not a time stamp response in DER"
     );
     EXPECT_EQ(
         failure_after(reply_with(
             200,
-            "application/timestamp-reply",
             authority_.stamp(ledger::make_timestamp_request("x", "1.2.5").value(), 1'800'000'000)
         )),
         "the authority refused the request: Requested policy is not supported."
@@ -156,7 +158,7 @@ TEST_F(TimestampSourceTest, SaysWhyThereIsNoStamp) {
 }
 
 TEST_F(TimestampSourceTest, RetriesMoreAndMoreSlowly) {
-    says_ = reply_with(503, "text/plain", "");
+    says_ = reply_with(503, "");
     TimestampSource stamps = source(authority_);
     EXPECT_EQ(stamps.work({}), milliseconds(5'000));
     EXPECT_EQ(stamps.work({}), milliseconds(10'000));
@@ -173,7 +175,7 @@ TEST_F(TimestampSourceTest, RetriesMoreAndMoreSlowly) {
     stamps.work({});
     EXPECT_EQ(stamps.state().failed, "");
     EXPECT_FALSE(stamps.state().late);
-    says_ = reply_with(503, "text/plain", "");
+    says_ = reply_with(503, "");
     ledger_.grow();
     now_ += hour_ms;
     EXPECT_EQ(stamps.work({}), milliseconds(5'000));
