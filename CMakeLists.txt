@@ -250,7 +250,7 @@ tanji_embed_folder(api docs/operating manual)
 
 # The other end of the wire, for `tanji` and for the few requests that a node makes.
 tanji_library(client api/client)
-target_link_libraries(client PUBLIC proof PRIVATE Boost::headers Boost::url OpenSSL::SSL)
+target_link_libraries(client PUBLIC proof PRIVATE Boost::headers Boost::url OpenSSL::SSL PkgConfig::curl)
 
 # The loop over its ports: no socket, no disk, no clock. The simulator runs this very library.
 tanji_library(replica node/replica)

@@ -8,7 +8,7 @@ build_packages=(
     'libboost-dev (>= 1.81) | libboost1.83-dev | libboost1.81-dev'
     'libboost-json-dev | libboost-json1.83-dev | libboost-json1.81-dev'
     'libboost-url-dev | libboost-url1.83-dev | libboost-url1.81-dev'
-    libsodium-dev libssl-dev zlib1g-dev libzstd-dev
+    libsodium-dev libssl-dev libcurl4-openssl-dev zlib1g-dev libzstd-dev
     'lib25519-dev | libc-bin (<< 2.41)'  # optional: Debian 12 does not have it
     librocksdb-dev libcereal-dev libfmt-dev libspdlog-dev libcli11-dev libtomlplusplus-dev
     prometheus-cpp-dev libsystemd-dev libsecp256k1-dev libcrypto++-dev

@@ -1,20 +1,16 @@
 #include "api/client/client.h"
 
-#include "api/client/certificate.h"
 #include "api/client/client_pool.h"
 #include "api/client/reply_parser.h"
-#include "ledger/base/bytes.h"
 #include "ledger/base/text.h"
 
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <cstdlib>
 #include <future>
 #include <list>
 #include <map>
 #include <optional>
-#include <sstream>
 #include <thread>
 #include <utility>
 
@@ -23,7 +19,6 @@
 #include <boost/asio/error.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/read.hpp>
 #include <boost/asio/ssl/context.hpp>
 #include <boost/asio/ssl/host_name_verification.hpp>
 #include <boost/asio/ssl/stream.hpp>
@@ -46,11 +41,6 @@ struct Endpoint {
 
     std::string bracketed_host() const { return host.contains(':') ? "[" + host + "]" : host; }
     std::string authority() const { return bracketed_host() + ":" + port; }
-};
-
-struct ProxyHop {
-    Endpoint endpoint;
-    std::string fields;  // for each request to it
 };
 
 constexpr std::chrono::seconds connection_idle_max(30);
@@ -86,10 +76,7 @@ public:
     // unread.
     void peer_closed() { connected_ = false; }
 
-    Status choose_proxy();
     Status connect();
-    // Connects, and reads when the server's certificate ends.
-    std::optional<TimeMs> certificate_end();
     void close();
     Status write(std::string_view head, std::string_view body);
     // Appends new bytes to `unread`. Appends none if the peer has closed the connection.
@@ -98,7 +85,6 @@ public:
     std::string head_of(const ClientRequest& request) const;
 
     std::string unread;
-    std::optional<ProxyHop> proxy;
 
 protected:
     using Plain = boost::asio::ip::tcp::socket;
@@ -107,8 +93,7 @@ protected:
     bool wait(const bool& done);
     Status error(std::string_view what, boost::system::error_code failed, bool in_time) const;
     Status prepare_tls();
-    Status open_tunnel();
-    // Makes a new socket and resolves the host, or the proxy.
+    // Makes a new socket and resolves the host.
     Result<tcp::resolver::results_type> prepare();
     tcp::socket& socket() { return tls_ ? tls_->next_layer() : *plain_; }
 
@@ -129,6 +114,9 @@ constexpr std::size_t read_bytes = 64 * 1024;
 
 // http://host[:port] or https://host[:port]
 Result<Endpoint> read_url(std::string_view text) {
+    if (text.contains('@')) {  // it would not be sent, and messages quote the URL
+        return refuse(ErrorCode::bad_request, "the URL of a node must not have a login");
+    }
     const auto url = boost::urls::parse_uri(text);
     if (!url || (url->scheme() != "http" && url->scheme() != "https") || url->host().empty()) {
         return refuse(ErrorCode::bad_request, "{:?} is not an http or https URL", text);
@@ -149,29 +137,6 @@ bool is_host_name(const std::string& host) {
     error_code no_address;
     asio::ip::make_address(host, no_address);
     return no_address.failed();
-}
-
-bool bypasses_proxy(const Endpoint& server, const ProxySettings& proxy) {
-    const std::string dotted = "." + lowercase(server.host);
-    const auto covers = [&](const std::string& domain) {
-        return dotted.ends_with((domain.starts_with('.') ? "" : ".") + lowercase(domain));
-    };
-    error_code no_address;
-    return asio::ip::make_address(server.host, no_address).is_loopback() || covers("localhost") ||
-           std::ranges::any_of(proxy.except, covers);
-}
-
-Result<ProxyHop> read_proxy(std::string_view text) {
-    const auto endpoint = read_url(text);
-    if (!endpoint || endpoint->tls) {
-        return refuse(ErrorCode::bad_request, "the proxy is not an http URL without a path");
-    }
-    ProxyHop proxy{.endpoint = *endpoint, .fields = {}};
-    if (const auto url = boost::urls::parse_uri(text); url->has_userinfo()) {
-        const std::string login = url->user() + ":" + url->password();
-        proxy.fields = "Proxy-Authorization: Basic " + to_base64(login) + "\r\n";
-    }
-    return proxy;
 }
 
 using Lookup = std::pair<tcp::resolver::results_type, error_code>;
@@ -224,10 +189,9 @@ void ClientConnection::close() {
 Status ClientConnection::error(std::string_view what, error_code failed, bool in_time) const {
     return refuse(
         ErrorCode::outcome_unknown,
-        "{} {}{}: {}",
+        "{} {}: {}",
         what,
         settings_.url,
-        proxy ? " through the proxy " + proxy->endpoint.authority() : "",
         in_time ? failed.message() : "there was no answer in time"
     );
 }
@@ -238,12 +202,11 @@ Result<tcp::resolver::results_type> ClientConnection::prepare() {
     plain_.reset();
     std::packaged_task<Lookup(const Endpoint&)> task(look_up_host);
     auto lookup = task.get_future();
-    const Endpoint& first_hop = proxy ? proxy->endpoint : endpoint_;
-    if (is_host_name(first_hop.host)) {
+    if (is_host_name(endpoint_.host)) {
         // getaddrinfo cannot be cancelled, and Asio's resolver thread would be joined at the end.
-        std::thread(std::move(task), first_hop).detach();
+        std::thread(std::move(task), endpoint_).detach();
     } else {
-        task(first_hop);
+        task(endpoint_);
     }
     if (lookup.wait_until(deadline_) != std::future_status::ready) {
         TRY(error("cannot find", {}, false));
@@ -260,16 +223,6 @@ Result<tcp::resolver::results_type> ClientConnection::prepare() {
     return endpoints;
 }
 
-Status ClientConnection::choose_proxy() {
-    if (!settings_.proxy.url.empty()) {
-        TRY_ASSIGN(auto hop, read_proxy(settings_.proxy.url));
-        if (!bypasses_proxy(endpoint_, settings_.proxy)) {
-            proxy = std::move(hop);
-        }
-    }
-    return {};
-}
-
 Status ClientConnection::connect() {
     TRY_ASSIGN(const auto endpoints, prepare());
     error_code failed;
@@ -284,7 +237,6 @@ Status ClientConnection::connect() {
     }
     socket().set_option(tcp::no_delay(true), failed);
     if (tls_) {
-        TRY(proxy ? open_tunnel() : Status());
         done = false;
         tls_->async_handshake(asio::ssl::stream_base::client, finish);
         if (const bool in_time = wait(done); !in_time || failed) {
@@ -292,54 +244,6 @@ Status ClientConnection::connect() {
         }
     }
     connected_ = true;
-    return {};
-}
-
-std::optional<TimeMs> ClientConnection::certificate_end() {
-    begin();
-    if (!endpoint_.tls || !choose_proxy() || !connect()) {
-        return std::nullopt;
-    }
-    const X509* const certificate = ::SSL_get0_peer_certificate(tls_->native_handle());
-    std::tm end{};
-    if (certificate == nullptr || ::ASN1_TIME_to_tm(::X509_get0_notAfter(certificate), &end) != 1) {
-        return std::nullopt;
-    }
-    return TimeMs{::timegm(&end)} * ms_per_s;
-}
-
-// The server is silent until the TLS handshake, so this reads nothing beyond the proxy's reply.
-Status ClientConnection::open_tunnel() {
-    const std::string head = fmt::format(
-        "CONNECT {0} HTTP/1.1\r\nHost: {0}\r\n{1}{2}\r\n",
-        endpoint_.authority(),
-        user_agent_field,
-        proxy->fields
-    );
-    std::string reply;
-    error_code failed;
-    bool done = false;
-    const auto finish = [&](error_code result, std::size_t) {
-        failed = result;
-        done = true;
-    };
-    asio::async_write(socket(), asio::buffer(head), finish);
-    bool in_time = wait(done);
-    FinalReplyParser parser(settings_.reply_bytes_max, false);
-    while (in_time && !failed && !parser.is_done()) {
-        done = false;
-        asio::async_read(socket(), asio::dynamic_buffer(reply), asio::transfer_at_least(1), finish);
-        in_time = wait(done);
-        failed = failed ? failed : parser.consume(reply);
-    }
-    if (!in_time || failed) {
-        return error("cannot connect to", failed, in_time);
-    }
-    if (const unsigned status = parser.message().result_int(); status / 100 != 2) {
-        return error(
-            fmt::format("got status {} for", status), asio::error::connection_refused, true
-        );
-    }
     return {};
 }
 
@@ -427,10 +331,8 @@ std::string ClientConnection::head_of(const ClientRequest& request) const {
     head.reserve(256);
     const bool is_default_port = endpoint_.port == (endpoint_.tls ? "443" : "80");
     const std::string host = is_default_port ? endpoint_.bracketed_host() : endpoint_.authority();
-    const bool asks_proxy = proxy && !endpoint_.tls;
-    head.append(request.method).append(asks_proxy ? " http://" + host : " ").append(request.target);
+    head.append(request.method).append(" ").append(request.target);
     head.append(" HTTP/1.1\r\nHost: ").append(host).append("\r\n").append(user_agent_field);
-    head.append(asks_proxy ? proxy->fields : "");
     for (const HeaderField& entry : request.fields) {
         head.append(entry.name).append(": ").append(entry.value).append("\r\n");
     }
@@ -539,23 +441,6 @@ private:
 
 }  // namespace
 
-ProxySettings anchor_proxy() {
-    const char* url = std::getenv("TANJI_ANCHOR_PROXY");
-    const char* direct = std::getenv("TANJI_ANCHOR_NO_PROXY");
-    ProxySettings proxy{.url = url != nullptr ? url : ""};
-    std::istringstream hosts(direct != nullptr ? direct : "");
-    for (std::string host; std::getline(hosts, host, ',');) {
-        std::erase_if(host, [](char c) { return c == ' ' || c == '*'; });
-        proxy.except.push_back(host);
-    }
-    return proxy;
-}
-
-std::optional<TimeMs> served_certificate_end(const ClientSettings& server) {
-    const auto endpoint = read_url(server.url);
-    return endpoint ? ClientConnection(server, *endpoint).certificate_end() : std::nullopt;
-}
-
 SplitUrl split_url(std::string_view url) {
     const std::size_t scheme = url.find("://");
     const std::size_t begin = scheme == std::string_view::npos ? 0 : scheme + 3;
@@ -662,9 +547,7 @@ const ClientSettings& Client::settings() const {
 
 Result<Client> Client::open(ClientSettings settings) {
     TRY_ASSIGN(auto endpoint, read_url(settings.url));
-    auto wire = std::make_unique<BufferedStream>(std::move(settings), std::move(endpoint));
-    TRY(wire->choose_proxy());
-    return Client(std::move(wire));
+    return Client(std::make_unique<BufferedStream>(std::move(settings), std::move(endpoint)));
 }
 
 Result<ClientReply> Client::send(const ClientRequest& request) {

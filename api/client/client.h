@@ -3,7 +3,8 @@
 // resolution, and replies have a size limit. If a reused connection breaks before the first byte of
 // a reply, send() retries once on a new one. That is safe, because a command's id is its
 // idempotency key. A connection that was idle for 30 seconds is replaced before its next use,
-// because firewalls drop idle flows without a reset.
+// because firewalls drop idle flows without a reset. It calls Tanji's own programs; outside.h calls
+// other servers.
 
 #pragma once
 
@@ -18,23 +19,11 @@
 
 namespace tanji::api {
 
-// An HTTP proxy, which tunnels https with CONNECT. It is never used for loopback. No message
-// contains its password.
-struct ProxySettings {
-    std::string url = {};                  // http://[user:password@]host[:port]; empty: none
-    std::vector<std::string> except = {};  // hosts that are called directly, with their subdomains
-};
-// The proxy through which nodes and `tanji` reach their anchors: TANJI_ANCHOR_PROXY, and
-// TANJI_ANCHOR_NO_PROXY. It is in the environment because its URL may hold a password, and
-// node.toml is not secret. `https_proxy` is ignored, because it is often set for other programs.
-ProxySettings anchor_proxy();
-
 struct ClientSettings {
-    std::string url;  // http://host:port or https://host[:port], no path
+    std::string url;  // http://host:port or https://host[:port], no login or path
     std::uint32_t timeout_ms = 30'000;
     std::string ca_file;  // PEM; empty: the certificates that the system trusts
     std::size_t reply_bytes_max = 64 * 1024 * 1024;
-    ProxySettings proxy = {};  // not for ClientPool
 };
 
 // https://host/path is split into https://host, for ClientSettings, and /path, for ClientRequest.
@@ -69,7 +58,7 @@ struct ClientReply {
 // a time.
 class Client {
 public:
-    // Checks the URLs; connects on first use.
+    // Checks the URL; connects on first use.
     static Result<Client> open(ClientSettings settings);
     Client(Client&&) noexcept;
     Client& operator=(Client&&) noexcept;

@@ -1,6 +1,6 @@
 #include "node/anchors/anchor_source.h"
 
-#include "api/client/client.h"
+#include "api/client/outside.h"
 #include "ledger/base/json.h"
 #include "ledger/base/time.h"
 
@@ -114,16 +114,8 @@ void AnchorScheduler::stop() {
 
 HttpTransport requests_to(const std::string& server, std::size_t reply_bytes_max) {
     constexpr std::uint32_t answer_ms = 5'000;
-    const auto client = std::make_shared<Result<api::Client>>(api::Client::open({
-        .url = server,
-        .timeout_ms = answer_ms,
-        .ca_file = {},
-        .reply_bytes_max = reply_bytes_max,
-        .proxy = api::anchor_proxy(),
-    }));
-    return [client](const api::ClientRequest& request) -> Result<api::ClientReply> {
-        return *client ? (*client)->send(request) : std::unexpected(client->error());
-    };
+    const api::OutsideServer outside{server, answer_ms, reply_bytes_max};
+    return [outside](const api::ClientRequest& request) { return call_anchor(outside, request); };
 }
 
 api::ClientRequest post_request(std::string target, std::string type, std::string body) {

@@ -125,7 +125,7 @@ struct ChainSettings {
 // status. Times out after a few seconds.
 using HttpTransport = std::function<Result<api::ClientReply>(const api::ClientRequest&)>;
 
-// `server` is a URL without a path. Connects on first use.
+// `server` is a URL without a path.
 HttpTransport requests_to(const std::string& server, std::size_t reply_bytes_max);
 
 api::ClientRequest post_request(std::string target, std::string type, std::string body);

@@ -1,5 +1,6 @@
 #include "node/anchors/chain_contract.h"
 
+#include "api/client/outside.h"
 #include "ledger/anchor/chain_reference.h"
 #include "ledger/anchor/evm_encoding.h"
 #include "ledger/anchor/evm_proof.h"
@@ -32,7 +33,7 @@ ledger::EvmClient chain_node_at(const std::string& url) {
     const api::SplitUrl parts = api::split_url(url);
     const HttpTransport send = requests_to(parts.server, answer_bytes_max);
     return {
-        parts.server,
+        api::without_logins(parts.server),
         [send, target = parts.target](std::string body) -> Result<ledger::EvmClient::Reply> {
             TRY_ASSIGN(auto reply, send(post_request(target, "application/json", std::move(body))));
             return ledger::EvmClient::Reply{.status = reply.status, .body = std::move(reply.body)};

@@ -1,6 +1,5 @@
 #include "node/anchors/chain_files.h"
 
-#include "api/client/client.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/log/note.h"
@@ -105,11 +104,6 @@ Result<std::optional<ChainIdentity>> read_chain_identity(const ChainSettings& se
     }
     if (settings.id == 0) {
         return refuse(ErrorCode::bad_request, "`chain.id` is required with `chain.contract`");
-    }
-    const auto client =
-        api::Client::open({.url = api::split_url(settings.url).server, .ca_file = {}});
-    if (!settings.url.empty() && !client) {
-        return refuse(ErrorCode::bad_request, "`chain.url`: {}", client.error().detail);
     }
     TRY_ASSIGN(auto key, read_chain_key(settings.key));
     return ChainIdentity{

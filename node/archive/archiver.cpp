@@ -1,6 +1,6 @@
 #include "node/archive/archiver.h"
 
-#include "api/client/client.h"
+#include "api/client/outside.h"
 #include "ledger/base/crypto.h"
 #include "ledger/state/store/schema.h"
 #include "node/base/file.h"
@@ -277,14 +277,8 @@ Result<Bytes> Archiver::download(const std::string& name, bool first_byte) const
     if (first_byte) {
         request.fields.push_back({"Range", "bytes=0-0"});
     }
-    auto client = api::Client::open(
-        {.url = url.server,
-         .timeout_ms = download_timeout_ms,
-         .ca_file = {},
-         .reply_bytes_max = archived_bytes_max}
-    );
-    auto reply =
-        client && !stops_ ? client->send(request) : Result<api::ClientReply>(std::unexpect);
+    const api::OutsideServer server{url.server, download_timeout_ms, archived_bytes_max};
+    auto reply = stops_ ? Result<api::ClientReply>(std::unexpect) : call_outside(server, request);
     if (!reply) {
         return refuse(ErrorCode::overloaded, "the archive does not answer");
     }

@@ -1,5 +1,6 @@
 #include "node/setup/config.h"
 
+#include "api/client/outside.h"
 #include "node/base/file.h"
 #include "node/characters/characters.h"
 #include "node/retired/retired_keys.h"
@@ -51,7 +52,7 @@ struct Assign {
     std::string operator()(const TextKey& key) const {
         const auto value = text_of(node);
         if (!value || !key.form.fits(*value)) {
-            return fmt::format("must be {}", key.form.wanted);
+            return must_be(key.form, value);
         }
         key.at(config) = *value;
         return {};
@@ -72,8 +73,7 @@ struct Assign {
         for (std::size_t i = 0; list != nullptr && i < list->size(); ++i) {
             const auto value = text_of(*list->get(i));
             if (!value || !key.form.fits(*value)) {
-                const auto why = value && key.form.why != nullptr ? key.form.why(*value) : "";
-                return fmt::format("element {} must be {}{}", i + 1, key.form.wanted, why);
+                return fmt::format("element {} {}", i + 1, must_be(key.form, value));
             }
             texts.push_back(*value);
         }
@@ -129,6 +129,11 @@ struct Assign {
         }
         key.at(config) = std::move(links);
         return {};
+    }
+
+    static std::string must_be(const TextForm& form, const std::optional<std::string>& value) {
+        const std::string why = value && form.why != nullptr ? form.why(*value) : "";
+        return fmt::format("must be {}{}", form.wanted, why);
     }
 
     static std::optional<std::string> text_of(const toml::node& node) {
@@ -316,7 +321,7 @@ public:
             const auto from = from_.find(key.name);
             loaded.settings.push_back(
                 {std::string(key.name),
-                 value_text(key, config_),
+                 api::without_logins(value_text(key, config_)),
                  from == from_.end() ? "default" : from->second}
             );
         }
@@ -389,7 +394,9 @@ private:
     }
 
     void fault(std::string where, std::string message) {
-        errors_.push_back({std::move(where), std::move(message)});
+        errors_.push_back(
+            {api::without_logins(std::move(where)), api::without_logins(std::move(message))}
+        );
     }
 
     // Sets defaults that depend on other keys.
@@ -434,6 +441,9 @@ std::expected<LoadedConfig, std::vector<ConfigError>> load_config(
     if (!text || !*text) {
         const std::string why = text ? "there is no such file" : text.error().detail;
         return std::unexpected(std::vector<ConfigError>{{path, why}});
+    }
+    if (const auto proxy = api::anchor_proxy(); !proxy) {
+        return std::unexpected(std::vector<ConfigError>{{"environment", proxy.error().detail}});
     }
     ConfigInput input{.text = **text, .source = path, .sets = sets};
     for (char** entry = environ; entry != nullptr && *entry != nullptr; ++entry) {

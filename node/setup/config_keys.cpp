@@ -1,5 +1,6 @@
 #include "node/setup/config_keys.h"
 
+#include "api/client/outside.h"
 #include "ledger/base/ids.h"
 #include "ledger/base/text.h"
 #include "ledger/log/note.h"
@@ -63,7 +64,7 @@ bool is_witness_line(std::string_view text) {
     const std::size_t space = text.find(' ');
     const auto key = ledger::parse_vkey(text.substr(0, space));
     return key && key->type == ledger::NoteKeyType::cosign && space != std::string_view::npos &&
-           text.size() > space + 1 && is_url(text.substr(space + 1));
+           api::is_outside_url(text.substr(space + 1));
 }
 
 bool is_log_vkey(std::string_view text) {
@@ -75,6 +76,14 @@ bool is_log_vkey(std::string_view text) {
 std::string vkey_error(std::string_view text) {
     const auto key = ledger::parse_vkey(text.substr(0, text.find(' ')));
     return key ? "" : ": " + key.error().detail;
+}
+
+std::string login_advice(std::string_view url) {
+    return url.contains('@') ? ": percent-encode its login, for example @ as %40" : "";
+}
+
+bool is_optional_outside_url(std::string_view text) {
+    return text.empty() || api::is_outside_url(text);
 }
 
 bool is_type_of_command(std::string_view text) {
@@ -107,9 +116,8 @@ constexpr TextForm path{"the path of a file or directory", something};
 constexpr TextForm member{"the slug of a member", is_member_slug};
 constexpr TextForm listen{"host:port", is_listen_address};
 constexpr TextForm url{"an http or https URL", is_url};
-constexpr TextForm filled_url{"an http or https URL", [](std::string_view text) {
-                                  return !text.empty() && is_url(text);
-                              }};
+constexpr TextForm outside_url{url.wanted, api::is_outside_url, login_advice};
+constexpr TextForm optional_outside_url{url.wanted, is_optional_outside_url, login_advice};
 constexpr TextForm witness_line{
     "a witness's vkey, a space and its URL", is_witness_line, vkey_error
 };
@@ -305,11 +313,11 @@ std::vector<ConfigKey> make_keys() {
         {"storage.archive_url",
          "HTTP server with the files that rclone has moved from there to object storage. Required "
          "with storage.archive.",
-         TextKey{url, AT(storage.archive_url)}},
+         TextKey{optional_outside_url, AT(storage.archive_url)}},
 
         {"timestamps.urls",
          "Timestamp authorities (RFC 3161) for checkpoints.",
-         TextListKey{filled_url, AT(timestamps.urls)}},
+         TextListKey{outside_url, AT(timestamps.urls)}},
         {"timestamps.ca_file",
          "PEM file with the authorities' root certificates. Required with timestamps.urls.",
          TextKey{any_text, AT(timestamps.ca_file)}},
@@ -335,7 +343,7 @@ std::vector<ConfigKey> make_keys() {
 
         {"chain.url",
          "JSON-RPC address of a node of an EVM chain. Without it nothing is written to a chain.",
-         TextKey{url, AT(chain.url)}},
+         TextKey{optional_outside_url, AT(chain.url)}},
         {"chain.id",
          "The chain's id. A node of another chain is refused.",
          whole(0, 9'007'199'254'740'991, AT(chain.id))},

@@ -120,13 +120,6 @@ protected:
     bool is_contradicted_ = false;
 };
 
-TEST(AnchorProxy, ReadsAListOfExceptions) {
-    setenv("TANJI_ANCHOR_NO_PROXY", "*.city.example, 10.0.0.9", 1);
-    EXPECT_THAT(api::anchor_proxy().except, testing::ElementsAre(".city.example", "10.0.0.9"));
-    unsetenv("TANJI_ANCHOR_NO_PROXY");
-    EXPECT_TRUE(api::anchor_proxy().except.empty());
-}
-
 // The ledger itself grows once an hour, by the block of the chain that a node records.
 TEST_F(ChainByRpc, AnIdleNodeAsksLessThanAThousandTimesADay) {
     pass(2 * blocks_an_hour);

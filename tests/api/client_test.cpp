@@ -1,10 +1,13 @@
-// The HTTP client against replies that other people's servers send, on a loopback socket.
+// The HTTP clients against replies that other people's servers send, on a loopback socket.
 #include "api/client/client.h"
 
 #include "api/client/client_pool.h"
+#include "api/client/outside.h"
 
 #include <array>
 #include <chrono>
+#include <cstdlib>
+#include <mutex>
 #include <thread>
 
 #include <arpa/inet.h>
@@ -41,6 +44,11 @@ public:
         ::close(listener_);
     }
 
+    std::string last_request() {
+        const std::scoped_lock locked(mutex_);
+        return last_request_;
+    }
+
     ClientSettings settings;
 
 private:
@@ -48,12 +56,16 @@ private:
         int connection = -1;
         for (const std::string& reply : replies_) {
             std::array<char, 4'096> request{};
-            while (::read(connection, request.data(), request.size()) <= 0) {
+            while (::read(connection, request.data(), request.size() - 1) <= 0) {
                 ::close(connection);
                 connection = ::accept(listener_, nullptr, nullptr);
                 if (connection < 0) {
                     return;
                 }
+            }
+            {
+                const std::scoped_lock locked(mutex_);
+                last_request_ = request.data();
             }
             for (std::size_t at = 0; at < reply.size(); at += piece_bytes_) {
                 const std::string piece = reply.substr(at, piece_bytes_);
@@ -67,6 +79,8 @@ private:
     std::vector<std::string> replies_;
     std::size_t piece_bytes_;
     int listener_ = ::socket(AF_INET, SOCK_STREAM, 0);
+    std::mutex mutex_;
+    std::string last_request_;
     std::thread thread_;
 };
 
@@ -103,14 +117,6 @@ TEST(HttpClient, APoolSkipsInterimReplies) {
     EXPECT_EQ(seen, "500 no");
 }
 
-TEST(HttpClient, SkipsAProxysInterimReplies) {
-    const ScriptedServer proxy({interim_replies + "HTTP/1.1 407\r\n\r\n"}, 7);
-    auto client = Client::open(
-        {.url = "https://node.invalid", .ca_file = {}, .proxy = {.url = proxy.settings.url}}
-    );
-    EXPECT_THAT(status_and_body(client->get("/")), testing::HasSubstr("got status 407"));
-}
-
 TEST(HttpClient, ASurplusReplyDoesNotAnswerTheNextRequest) {
     const ScriptedServer server({accepting_reply + accepting_reply, failing_reply});
     auto client = Client::open(server.settings);
@@ -140,8 +146,100 @@ TEST(HttpClient, NoTruncatedReplyCountsAsAnAnswer) {
     for (std::size_t size = 0; size < whole.size(); ++size) {
         const ScriptedServer server({whole.substr(0, size)});
         EXPECT_FALSE(Client::open(server.settings)->get("/")) << size;
+        const ScriptedServer outside({whole.substr(0, size)});
+        EXPECT_FALSE(call_outside({.url = outside.settings.url}, {})) << size;
     }
 }
+
+TEST(HttpClient, RefusesALoginWithoutQuotingIt) {
+    const auto client = Client::open({.url = "http://city:secret@127.0.0.1:1", .ca_file = {}});
+    EXPECT_EQ(client.error().detail, "the URL of a node must not have a login");
+}
+
+std::string outside_answer(const OutsideServer& server) {
+    return status_and_body(call_outside(server, {}));
+}
+
+// The same server under another authority, to which its port is appended.
+std::string url_at(const std::string& authority, const ScriptedServer& server) {
+    return "http://" + authority + server.settings.url.substr(server.settings.url.rfind(':'));
+}
+
+TEST(OutsideCall, SendsALoginAndNeverShowsIt) {
+    ScriptedServer server({accepting_reply});
+    EXPECT_EQ(outside_answer({.url = url_at("city:a%40b@127.0.0.1", server)}), "200 yes");
+    EXPECT_THAT(server.last_request(), testing::HasSubstr("Authorization: Basic Y2l0eTphQGI=\r\n"));
+    const ScriptedServer silent(std::vector<std::string>{});
+    EXPECT_THAT(
+        outside_answer({.url = url_at("city:a%40b@127.0.0.1", silent), .timeout_ms = 50}),
+        testing::MatchesRegex(
+            "the request to " + silent.settings.url + " failed: [a-zA-Z ]*timed out"
+        )
+    );
+    for (const char* url : {"http://city:a@b@127.0.0.1", "http://city:ab", "file:///dev/null"}) {
+        EXPECT_EQ(outside_answer({.url = url}), "the server's address is not an http or https URL");
+    }
+    EXPECT_EQ(without_logins("http://a:b@c@d/e@f, https://g@h"), "http://d/e@f, https://h");
+}
+
+TEST(OutsideCall, LimitsTheReplyAndFollowsNoRedirect) {
+    std::string long_head = "HTTP/1.1 200\r\n";
+    while (long_head.size() < 70'000) {
+        long_head += "X: y\r\n";
+    }
+    const ScriptedServer server(
+        {accepting_reply + accepting_reply,
+         "HTTP/1.1 302\r\nLocation: /\r\nContent-Length: 2\r\n\r\nno",
+         accepting_reply}
+    );
+    EXPECT_EQ(outside_answer({.url = server.settings.url, .reply_bytes_max = 3}), "200 yes");
+    EXPECT_EQ(outside_answer({.url = server.settings.url}), "302 no");
+    EXPECT_THAT(
+        outside_answer({.url = server.settings.url, .reply_bytes_max = 2}),
+        testing::EndsWith("the reply is too large")
+    );
+    const ScriptedServer talker({long_head + "\r\n"});
+    EXPECT_THAT(
+        outside_answer({.url = talker.settings.url}), testing::EndsWith("the reply is too large")
+    );
+}
+
+// NOLINTBEGIN(concurrency-mt-unsafe): the servers' threads do not read the environment
+
+// Linux leads 0.0.0.0 to this machine, although it is no loopback address.
+TEST(OutsideCall, UsesOnlyTheProxyOfItsSettings) {
+    const ScriptedServer proxy({failing_reply});
+    const ScriptedServer server({accepting_reply});
+    const std::string url = url_at("0.0.0.0", server);
+    ::setenv("http_proxy", proxy.settings.url.c_str(), 1);
+    EXPECT_EQ(outside_answer({.url = url, .timeout_ms = 5'000}), "200 yes");
+    ::unsetenv("http_proxy");
+    ::setenv("no_proxy", "*", 1);
+    EXPECT_EQ(
+        outside_answer({.url = url, .timeout_ms = 5'000, .proxy = {proxy.settings.url}}), "500 no"
+    );
+    ::unsetenv("no_proxy");
+}
+
+TEST(AnchorProxy, RefusesWhatItCannotRead) {
+    const auto read = [](const char* variable, const char* value) {
+        ::setenv(variable, value, 1);
+        const auto proxy = anchor_proxy();
+        ::unsetenv(variable);
+        return proxy;
+    };
+    EXPECT_THAT(
+        read("TANJI_ANCHOR_NO_PROXY", "*.city.example, 10.0.0.0/8,fd00::9,").value().except,
+        testing::ElementsAre("*.city.example", "10.0.0.0/8", "fd00::9")
+    );
+    for (const char* wrong : {"*", "city.example:443", "10.0.0.0/33", "0.0.0.0/0", "fc00::/7"}) {
+        EXPECT_FALSE(read("TANJI_ANCHOR_NO_PROXY", wrong)) << wrong;
+    }
+    EXPECT_TRUE(read("TANJI_ANCHOR_PROXY", "http://city:a%40b@proxy.example:3128"));
+    EXPECT_FALSE(read("TANJI_ANCHOR_PROXY", "http://city:a@b@proxy.example:3128"));
+}
+
+// NOLINTEND(concurrency-mt-unsafe)
 
 }  // namespace
 }  // namespace tanji::api

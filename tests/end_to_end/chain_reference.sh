@@ -55,10 +55,10 @@ TANJI_ANCHOR_PROXY=$url said 0 verify first.json --anchors proxied.toml
 TANJI_ANCHOR_PROXY=$url tanjid chain status "${settings[@]}" --set chain.url=http://chain.invalid >said
 has '^proofs +none'
 TANJI_ANCHOR_PROXY=http://user:secret@127.0.0.1:$((port + 7)) said 5 verify first.json --anchors proxied.toml
-has 'through the proxy'
+has "connect to 127.0.0.1 port $((port + 7))"
 lacks secret
 TANJI_ANCHOR_PROXY=127.0.0.1 said 5 verify first.json --anchors proxied.toml
-has 'the proxy is not an http URL'
+has 'TANJI_ANCHOR_PROXY must be a URL'
 
 said 0 verify first.json
 has 'that was not checked: anchors.toml does not name the contract'

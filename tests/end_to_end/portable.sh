@@ -28,7 +28,7 @@ else  # under qemu, on the real date
 fi
 
 sbom=system$top/share/doc/tanji/sbom.cdx.json
-jq -e '[.components[].name] | contains(["libc6", "libqrencode", "libkrb5", "rocksdb", "preact"])' "$sbom"
+jq -e '[.components[].name] | contains(["libc6", "libcurl4", "libqrencode", "libkrb5", "rocksdb", "preact"])' "$sbom"
 incomplete=$(jq -r '.components[] | select(.licenses == [] or (.purl | test("^pkg:(deb|npm)/") | not)) | .name' "$sbom")
 [ -z "$incomplete" ] || fail "no licence or package is known for $incomplete"
 

@@ -137,7 +137,7 @@ expect 0 'all [0-9]* anchors are this history. The newest has [0-9]* of [0-9]* l
 expect 0 'audit: ok' tanji audit "$(api 0)" --anchors "$work/witness-only.toml"
 # Only a proxy can reach this host, and that proxy is down.
 sed "s|127.0.0.1:$((port + 50))|witness.invalid|" "$work/witness-only.toml" >"$work/proxied.toml"
-TANJI_ANCHOR_PROXY=http://127.0.0.1:$((port + 51)) expect 5 'witness.*through the proxy' \
+TANJI_ANCHOR_PROXY=http://127.0.0.1:$((port + 51)) expect 5 "witness.*127.0.0.1 port $((port + 51))" \
     tanji audit "$(api 0)" --anchors "$work/proxied.toml"
 expect 0 'nobody asked the chain' tanji audit "$(api 0)" --anchors "$work/nobody-asked.toml"
 

@@ -18,12 +18,17 @@ open_authority() {
 open_authority
 await test -s tsa/port
 port=$(cat tsa/port)
-desk=http://127.0.0.1:$port
+desk=http://metro:pass%40word@127.0.0.1:$port
 
 tanjid init --member metro --data-dir data --out out --listen 127.0.0.1:0 --admin "127.0.0.1:$(free_ports 1)" >/dev/null
-tanjid start -c out/node.toml --set timestamps.every_s=1 \
-    --set timestamps.ca_file="$work/tsa/roots.pem" \
-    --set timestamps.urls="[\"$desk/short\", \"$desk/long\", \"$desk/stranger\"]" >node.log 2>&1 &
+settings=(-c out/node.toml --set timestamps.every_s=1 --set timestamps.ca_file="$work/tsa/roots.pem"
+    --set timestamps.urls="[\"$desk/short\", \"$desk/long\", \"$desk/stranger\"]")
+tanjid config show "${settings[@]}" >settings.log
+for wrong in "$desk" "[\"${desk/\%40/@}\"]"; do
+    ! TANJI_TIMESTAMPS_URLS=$wrong tanjid config check "${settings[@]}" 2>>settings.log || fail "$wrong is accepted"
+done
+grep -q percent-encode settings.log || fail "nothing says how to write an @"
+tanjid start "${settings[@]}" >node.log 2>&1 &
 node=$! pid_of[node]=$!
 await grep -q node.started node.log
 api=http://127.0.0.1:$(sed -n 's/.*"node.started".*"port":\([0-9]*\).*/\1/p' node.log)
@@ -60,7 +65,8 @@ await says anchor.failed 'is not trusted: '
 kill "$authority"
 wait "$authority" 2>/dev/null || true
 grow
-await says anchor.failed 'cannot connect to'
+await says anchor.failed 'Failed to connect to'
+! grep -E 'pass(%40|@)word' node.log settings.log || fail "the password is shown"
 await says anchor.late "$port/long"
 open_authority "$port"
 await covers short

@@ -83,7 +83,7 @@ describe('outgoing calls', () => {
 
   test('loopback, nodes and the hosts in no_proxy are called directly', async () => {
     // Linux leads 0.0.0.0 to this machine, although it is no loopback address.
-    for (const [host, more] of [['127.0.0.1'], ['localhost'], ['0.0.0.0', { no_proxy: ['::1', '0.0.0.0'] }], ['0.0.0.0', { no_proxy: ['*.0.0'] }]]) {
+    for (const [host, more] of [['127.0.0.1'], ['localhost'], ['0.0.0.0', { no_proxy: ['::1', '0.0.0.0'] }], ['0.0.0.0', { no_proxy: ['0.0.0.0/8'] }]]) {
       await use(`http://${host}:${plainPort}`, { proxy, nodes: [shop.node.url.replace('127.0.0.1', '0.0.0.0')], ...more });
       assert.equal(await tell(), 200);
     }
@@ -91,14 +91,14 @@ describe('outgoing calls', () => {
   });
 
   test('an entry of no_proxy that cannot match is refused', async () => {
-    for (const wrong of ['10.0.0.0/8', 'a.test,b.test', 'a.test:443']) {
+    for (const wrong of ['10.0.0.0/33', 'a.test,b.test', 'a.test:443']) {
       const { output } = await shop.refusal({ proxy, no_proxy: [wrong] });
       assert.ok(output.includes(`no_proxy has “${wrong}”`), output);
     }
   });
 
   test('a malformed proxy is refused without its password', async () => {
-    for (const wrong of ['clerk:hunter2@proxy.test:3128', 'https://clerk:hunter2@proxy.test', 'http://clerk:hunter2@proxy.test/path']) {
+    for (const wrong of ['clerk:hunter2@proxy.test:3128', 'https://clerk:hunter2@proxy.test', 'http://clerk:hunter2@proxy.test/path', 'http://clerk:hunter@2@proxy.test']) {
       const { output } = await shop.refusal({ proxy: wrong });
       assert.match(output, /proxy must be a URL such as/);
       assert.doesNotMatch(output, /hunter/);

@@ -368,7 +368,7 @@ Answer Gateway::fetch(
     if (!core_->servers.contains(server) || !is_plain_text(url) || url.contains(' ')) {
         return {.text = "the settings do not name this server"};
     }
-    std::unique_lock guard(core_->clients_mutex);
+    std::unique_lock guard(core_->bulkheads_mutex);
     Bulkhead& bulkhead =
         core_->bulkheads.try_emplace(server, server_calls_max, server_callers_max).first->second;
     guard.unlock();
@@ -376,25 +376,12 @@ Answer Gateway::fetch(
     if (!permit) {
         return {.text = "too many requests wait for this server"};
     }
-    const std::string pool = fmt::format("{} {}", server, timeout_ms);
-    guard.lock();
-    auto idle = core_->idle_clients.extract(pool);
-    guard.unlock();
-    api::Client client = idle ? std::move(idle.mapped())
-                              : api::Client::open({.url = server,
-                                                   .timeout_ms = timeout_ms,
-                                                   .ca_file = {},
-                                                   .reply_bytes_max = 1024 * 1024,
-                                                   .proxy = core_->proxy})
-                                    .value();
+    constexpr std::size_t reply_bytes_max = 1024 * 1024;
     request.target = split.target;
-    auto reply = client.send(request);
+    auto reply = api::call_outside({server, timeout_ms, reply_bytes_max, core_->proxy}, request);
     if (!reply) {
         return {.text = reply.error().detail};
     }
-    guard.lock();
-    core_->idle_clients.emplace(pool, std::move(client));
-    guard.unlock();
     return {.status = reply->status, .json = json_of(reply->body), .text = std::move(reply->body)};
 }
 

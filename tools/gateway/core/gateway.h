@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "api/client/client.h"
+#include "api/client/outside.h"
 #include "tools/gateway/core/agreed_client.h"
 #include "tools/gateway/core/database.h"
 #include "tools/gateway/core/fields.h"

@@ -76,9 +76,8 @@ struct Gateway::Core {
 
     Health health;
 
-    std::mutex clients_mutex;
-    std::map<std::string, Bulkhead> bulkheads;             // by server
-    std::multimap<std::string, api::Client> idle_clients;  // by server and timeout
+    std::mutex bulkheads_mutex;
+    std::map<std::string, Bulkhead> bulkheads;  // by server
 };
 
 // The names of API keys' scopes.

@@ -66,9 +66,8 @@ bool is_ip_address(const std::string& text) {
 }
 
 bool is_http_url(const std::string& url) {
-    const std::string server = api::split_url(url).server;
-    return url.find_first_of(" #") == std::string::npos && !server.contains('@') &&
-           api::Client::open({.url = server, .ca_file = {}});
+    return url.find_first_of(" #") == std::string::npos &&
+           api::Client::open({.url = api::split_url(url).server, .ca_file = {}});
 }
 
 NodePool::Urls read_trusted_nodes(FieldReader& in, const NodePool::Urls& nodes) {
@@ -348,16 +347,19 @@ void Gateway::read_server_settings() {
         );
     }
     core.proxy = {settings_.text_or("proxy", "", url_bytes_max), settings_.texts("no_proxy")};
-    if (!api::Client::open({.url = "http://localhost", .ca_file = {}, .proxy = core.proxy})) {
-        settings_.error("proxy", tr("must be a URL such as http://proxy.example:3128"));
+    if (!core.proxy.url.empty() && !api::is_proxy_url(core.proxy.url)) {
+        settings_.error(
+            "proxy",
+            tr("must be a URL such as http://USER:PASSWORD@proxy.example:3128. Percent-encode its "
+               "login, for example @ as %40")
+        );
     }
-    for (std::string& host : core.proxy.except) {
-        host.erase(0, host.starts_with("*.") ? 1 : 0);
-        const std::size_t other =
-            lowercase(host).find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-");
-        if (host.empty() || (other != std::string::npos && !is_ip_address(host))) {
+    for (const std::string& entry : core.proxy.except) {
+        if (!api::is_proxy_exception(entry)) {
             settings_.error(
-                "no_proxy", tr("has “{}”: expected one host name or IP address in each entry", host)
+                "no_proxy",
+                tr("has “{}”: expected one host name, IP address or IPv4 network in each entry",
+                   api::without_logins(entry))
             );
         }
     }

@@ -1,6 +1,5 @@
 #include "tools/lib/client/deadlines.h"
 
-#include "api/client/certificate.h"
 #include "ledger/base/json_fields.h"
 #include "ledger/base/text.h"
 #include "ledger/carbon/methodology/catalogue.h"
@@ -396,9 +395,8 @@ Deadline certificate_deadline(
     const std::string& url, std::set<std::string> who, const api::ProxySettings& proxy
 ) {
     const std::string server = api::split_url(url).server;
-    const auto end = api::served_certificate_end(
-        {.url = server, .timeout_ms = 3'000, .ca_file = {}, .proxy = proxy}
-    );
+    const auto end =
+        api::served_certificate_end({.url = server, .timeout_ms = 3'000, .proxy = proxy});
     return {"certificate", Message(server), end.value_or(0), std::move(who)};
 }
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "api/client/client.h"
+#include "api/client/outside.h"
 #include "tools/lib/client/remote.h"
 
 #include <set>

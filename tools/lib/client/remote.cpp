@@ -1,5 +1,6 @@
 #include "tools/lib/client/remote.h"
 
+#include "api/client/outside.h"
 #include "ledger/base/text.h"
 #include "ledger/log/envelope.h"
 #include "tools/lib/base/edited_files.h"
@@ -274,7 +275,7 @@ std::string query_value(std::string_view text) {
 
 Nodes::Nodes(const ClientOptions& options) : urls_(node_urls_in(options.nodes)), options_(options) {
     const auto wrong = std::ranges::find_if_not(urls_, is_url);
-    wrong_ = wrong != urls_.end() ? std::optional(*wrong) : std::nullopt;
+    wrong_ = wrong != urls_.end() ? std::optional(api::without_logins(*wrong)) : std::nullopt;
 }
 
 api::ClientReply Nodes::send(const api::ClientRequest& request) {

@@ -1,6 +1,6 @@
 #include "tools/cmd/tanji/check/anchor_check.h"
 
-#include "api/client/client.h"
+#include "api/client/outside.h"
 #include "ledger/anchor/chain_reference.h"
 #include "ledger/anchor/evm_encoding.h"
 #include "ledger/anchor/evm_proof.h"
@@ -348,14 +348,11 @@ std::vector<AnchorFile> newest_files(AuditSource& source) {
     return {chosen.begin(), chosen.end()};
 }
 
-// Connects to a chain's endpoint or a witness.
-Result<api::Client> open_outsider(const CliContext& tool, const std::string& server) {
-    return api::Client::open({
-        .url = server,
-        .timeout_ms = 1'000 * (tool.timeout_s + 5),
-        .ca_file = {},
-        .proxy = api::anchor_proxy(),
-    });
+// Asks a chain's endpoint or a witness.
+Result<api::ClientReply> ask_outsider(
+    unsigned timeout_s, const std::string& server, const api::ClientRequest& request
+) {
+    return api::call_anchor({.url = server, .timeout_ms = 1'000 * (timeout_s + 5)}, request);
 }
 
 }  // namespace
@@ -400,18 +397,19 @@ void write(JsonWriter& out, const CheckedAnchor& checked) {
 
 ledger::EvmClient chain_node_of(const CliContext& tool, const TrustedChain& chain) {
     const api::SplitUrl url = api::split_url(chain.url);
-    const auto client = std::make_shared<Result<api::Client>>(open_outsider(tool, url.server));
-    const auto post = [client, url](const std::string& body) -> Result<ledger::EvmClient::Reply> {
+    const unsigned timeout_s = tool.timeout_s;
+    const auto post = [url,
+                       timeout_s](const std::string& body) -> Result<ledger::EvmClient::Reply> {
         const api::ClientRequest request{
             "POST", url.target, {{"Content-Type", "application/json"}}, body
         };
-        auto reply = *client ? (*client)->send(request) : std::unexpected(client->error());
+        auto reply = ask_outsider(timeout_s, url.server, request);
         if (!reply) {
-            return refuse(ErrorCode::outcome_unknown, "{}: {}", url.server, reply.error().detail);
+            return refuse(ErrorCode::outcome_unknown, "{}", reply.error().detail);
         }
         return ledger::EvmClient::Reply{.status = reply->status, .body = std::move(reply->body)};
     };
-    return {url.server, post};
+    return {api::without_logins(url.server), post};
 }
 
 BlockFinality finality_of(
@@ -435,12 +433,11 @@ NamedAnchor newest_of_witness(
         url.target.pop_back();
     }
     const std::string target = fmt::format("{}/{}/checkpoint", url.target, sha256(origin).hex());
-    auto client = open_outsider(tool, url.server);
-    const auto reply =
-        client ? client->send({"GET", target, {}, {}}) : std::unexpected(client.error());
+    const auto reply = ask_outsider(tool.timeout_s, url.server, {"GET", target, {}, {}});
     if (!reply || reply->status != 200) {
+        const std::string server = api::without_logins(url.server);
         const std::string why =
-            reply ? fmt::format("{} answered with HTTP status {}", url.server, reply->status)
+            reply ? fmt::format("{} answered with HTTP status {}", server, reply->status)
                   : reply.error().detail;
         fail(Exit::unavailable, "the witness {}: {}", witness.key.name, why);
     }

@@ -1,5 +1,6 @@
 #include "tools/cmd/tanji/check/anchor_trust.h"
 
+#include "api/client/outside.h"
 #include "ledger/anchor/evm_key.h"
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/files.h"
@@ -119,8 +120,8 @@ private:
 
     std::string url_of(const toml::table& table) const {
         std::string url = text(table, "url");
-        if (!url.empty() && !url.starts_with("http")) {
-            throw_error(*table.get("url"), "url does not begin with http:// or https://");
+        if (!url.empty() && !api::is_outside_url(url)) {
+            throw_error(*table.get("url"), "url must be an http or https URL");
         }
         return url;
     }

@@ -5,6 +5,7 @@
 // old factors, missing or late anchors and backups, and all that ends within 30 days. It leaves a
 // member's settings to `tanji-gateway check`.
 
+#include "api/client/outside.h"
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "ledger/carbon/methodology/catalogue.h"
@@ -588,12 +589,11 @@ private:
             return;
         }
         url = url.substr(0, url.find_last_not_of('/') + 1) + "/.well-known/openid-configuration";
-        const auto answer = try_call([&] {
-            const auto at = api::split_url(url);
-            Remote issuer({.nodes = at.server, .timeout_s = probe_s_, .read_retry_s = 0});
-            return issuer.try_text(url.substr(at.server.size())).has_value();
-        });
-        if (!answer.value_or(false)) {
+        const auto [server, target] = api::split_url(url);
+        const auto reply = api::call_outside(
+            {.url = server, .timeout_ms = 1'000 * (probe_s_ + 5)}, {"GET", target, {}, {}}
+        );
+        if (!reply || reply->status != 200) {
             note("issuer", tr("the OpenID provider of {} does not answer", name), false);
             ask("curl OIDC_ISSUER/.well-known/openid-configuration", {name});
         }
