@@ -178,6 +178,22 @@ TEST_F(CollusionTest, AnInventedAnchorHidesNoTrueOne) {
     EXPECT_THAT(out.str(), Not(HasSubstr("proves nothing")));
 }
 
+TEST_F(CollusionTest, AnAuditIsNotCompleteIfNoTimeStampIsValid) {
+    const ledger::Anchor whole = anchor(AnchorKind::timestamp, log.note());
+    ledger::Anchor damaged = whole;
+    damaged.proof.back() ^= 1;
+    publish("now", damaged);
+    publish("now", anchor(AnchorKind::witness, log.note()));
+    const auto audited = try_call([&] { return audit(tool, options); });
+    ASSERT_FALSE(audited);
+    EXPECT_EQ(audited.error().cause, Exit::unavailable);
+    EXPECT_THAT(audited.error().message, HasSubstr("a time stamp that proves nothing"));
+    EXPECT_THAT(out.str(), HasSubstr("audit: not complete"));
+
+    publish("now", whole);
+    EXPECT_NO_THROW(audit(tool, options));
+}
+
 TEST_F(CollusionTest, UselessAnchorsKeepNoTrueOneFromBeingRemembered) {
     const std::string note = log.note();
     keep("first", anchor(AnchorKind::witness, note.substr(0, note.rfind("— "))));

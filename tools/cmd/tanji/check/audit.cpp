@@ -486,7 +486,7 @@ void Audit::run() {
         const YearBooks books = year_->close(*replay_, covered_, *records_);
         if (try_call([&] { history_.verdict(); })) {
             const JsonValue exact = read_exact_money(asking_node());
-            audited.statement = write_statement(tool_, options_, audited, books, exact);
+            audited.statement = write_statement(options_, audited, books, exact);
         } else {
             tool_.log_info(tr("no statement was written, because the audit is not complete"));
         }

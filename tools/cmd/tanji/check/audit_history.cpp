@@ -80,6 +80,21 @@ NodeEvidence evidence_of(const CliContext& tool, const std::string& source) {
     return found;
 }
 
+// An invalid anchor, unless another of its kind holds or still may. A node can have an older stamp
+// that is valid, or use a second authority, which this reader does not trust.
+const CheckedAnchor* find_unbacked(const std::vector<CheckedAnchor>& anchors) {
+    for (const CheckedAnchor& one : anchors) {
+        const auto backs_it = [&](const CheckedAnchor& other) {
+            return other.anchor.kind == one.anchor.kind &&
+                   (other.standing == AnchorStatus::proven || other.standing == AnchorStatus::open);
+        };
+        if (one.standing == AnchorStatus::invalid && std::ranges::none_of(anchors, backs_it)) {
+            return &one;
+        }
+    }
+    return nullptr;
+}
+
 [[noreturn]] void cannot_move(const fs::path& path, const std::error_code& error) {
     fail("cannot move {}: {}", path.string(), error.message());
 }
@@ -163,6 +178,7 @@ void AuditHistory::compare(const CliContext& tool, LogTree& log, const ledger::P
         also(try_call([&] { return compare_other(tool, log, pinned); }));
     }
     unwrap(same);
+    newest_anchors_ = past_.newest(tool, trust_);
     search_successors(tool);
     check_ledger_end(tool, log);
     check_contradictions(tool, log);
@@ -238,6 +254,13 @@ void AuditHistory::verdict() const {
         fail(
             Exit::unavailable,
             "the log adds up, but not everybody could be asked whether it is the only history"
+        );
+    }
+    if (const CheckedAnchor* invalid = find_unbacked(newest_anchors_)) {
+        fail(
+            Exit::unavailable,
+            "the log adds up, but it has no valid anchor of this kind: {}",
+            invalid->message
         );
     }
 }

@@ -79,6 +79,8 @@ public:
 
     const AuditCopy& copy() const { return copy_; }
     const PastCheckpoints& past() const { return past_; }
+    // After compare(): the newest anchors that fit, by each outsider.
+    const std::vector<CheckedAnchor>& newest_anchors() const { return newest_anchors_; }
     const AnchorTrust& trust() const { return trust_; }
     // The contracts that were compared, or should have been.
     std::vector<ComparedContract> contracts() const;
@@ -87,8 +89,8 @@ public:
     // Whether every source in the trust file answered. Contradictions that the node itself reports
     // do not count: one may be a past false alarm whose file remains.
     bool is_complete() const;
-    // Fails if the log is valid, but may not be the whole and only history. REQUIRES: compare()
-    // passed.
+    // Fails if the log is valid, but may not be the whole and only history, or if its anchors of
+    // one kind are all invalid. REQUIRES: compare() passed.
     void verdict() const;
     // The size of the log of `--compare`, which is consistent with this one.
     std::optional<TreeSize> other_size() const { return other_size_; }
@@ -115,6 +117,7 @@ private:
     TimeMs begun_ = now_ms();  // before the checkpoint was read
     Hash ledger_;
     std::optional<TreeSize> other_size_;
+    std::vector<CheckedAnchor> newest_anchors_;
 };
 
 }  // namespace tanji::tools

@@ -359,7 +359,7 @@ void print_audit(const CliContext& tool, const Audited& audited) {
     const double busy = std::max(audited.cpu_seconds, 0.001);
     const auto leaves_rate = static_cast<std::int64_t>(static_cast<double>(size) / seconds);
     const auto records_rate = static_cast<std::int64_t>(static_cast<double>(recomputed) / busy);
-    const auto newest = audited.history.past().newest(tool, audited.history.trust());
+    const auto& newest = audited.history.newest_anchors();
     const auto blocks = check_recorded_blocks(tool, replay.observations(), audited.history.trust());
     if (tool.json) {
         JsonWriter out;

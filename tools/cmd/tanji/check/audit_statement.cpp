@@ -45,8 +45,8 @@ public:
           books_(books),
           node_books_(node_books) {}
 
-    Json all(const CliContext& tool) {
-        add_ledger(tool);
+    Json all() {
+        add_ledger();
         add_scope();
         add_grams();
         add_money();
@@ -109,7 +109,7 @@ private:
         return both(name).add("member", slug);
     }
 
-    void add_ledger(const CliContext& tool) {
+    void add_ledger() {
         const auto anchor = [](const CheckedAnchor& checked) {
             return json_object({
                 {"kind", name_of(checked.anchor.kind)},
@@ -118,7 +118,7 @@ private:
                 {"proven", checked.standing == AnchorStatus::proven},
             });
         };
-        const auto anchors = audited_.history.past().newest(tool, audited_.history.trust());
+        const auto& anchors = audited_.history.newest_anchors();
         const ledger::NoteVerdict& note = audited_.checkpoint;
         facts_.add({
             {"ledger", audited_.genesis.ledger.hex()},
@@ -418,13 +418,12 @@ JsonValue read_exact_money(const CliContext& tool) {
 }
 
 JsonValue write_statement(
-    const CliContext& tool,
     const AuditOptions& options,
     const Audited& audited,
     const YearBooks& books,
     const JsonValue& node_books
 ) {
-    Json facts = StatementFacts(audited, books, node_books).all(tool);
+    Json facts = StatementFacts(audited, books, node_books).all();
     facts.add({{"from_leaf", options.from}, {"salt", to_hex(random_bytes(Hash::length))}});
     const JsonValue shown = unwrap(Exit::unavailable, parse_tolerant_json(facts.text()));
     const std::string page = printable_page(

@@ -24,7 +24,6 @@ JsonValue read_exact_money(const CliContext& tool);
 // Writes statement-YEAR.html, readable only by its owner, and returns its facts with `file` and
 // `sha256`. It reconciles the year's points with `node_books`, as far as that has them.
 JsonValue write_statement(
-    const CliContext& tool,
     const AuditOptions& options,
     const Audited& audited,
     const YearBooks& books,
