@@ -33,14 +33,14 @@ tests_named(with_elections alarms away backup chain chain_contradiction chain_mo
     joining kill_rounds large_state membership mixed newer_rules_in_use operate pages.killed_leader pages.operator
     pages.pinned_till poison proxies purge_cycle race records rewritten rules_4 snapshot stopped timestamps trust
     two_away wrong_time)
-# Only `tools/test --long` runs these: the upgrades need an older release, and CI has PostgreSQL for the races and a
-# part of the office.
+# Only `tools/test --long` runs these: the upgrades need an older release, and CI has PostgreSQL for the races and one
+# story.
 tests_named(long gateway_upgrade mixed gateway_postgresql.*)
-tests_named(on_postgresql_in_ci
-    "gateway_postgresql.(office.(cases|support|today)|deliveries|orders|outbox|postgresql|story)")
-# These take minutes, and test packaging or measuring, or repeat a story in Chinese. Their areas and
+tests_named(on_postgresql_in_ci "gateway_postgresql.(orders|outbox|postgresql|story)")
+# These take minutes, and test packaging or measuring, or tour what shorter stories test in parts. Their areas and
 # `tools/test --long slow` run them, and CI does not.
-tests_named(slow benchmark dockerfile installed kit_install manual_zh other_linux)
+tests_named(slow benchmark city_packs dockerfile installed kit_install manual_zh other_linux year
+    "gateway.(generated_clients|wallet_tasks)" "pages.(city|figures|story)")
 # The pages do not depend on the database, and generating clients is slow.
 tests_named(not_on_postgresql daily_run documents filing generated_clients horizon points recovery.growth
     scenes wallet_app wallet_opening wallet_page wallet_tasks wechat "office.(decisions_page|staff_page|support_page|wallet_.*)")
@@ -109,7 +109,9 @@ foreach(file ${files})
     # tools/test sets TANJI_SEEDS for the simulator.
     add_story(gateway.${name} ${scripts}/gateway.sh ${TANJI_PROGRAMS} ${file}
         VARIABLES TANJI_SEEDS=unset: TANJI_ROUTES=set:${CMAKE_CURRENT_BINARY_DIR}/routes/gateway.${name})
-    list(APPEND route_tests gateway.${name})
+    if(NOT "gateway.${name}" MATCHES "${slow}")
+        list(APPEND route_tests gateway.${name})
+    endif()
     if(NOT name MATCHES "${not_on_postgresql}")
         add_story(gateway_postgresql.${name} ${scripts}/gateway_postgresql.sh ${TANJI_PROGRAMS} ${file}
             VARIABLES TANJI_SEEDS=unset:)

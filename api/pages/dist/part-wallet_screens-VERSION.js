@@ -673,9 +673,7 @@ Scan to see the progress`),address:ve()+x("inventory",e.id)};return a`<${k} back
       <a class="button quiet" href=${x("batches",e.batch)}>
         ${n("查看这一批","See the batch")}
       </a>
-      <button
-        onClick=${()=>Je(`trip-${e.day}-${e.index}`,t.file)}
-      >
+      <button onClick=${()=>Je(`trip-${e.day}-${e.index}`,t.file)}>
         ${n("保存凭证","Save the proof")}
       </button>
     </div>
@@ -914,7 +912,9 @@ Scan to see the progress`),address:ve()+x("inventory",e.id)};return a`<${k} back
     ${(o==null?void 0:o.logins.includes("demo"))&&!o.logins.includes("oidc")&&Hn()}
     ${s}
   <//>`}var Pi=e=>he("recovery",JSON.stringify(e??{at:0,disputed:!1}));async function ll({gateway:e}){for(let t=250;t<=16e3;t*=2){await new Promise(s=>setTimeout(s,t));let o=await(e==null?void 0:e.me().catch(()=>null));if((o==null?void 0:o.recovery)!==null)return(o==null?void 0:o.recovery)??null}return null}function Oi({reopen:e},t){Pi(t),he("rebinding",null),Z(),e()}var Ri=()=>G("stop",n("上次找回未成功","Your last recovery has failed"),n("账户没有转到这部手机。再次申请前，请携带身份证明联系运营方","The account did not move to this phone. Before you try again, contact the operator with proof of your identity"));function cl({reopen:e}){let t=()=>{he("recovery",null),lo(""),Z(),e()};return a`<${k} back="">
-    <h1 data-login-ended>${n("这个登录账号已无法打开原账户","This login no longer opens the account")}</h1>
+    <h1 data-login-ended>
+      ${n("这个登录账号已无法打开原账户","This login no longer opens the account")}
+    </h1>
     ${Ri()}
     <div class="w-actions">
       <button class="quiet" onClick=${t}>${n("重新开始","Start again")}</button>
@@ -1498,10 +1498,7 @@ Scan to see the progress`),address:ve()+x("inventory",e.id)};return a`<${k} back
           ${E(((Q=s.points.find(M=>M.programme===b))==null?void 0:Q.available)??0)}
         </span>`)}
       ${Y(n("累计减排","Saved so far"),n(`${N}，兑换不扣减`,`${N}, not deducted`))}
-      ${(d==null?void 0:d.ok)&&Y(n("兑换凭证","Receipt"),a`<button
-            class="w-more"
-            onClick=${()=>Je(`receipt-${u}`,d.file)}
-          >
+      ${(d==null?void 0:d.ok)&&Y(n("兑换凭证","Receipt"),a`<button class="w-more" onClick=${()=>Je(`receipt-${u}`,d.file)}>
             ${ze(V("已在本机验真 · 保存","Checked on this phone · Save"))}
             ${K("next")}
           </button>`)}
@@ -1692,10 +1689,7 @@ Scan to see the progress`),address:ve()+x("inventory",e.id)};return a`<${k} back
       <a class="button" href=${Xn(e,o,c)}>
         ${n("打开证书","Open the certificate")}
       </a>
-      <button
-        class="quiet"
-        onClick=${()=>Je(`certificate-${o}`,s)}
-      >
+      <button class="quiet" onClick=${()=>Je(`certificate-${o}`,s)}>
         ${n("保存为文件","Save it as a file")}
       </button>
       <${ri} card=${l} title=${n("分享","Share")} />
