@@ -172,7 +172,8 @@ describe('a stolen phone', () => {
   });
 
   test('it reads neither rides nor what the holder tells staff', async () => {
-    const thief = await person({ cards: [] });
+    const thief = await person();
+    const link = `/links/${thief.links.metro}`;
     const bearer = await keyToken(thief);
     const asThief = { as: null, bearer };
     const records = () => thief.wallet.internal.mine('/records');
@@ -189,9 +190,12 @@ describe('a stolen phone', () => {
     for (const [path, body] of [['cases', { kind: 'other', text: 'Hello' }], ['support-code', {}]])
       assert.equal(refusal(await wallet.post(`/v1/me/${path}`, body, asThief)), '409 account_frozen');
 
+    assert.equal(refusal(await wallet.post(`/v1/me${link}/dispute`, { day: '2027-06-01' }, asThief)), '409 account_frozen');
+
     await thief.wallet.object(); // now the login may be the thief's, too
     await catchUp();
     assert.equal(refusal(await holder.ask('/cases')), '409 account_frozen');
+    assert.equal(refusal(await holder.ask(`${link}/end`, {})), '409 account_frozen');
   });
 
   test('stopping it freezes the account also if the removal fails, and says so', async () => {

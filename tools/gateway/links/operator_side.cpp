@@ -409,6 +409,9 @@ Json end_user_link(Gateway& gateway, const User& user, const Call& call) {
 
 // The same complaint has the same id, so a retry reaches the provider once.
 Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
+    if (call.key == nullptr) {
+        need_right_to_help(gateway, call, user);  // a thief could use up the holder's cases
+    }
     const UserLink link = link_in_path(gateway, user, call);
     FieldReader in = call.fields();
     const Dispute dispute = read_dispute(in);

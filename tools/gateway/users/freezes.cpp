@@ -28,7 +28,7 @@ void need_right_to_withdraw(Gateway& gateway, const Call& call, const User& user
         return;
     }
     const std::string login = session_of(gateway, call.bearer).login;
-    if (login.empty() || login != user.login) {
+    if (login.empty() || login != user.login || user.is_disputed) {
         need_unfrozen(read_account(gateway, user.account));
     }
 }
@@ -46,14 +46,18 @@ bool may_use_help(Gateway& gateway, const Call& call, const User& user) {
     return !is_frozen;
 }
 
-User user_seeking_help(Gateway& gateway, const Call& call) {
-    User user = user_of_token(gateway, call);
+void need_right_to_help(Gateway& gateway, const Call& call, const User& user) {
     need(
         may_use_help(gateway, call, user),
         409,
         "account_frozen",
         tr("While your account is frozen, a thief might read this. Please call customer service")
     );
+}
+
+User user_seeking_help(Gateway& gateway, const Call& call) {
+    User user = user_of_token(gateway, call);
+    need_right_to_help(gateway, call, user);
     return user;
 }
 

@@ -22,6 +22,8 @@ void need_right_to_withdraw(Gateway& gateway, const Call& call, const User& user
 // Whether the caller may talk to staff, and read what was said. In a frozen account only the first
 // login may, and in a disputed one nobody, because either side may be the thief.
 bool may_use_help(Gateway& gateway, const Call& call, const User& user);
+// Throws 409 `account_frozen` unless the caller may.
+void need_right_to_help(Gateway& gateway, const Call& call, const User& user);
 // The user of the request's token, if may_use_help(). Throws 409 `account_frozen`.
 User user_seeking_help(Gateway& gateway, const Call& call);
 
