@@ -258,6 +258,18 @@ describe('a stolen phone', () => {
     assert.deepEqual(await casesAfter(0), []);
   });
 
+  test('a freeze on the command line voids the claim code too', async () => {
+    const user = fresh();
+    const { account } = await wallet.ok('/v1/users', { user, id_seen: true, policy: sha256(policyText), over_14: true });
+    const { code } = await wallet.ok('/v1/claim-codes', { user });
+    await city.advance(2);
+    await city.tanji(`account freeze ${account} --instruction ${evidence}`, { by: 'wallet' });
+    await catchUp();
+    const finder = await phone();
+    await finder.logIn();
+    assert.equal(refusal(await finder.ask('/claim', { code })), '404 claim_unknown');
+  });
+
   test('a freeze voids the claim code of an account without a phone, and a new code ends the freeze', async () => {
     const user = fresh();
     const joining = { policy: sha256(policyText), over_14: true };

@@ -284,6 +284,9 @@ void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
         erase_user(gateway, user, required_number(notice, "time"));
         page.read_users(db, {account});
     }
+    if (kind == "frozen") {  // whoever has found the code would end the freeze
+        delete_older_claim_code(db, account, required_number(notice, "time") / ms_per_s);
+    }
     note_change_of_keys(gateway, account, kind);
     tell_holder(gateway, user, notice);
     if (gateway.outbox().wants("notice." + kind)) {

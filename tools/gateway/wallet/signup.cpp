@@ -573,6 +573,13 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
 
 }  // namespace
 
+void delete_older_claim_code(Database& db, const std::string& account, TimeS time) {
+    db.run(
+        "DELETE FROM claims WHERE account=$1 AND expires<$2 AND login IS NULL",
+        {account, time + claim_seconds}
+    );
+}
+
 void delete_claim_code(Database& db, const std::string& account) {
     db.run("DELETE FROM claims WHERE account=$1", {account});
 }

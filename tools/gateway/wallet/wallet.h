@@ -35,6 +35,8 @@ void show_founded_groups(Database& db, const std::string& account);
 bool withdraw_pooling(Database& db, const std::string& account);
 // These delete a closed account's claim code, and its pooling consent and assignments.
 void delete_claim_code(Database& db, const std::string& account);
+// Only an unused code that was made before that time.
+void delete_older_claim_code(Database& db, const std::string& account, TimeS time);
 void delete_pooling_data(Database& db, const std::string& account);
 // Deletes what the office knows of a closed account. REQUIRES: inside a transaction.
 void delete_office_data(Gateway& gateway, const User& user);
