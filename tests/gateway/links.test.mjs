@@ -232,7 +232,7 @@ describe('links', () => {
   test('an ending that says neither when the consent ends, nor that it is withdrawn, deletes no ride', async () => {
     const me = await person();
     await results(ride(me.cards.metro, 12_000));
-    for (const more of [{}, { withdraw: false }, { withdraw: true, until: 1 }]) {
+    for (const more of [{}, { withdraw: false }, { withdraw: true, until: 1 }, { until: 20270610 }]) {
       assert.equal(refusal(await metro.post('/v1/links/end', { card: me.cards.metro, ...more })), '400 fields_invalid');
     }
     const { ended, rides } = (await me.ask(`/links/${me.links.metro}`)).body;

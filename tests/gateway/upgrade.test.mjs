@@ -70,7 +70,7 @@ describe('an upgrade from the last release', () => {
   test('the release and a new operator end links at each other, and agree on the others', async () => {
     const [leaver, removed] = await riders(2);
     assert.equal((await leaver.ask(`/links/${leaver.links.metro}/end`, {})).status, 200);
-    await metro.ok('/v1/links/end', { card: removed.cards.metro, until: 1 });
+    await metro.ok('/v1/links/end', { card: removed.cards.metro, until: Math.floor(Date.now() / 1000) });
     for (const [gateway, table] of [[wallet, 'user_links'], [metro, 'links']]) {
       assert.deepEqual(await gateway.runJobs('endings'), []);
       const ended = () => gateway.sql(`SELECT id, reason FROM ${table} WHERE ended IS NOT NULL ORDER BY reason`);

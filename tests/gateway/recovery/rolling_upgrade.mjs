@@ -177,7 +177,7 @@ async function verifyOldReceipts() {
 async function endLinks() {
   const [leaver, removed] = [await newRider(), await newRider()];
   ok(await leaver.ask(`/v1/me/links/${leaver.linkId}/end`, {}));
-  ok(await metro.call('/v1/links/end', { card: removed.card, until: 1 }));
+  ok(await metro.call('/v1/links/end', { card: removed.card, until: Math.floor(Date.now() / 1000) }));
   for (const [gateway, table] of [[wallet, 'user_links'], [metro, 'links']]) {
     const ended = () => gateway.sql(`SELECT id, reason FROM ${table} WHERE ended IS NOT NULL ORDER BY reason`);
     await until(async () => (await ended()).length >= 2);
