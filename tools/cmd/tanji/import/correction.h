@@ -118,8 +118,8 @@ public:
     // Adds the erased records that the file takes back. REQUIRES: after settle().
     void settle_erased(const ImportRules& rules, ImportWarnings& warnings);
 
-    // Whether a row has an event that the ledger lacks.
-    bool has_new_rows() const { return added_count_ > 0; }
+    // Whether a row has an event that the ledger lacks, or has for another account.
+    bool has_new_rows() const { return added_count_ > 0 || moved_ > 0; }
     // Whether anything was counted that the new file does not say. REQUIRES: compare() has seen all
     // records.
     bool has_outdated() const { return !outdated().empty(); }
