@@ -1,5 +1,5 @@
 # Read the target_link_libraries lines: they are the layer diagram of docs/architecture.md.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 # Without a preset, the programs are optimised like the shipped ones. Compiling each file alone would take hours.
 if(NOT DEFINED ENV{CMAKE_BUILD_TYPE})
@@ -13,6 +13,7 @@ set(CMAKE_DISABLE_PRECOMPILE_HEADERS ${CMAKE_UNITY_BUILD} CACHE BOOL "Do not pre
 project(tanji VERSION 0.8.0 LANGUAGES CXX)
 set(tanji_is_release OFF)  # ON only in the commit of a release
 
+include(tools/dev/cmake/compiler.cmake)
 include(CMakeDependentOption)
 cmake_dependent_option(TANJI_TESTS "Build the tests" ON "EXISTS \"${PROJECT_SOURCE_DIR}/tests\"" OFF)
 cmake_dependent_option(TANJI_ALL_TESTS "Let ctest run all tests, not only the essential ones" OFF TANJI_TESTS OFF)
@@ -28,6 +29,7 @@ option(TANJI_FUZZ "Build the fuzz targets for libFuzzer (clang only)" OFF)
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are none, and scanning would defeat unity builds and ccache
 
 # Assertions stay on in every build: a ledger that is wrong has to stop.
 foreach(kind RELEASE RELWITHDEBINFO MINSIZEREL)
@@ -42,7 +44,7 @@ add_compile_options(-fsigned-char)
 set(prefix_map -f$<IF:$<CONFIG:Release>,file,macro>-prefix-map)
 add_compile_options(${prefix_map}=${PROJECT_SOURCE_DIR}/= ${prefix_map}=../../=)
 
-# Debian's hardening flags, as `dpkg-buildflags` gives them with hardening=+all. Debian's compilers make
+# Debian's hardening flags, as `dpkg-buildflags` gives them with hardening=+all. The compiler makes
 # position-independent programs by default.
 if(CMAKE_BUILD_TYPE STREQUAL Release)
     add_compile_options(-D_FORTIFY_SOURCE=2 -fstack-protector-strong -fstack-clash-protection)
@@ -61,12 +63,11 @@ set(tanji_warnings
     -Wnon-virtual-dtor -Woverloaded-virtual -Wcast-qual -Wimplicit-fallthrough -Wextra-semi
     -Wundef -Wformat=2 -Wmissing-declarations -Wswitch-enum
     $<$<CXX_COMPILER_ID:GNU>:-Wduplicated-cond -Wduplicated-branches -Wlogical-op -Wuseless-cast>
+    # After inlining, g++ sees uninitialised values in empty optionals, and a wrong `free` in Asio's coroutines.
+    $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized -Wno-mismatched-new-delete>
     # Several files in one translation unit see one another's constants.
     $<$<BOOL:${CMAKE_UNITY_BUILD}>:-Wno-shadow>
-    $<$<AND:$<BOOL:${CMAKE_UNITY_BUILD}>,$<CXX_COMPILER_ID:GNU>>:-Wno-subobject-linkage>
-    # g++ 12 sees overlapping copies in every std::string that is assigned a literal (GCC 105651), and
-    # uninitialised values in empty optionals.
-    $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>>:-Wno-restrict -Wno-maybe-uninitialized>)
+    $<$<AND:$<BOOL:${CMAKE_UNITY_BUILD}>,$<CXX_COMPILER_ID:GNU>>:-Wno-subobject-linkage>)
 
 # What nearly every file reads. No header of Tanji, so that it hides no layer. Only the preset `quick`
 # precompiles them: unity builds gain little, and ccache could not share their objects between checkouts.
@@ -74,22 +75,18 @@ set(tanji_warnings
 set(tanji_precompiled
     <algorithm> <array> <charconv> <chrono> <cstdint> <expected> <filesystem> <functional> <map> <memory>
     <mutex> <optional> <ranges> <set> <span> <string> <thread> <unordered_map> <variant> <vector>)
-if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
-    list(APPEND tanji_precompiled <fmt/format.h>)
-endif()
 
-# An empty library with these headers. Others take them from it with REUSE_FROM.
+# An empty library with these headers. Others take them from it with tanji_reuse_headers.
 function(tanji_headers name)
     file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/${name}.cpp CONTENT "")
     add_library(${name} STATIC ${PROJECT_BINARY_DIR}/${name}.cpp)
     target_compile_options(${name} PRIVATE ${tanji_warnings})
     target_precompile_headers(${name} PRIVATE ${tanji_precompiled})
-    # dpkg gives an upgraded header its package's old timestamp. Ninja would keep the precompiled header,
-    # and clang would reject it.
-    if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS AND EXISTS /var/lib/dpkg/status)
-        target_compile_options(${name} PRIVATE "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
-        set_property(SOURCE ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${name}.dir/cmake_pch.hxx.cxx
-            PROPERTY OBJECT_DEPENDS /var/lib/dpkg/status)
+endfunction()
+
+function(tanji_reuse_headers target headers)
+    if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+        target_precompile_headers(${target} REUSE_FROM ${headers})
     endif()
 endfunction()
 
@@ -133,7 +130,7 @@ function(tanji_library name)
     if(TANJI_HOT_FLAGS AND name IN_LIST tanji_hot)
         target_compile_options(${name} PRIVATE ${TANJI_HOT_FLAGS})
     else()
-        target_precompile_headers(${name} REUSE_FROM headers)
+        tanji_reuse_headers(${name} headers)
     endif()
 endfunction()
 
@@ -484,7 +481,7 @@ target_compile_options(portable PRIVATE ${tanji_warnings})
 foreach(program tanjid tanjid-demo tanji tanji-gateway)
     target_link_libraries(${program} PRIVATE portable)
     target_compile_options(${program} PRIVATE ${tanji_warnings})
-    target_precompile_headers(${program} REUSE_FROM headers)
+    tanji_reuse_headers(${program} headers)
 endforeach()
 
 include(tools/dev/debian/install.cmake)

@@ -34,7 +34,7 @@ function(tanji_tests name)
     add_dependencies(test_programs ${name}_tests)
     target_compile_options(${name}_tests PRIVATE ${tanji_warnings} -Wno-shadow
         "$<$<CXX_COMPILER_ID:GNU>:-Wno-sign-conversion;-Wno-useless-cast>")
-    target_precompile_headers(${name}_tests REUSE_FROM test_headers)
+    tanji_reuse_headers(${name}_tests test_headers)
     target_include_directories(${name}_tests PRIVATE ${PROJECT_SOURCE_DIR})
     target_sources(${name}_tests PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/folders.cpp)
     target_link_libraries(${name}_tests PRIVATE ${arg_LINK} GTest::gmock GTest::gtest_main)

@@ -4,7 +4,7 @@
 # Written like dependencies of a Debian package: of several alternatives, the first that the system offers
 # is taken.
 build_packages=(
-    clang-19 lld-19 g++ cmake ninja-build ccache pkg-config git libgtest-dev libgmock-dev
+    ninja-build ccache pkg-config git libgtest-dev libgmock-dev
     'libboost-dev (>= 1.81) | libboost1.83-dev | libboost1.81-dev'
     'libboost-json-dev | libboost-json1.83-dev | libboost-json1.81-dev'
     'libboost-url-dev | libboost-url1.83-dev | libboost-url1.81-dev'
@@ -20,8 +20,8 @@ test_packages=(
     "${deb_packages[@]}" clang-format-19 shellcheck
     python3 python3-cryptography python3-seccomp systemd jq curl openssl flake8 mypy gettext zstd
 )
-tidy_packages=('clang-tidy-22 | clang-tidy-19')
-sanitizer_packages=(libclang-rt-19-dev llvm-19)
+tidy_packages=(clang-22 clang-tidy-22)
+clang_packages=(clang-22 libclang-rt-22-dev llvm-22)
 # What no step before the tests needs.
 story_packages=(
     golang-go golang-golang-x-mod-dev nginx haproxy prometheus 'chromium | chromium-browser' fonts-noto-cjk
@@ -174,8 +174,19 @@ print_times() {
 build_inputs() {
     echo "$root"
     sed '/"buildPresets"/q' "$root/CMakePresets.json" | sha256sum
-    dpkg-query -W -f='${db:Status-Status} ${Package} ${Version}\n' '*-dev' clang-19 'g++-*' |
+    g++ --version
+    dpkg-query -W -f='${db:Status-Status} ${Package} ${Version}\n' '*-dev' |
         grep -vE '^not-installed | (golang|libclang-rt|libnode|libuv)'
+}
+
+# needs_version PROGRAM VERSION: for the tools that are newer than Debian's, which the user installs.
+needs_version() {
+    local found
+    found=$("$1" --version 2>/dev/null | grep -m 1 -oE '[0-9]+(\.[0-9]+)+' | tail -n 1)
+    if ! printf '%s\n' "$2" "${found:-0}" | sort -CV; then
+        echo "Tanji needs $1 $2 or newer on the PATH, and found ${found:-none}" >&2
+        return 1
+    fi
 }
 
 # configure PRESET: starts afresh if the inputs have changed, or if the last attempt was interrupted. ccache
@@ -199,6 +210,7 @@ build_jobs() {
 # build PRESET [TARGET…]: in build/PRESET. It builds again if packages were upgraded meanwhile.
 build() {
     local inputs status
+    needs_version g++ 16 && needs_version cmake 4.4 || return
     while true; do
         inputs=$(build_inputs)
         status=0
