@@ -192,8 +192,6 @@ asio::awaitable<Response> answer(
 asio::awaitable<Feed::Piece> next_piece(
     asio::any_io_executor executor, SessionEnvironment& environment, std::shared_ptr<Feed> feed
 ) {
-    // Stored in a variable before it is awaited: g++ 12 destroys a lambda with captures twice if it
-    // is created inside a co_await expression.
     const auto ask = [&](auto completion) {
         auto done = std::make_shared<decltype(completion)>(std::move(completion));
         std::function<void(Feed::Piece)> then = [done, executor](Feed::Piece piece) {
@@ -344,8 +342,6 @@ std::string head_text(const Response& response, bool closing) {
     return head.append("\r\n");
 }
 
-// Every result of co_await is stored in a variable before it is tested. With a co_await inside a
-// condition, g++ 12 builds a coroutine that crashes when it is resumed.
 class Connection : public Session, public std::enable_shared_from_this<Connection> {
 public:
     Connection(

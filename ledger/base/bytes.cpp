@@ -132,7 +132,6 @@ std::string to_hex(ByteView bytes) {
 void append_hex(std::string& out, ByteView bytes) {
     const std::size_t begin = out.size();
     const std::size_t end = begin + 2 * bytes.size();
-    // g++ 12 hands over its new capacity instead of the size.
     out.resize_and_overwrite(end, [&](char* text, std::size_t) {
         char* next = text + begin;
         for (const char byte : bytes) {

@@ -24,7 +24,7 @@ namespace tanji {
 using Bytes = std::string;
 using ByteView = std::string_view;
 
-// Returns the end of the copy. With g++ 12, std::ranges::copy takes constant bytes one by one.
+// Returns the end of the copy.
 inline char* copy_bytes(ByteView bytes, char* to) {
     return to + bytes.copy(to, bytes.size());
 }

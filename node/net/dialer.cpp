@@ -63,8 +63,6 @@ void Dialer::stop() {
     }
 }
 
-// Store every awaited result in a variable, never await inside a condition: the coroutine that g++
-// 12 generates for that crashes when it is resumed.
 asio::awaitable<void> Dialer::run() {
     while (!stopped_) {
         up_since_ = steady_clock::time_point::max();

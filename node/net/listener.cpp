@@ -74,8 +74,6 @@ void Listener::stop() {
     }
 }
 
-// Store every awaited result in a variable, never await inside a condition: the coroutine that g++
-// 12 generates for that crashes when it is resumed.
 asio::awaitable<void> Listener::accept_all() {
     while (!stopped_) {
         auto [failed, socket] = co_await acceptor_.async_accept(returned);

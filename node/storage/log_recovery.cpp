@@ -77,7 +77,7 @@ public:
         waiting_.emplace_back(bytes);
         bytes_ += bytes.size();
         if (bytes_ >= bytes_per_write) {
-            write(std::nullopt);
+            return write(std::nullopt).has_value();
         }
         return status_.has_value();
     }

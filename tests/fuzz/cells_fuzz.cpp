@@ -47,7 +47,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             const auto number = numbers.read(cell);
             require(!number || number->find_first_not_of("0123456789.-") == std::string::npos);
         }
-        names.read(cell);
+        static_cast<void>(names.read(cell));
         require(cell.contains(unwrapped(cell)));
         row_status(cell, RowSubject::sale);
     });

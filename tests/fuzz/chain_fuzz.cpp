@@ -33,7 +33,7 @@ void read_trie(ByteView input) {
     // Without a known root there is no value, so the input itself is the root.
     const std::vector<Bytes> nodes = {Bytes(input)};
     TrieNodes trie(nodes);
-    trie.value(keccak256(input), "key");
+    static_cast<void>(trie.value(keccak256(input), "key"));
     require(trie.used() == nodes);
 }
 

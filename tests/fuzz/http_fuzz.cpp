@@ -42,11 +42,11 @@ void check_pieces(std::string_view input) {
 }
 
 void check_query(const api::Request& request) {
-    api::freshness(request);
+    static_cast<void>(api::freshness(request));
     if (const auto limit = api::page_limit(request)) {
         require(*limit >= 1 && *limit <= 500);
     }
-    api::submit_options(request);
+    static_cast<void>(api::submit_options(request));
     if (const auto place = api::decode_cursor(request)) {
         require(place->size() <= 160);
         if (!place->empty()) {
@@ -58,7 +58,7 @@ void check_query(const api::Request& request) {
             require(again && *again == *place);
         }
     }
-    api::negotiate(request, {"application/json", "text/plain"});
+    static_cast<void>(api::negotiate(request, {"application/json", "text/plain"}));
     api::is_known(request, "\"tag\"");
     api::preferred_language(request.field("accept-language"), api::Language::zh);
     api::trace_id_of(request.field("traceparent"));

@@ -44,6 +44,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         const auto again = parse_json(text);
         require(again && to_canonical_text(*again) == text);
     }
-    parse_tolerant_json(input);
+    static_cast<void>(parse_tolerant_json(input));
     return 0;
 }

@@ -286,9 +286,11 @@ void Bodies::operator()(const Submit& body) const {
         header.corrects = id_named(body.corrects);
     }
     header.count = static_cast<std::uint32_t>(body.events.size());
-    using Inputs = std::vector<ledger::BatchHeader::Input>;
-    header.inputs =
-        method.is_meter ? Inputs{{.name = "before"}, {.name = "now"}} : Inputs{{.name = "much"}};
+    if (method.is_meter) {
+        header.inputs = {{.name = "before"}, {.name = "now"}};
+    } else {
+        header.inputs = {{.name = "much"}};
+    }
     for (const Event& event : body.events) {
         ledger::Record record;
         record.account = ledger::test::user_named(event.account);
@@ -400,8 +402,8 @@ Tag tag_of(const Event& event, const CityMethod& method) {
     return *Tag::from(sha256("tag\n", event.event.substr(0, end)).view());
 }
 
-const SigningKey& key_of(const std::string& name) {
-    static std::map<std::string, SigningKey> keys;
+const SigningKey& key_of(std::string_view name) {
+    static std::map<std::string, SigningKey, std::less<>> keys;
     auto found = keys.find(name);
     if (found == keys.end()) {
         found = keys.emplace(name, ledger::test::key_named(name)).first;

@@ -27,6 +27,6 @@ ledger::StoredCommand command_of(const Act& act, const Hash& chain, const Digest
 ledger::Genesis city_genesis();
 std::vector<ledger::StoredCommand> city_documents(const Hash& chain);
 
-const SigningKey& key_of(const std::string& name);
+const SigningKey& key_of(std::string_view name);
 
 }  // namespace tanji::model

@@ -134,7 +134,7 @@ public:
     // Whether the answer comes. A shorter time is for answers that must not come.
     template <typename Value>
     static bool is_there(
-        const std::future<Value>& answer, int timeout_ms = tests::timeout.count()
+        const std::future<Value>& answer, std::int64_t timeout_ms = tests::timeout.count()
     ) {
         return answer.wait_for(std::chrono::milliseconds(timeout_ms)) == std::future_status::ready;
     }

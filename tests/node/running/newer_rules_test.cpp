@@ -21,9 +21,8 @@ void apply_the_next_block(const std::string& folder) {
         );
     const auto store = ledger::make_memory_store();
     const Bytes genesis = ledger::genesis_block(alliance.file, alliance.genesis.time);
-    ledger::Ledger(*store, [](BlockIndex) {
-        return std::optional<Bytes>();
-    }).apply(*ledger::decode_block(genesis, {}));
+    ledger::Ledger founded(*store, [](BlockIndex) { return std::optional<Bytes>(); });
+    EXPECT_TRUE(founded.apply(*ledger::decode_block(genesis, {})));
     auto head = ledger::load<ledger::Head>(*store, ledger::schema::head());
     head->rules = newest_rules + 1;
     store->write({{ledger::schema::head(), encode(*head)}});

@@ -50,7 +50,9 @@ struct CyclingNode {
         const SnapshotOccasion occasion = {
             .is_requested = applied % 24 == 0 && requests > 0, .begins_day = applied % 24 == 0
         };
-        requests -= occasion.is_requested ? 1 : 0;
+        if (occasion.is_requested) {
+            --requests;
+        }
         if (applied % 24 == 2 && has_erasure(applied / 24)) {
             requests = 2;
             state->write({{ledger::schema::erased_day(head.time / ms_per_day), encode(applied)}});

@@ -77,7 +77,7 @@ void check_own_key(Gateway& gateway) {
 // A job that a loss or an absence has interrupted has not failed. Its second run reconciles first.
 void run_again_if_outdated(Gateway& gateway, const std::function<void()>& job) {
     const auto view = [&] {
-        return std::pair(gateway.node().ledger().ledger, gateway.nodes().last_absence().until);
+        return std::pair{gateway.node().ledger().ledger, gateway.nodes().last_absence().until};
     };
     const auto before = view();
     try {
