@@ -214,6 +214,10 @@ constexpr bool keeps_all_old_keys(std::uint64_t rules) {
 constexpr bool lets_holds_outlive_keys(std::uint64_t rules) {
     return rules < 7;
 }
+// A recovery completes although the custodian's key that began it was revoked.
+constexpr bool lets_recoveries_outlive_keys(std::uint64_t rules) {
+    return rules < 7;
+}
 // A verifier can accept a batch despite an open objection.
 constexpr bool ignores_objections(std::uint64_t rules) {
     return rules < 7;

@@ -541,7 +541,9 @@ Status KeyRevoke::apply(Execution& execution) const {
             found->owner
         );
     }
-    return require_governors_left(execution);
+    TRY(require_governors_left(execution));
+    cancel_recoveries_by(execution, key);
+    return {};
 }
 
 AccountClose AccountClose::read(JsonReader& body) {

@@ -114,15 +114,14 @@ describe('story', () => {
     assert.equal((await refund()).body.points, 10);
   });
 
-  test("a recovery outlives the operator's revoked key, until the custodian objects", async () => {
+  test("a recovery ends with the operator's revoked key", async () => {
     const owner = await person({ cards: [] });
     const revoke = await withSpareKey(wallet);
     const thief = await phone();
     const { account, evidence } = (await thief.logIn(owner.openid)).body;
     await thief.wallet.recover(account, evidence, thief.cosign);
-    await revoke();
     assert.equal((await owner.wallet.home()).warnings.length, 1);
-    await city.tanji(`account object ${account}`, { by: 'wallet' });
+    await revoke();
     assert.equal((await owner.wallet.home()).warnings.length, 0);
   });
 });

@@ -1,5 +1,6 @@
 #include "ledger/governance/successor.h"
 
+#include "ledger/base/rules.h"
 #include "ledger/declarations/declaration.h"
 #include "ledger/governance/successor_state.h"
 #include "ledger/log/checkpoint.h"
@@ -9,6 +10,7 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 // An alliance of four nodes loses two of them for good, and goes on as a new ledger.
@@ -226,6 +228,42 @@ TEST(Successor, AKeyThatWasRevokedAfterTheCutDoesNotCount) {
     EXPECT_TRUE(find_key(alliance.store(), key_named("rail").id())->valid_at(successor->time));
     const Status whole = audit(*next.view(), *successor);
     EXPECT_TRUE(whole) << whole.error().detail;
+}
+
+TEST(Successor, CancelsTheRecoveriesOfARevokedKey) {
+    AllianceWorld alliance({}, newest_rules);
+    const std::string account = user_named("holder").hex();
+    const auto apply = [&](const std::string& type, const std::string& body, auto... signers) {
+        const Order order{
+            .type = type, .body = body, .signers = {signers...}, .id = id_named(type), .records = {}
+        };
+        const Done done = alliance.seal(order);
+        ASSERT_TRUE(done.outcome && done.outcome->applied()) << type;
+    };
+    const auto with_key = [&](const std::string& key, const std::string& more) {
+        const std::string text = to_base64(key_named(key).public_key().view());
+        return fmt::format(R"({{"account":"{}","keys":["{}"],{}}})", account, text, more);
+    };
+    const std::string grant =
+        R"({"member":"mall","role":"operator","scope":[],"rank":null,"until":null})";
+    apply("role.grant", grant, "bike", "mall", "metro", "power");
+    apply("account.open", with_key("holder", R"("kind":"user","owner":null)"), "mall", "holder");
+    const std::string evidence = fmt::format(R"("evidence":"{}")", hash_named("none").hex());
+    apply("account.recover", with_key("thief", evidence), "mall", "thief");
+
+    Succession succession = plan_after(alliance);
+    succession.plan.time += 30 * ms_per_day;  // long after the recovery was due
+    succession.plan.revoked = {key_named("mall").id()};
+    succession.plan.terms =
+        successor_terms(alliance.store(), succession.plan.cut.time, succession.plan.revoked);
+    end_two(succession);
+    sign(succession, {"bike", "metro", "power", "rail"});
+    const auto successor = read_genesis(to_file(succession));
+    ASSERT_TRUE(successor) << successor.error().detail;
+    Ledger next(alliance.store(), [](BlockIndex) { return std::optional<Bytes>(); });
+    ASSERT_TRUE(next.apply(*decode_block(successor_block(*successor), successor->ledger)));
+    EXPECT_FALSE(find_key(alliance.store(), key_named("thief").id()));
+    EXPECT_TRUE(find_key(alliance.store(), key_named("holder").id())->valid_at(successor->time));
 }
 
 // An old node that comes back late believes its own governors, and nobody else.

@@ -118,6 +118,7 @@ private:
     Draft draft_under_rules_7();
     Draft draft_theft();
     std::string choose_victim();
+    Draft draft_takeover(const std::string& account);
     Draft draft_ruling(const std::string& account);
     Draft draft_objection();
     Draft draft_shop_step();

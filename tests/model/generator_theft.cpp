@@ -46,6 +46,13 @@ Generator::Draft Generator::draft_theft() {
     if (keys.is_leaving() || (keys.keys().empty() && !keys.is_frozen())) {
         return freeze;
     }
+    if (keys.is_recovering()) {
+        for (const std::string& key : keys.change()->begun_by) {
+            if (!books().member_keys.at(key).can("governor") && chance(60)) {
+                return {RevokeKey{.key = key}, {key}};
+            }
+        }
+    }
     for (const auto& [name, offer] : books().offers) {
         const OfferTerms& terms = offer.terms;
         const bool is_outlasted =
@@ -68,7 +75,25 @@ Generator::Draft Generator::draft_theft() {
     if (keys.is_frozen()) {
         return chance(50) ? thaw : draft_recover(account);
     }
-    return chance(20) ? freeze : chance(30) ? draft_rekey(account) : draft_recover(account);
+    return chance(20) ? freeze : chance(30) ? draft_rekey(account) : draft_takeover(account);
+}
+
+// A recovery by a service key of the custodian. Without such a key, it first gets one.
+Generator::Draft Generator::draft_takeover(const std::string& account) {
+    const std::string& custodian = books().accounts.at(account).custodian;
+    for (const auto& [name, key] : books().member_keys) {
+        if (key.owner == custodian && books().is_valid(name) &&
+            std::ranges::contains(key.terms.types, std::string("account.recover"))) {
+            const std::string added = fmt::format("{}/{}", account, ++number_);
+            const std::string signer = chance(50) ? name : key_with(custodian, "command");
+            return {Recover{.account = account, .keys = {added}}, {signer, added}};
+        }
+    }
+    NewKey key = new_key(custodian, false);
+    key.purposes = {"service"};
+    key.refund_limit = none;
+    key.types = {"account.recover"};
+    return {AddKey{.member = custodian, .key = key}, {key_with(custodian, "command")}};
 }
 
 // REQUIRES: the account's keys are disputed.

@@ -100,6 +100,14 @@ void KeyHistory::object(bool by_custodian) {
     }
 }
 
+bool KeyHistory::cancel_recovery_by(const std::string& key) {
+    if (!is_recovering() || !change_->begun_by.contains(key)) {
+        return false;
+    }
+    object(true);
+    return true;
+}
+
 KeyHistory::Keys KeyHistory::kept_by(const Settle& ruling) const {
     if (ruling.version == 2) {
         return {ruling.staying.begin(), ruling.staying.end()};

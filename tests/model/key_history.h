@@ -25,8 +25,9 @@ public:
         enum class Kind { removal, closing, recovery, dispute } kind = Kind::removal;
         TimeMs begun = 0;
         TimeMs due = 0;
-        Keys keys;    // that leave, or that a recovery brings
-        Keys before;  // the account had these
+        Keys keys;           // that leave, or that a recovery brings
+        Keys before;         // the account had these
+        Keys begun_by = {};  // the custodian's keys, for a recovery under rules 7
     };
 
     // Lets the time pass until `now`. Changes take effect when they are due.
@@ -37,6 +38,10 @@ public:
     void forget_keys() { known_.clear(); }
     // A registrar has to decide the recovery. Does nothing if none is under way.
     void dispute();
+    // REQUIRES: a recovery has just begun.
+    void note_custodians_key(const std::string& key) { change_->begun_by.insert(key); }
+    // Cancels a recovery that this key of a member has begun, and returns whether there was one.
+    bool cancel_recovery_by(const std::string& key);
     // Freezes and disputes no longer end by themselves, also those that are in force.
     void begin_rules_7();
 

@@ -58,6 +58,13 @@ std::string Model::change_account(const Act& act, const std::string& name) {
     account.keys.apply(
         act, at_once ? 0 : waiting_time(), signed_by(act.signers, account.custodian)
     );
+    if (books_.rules >= 7 && std::holds_alternative<Recover>(act.body)) {
+        for (const std::string& signer : act.signers) {
+            if (account.keys.is_recovering() && signed_by({signer}, account.custodian)) {
+                account.keys.note_custodians_key(signer);
+            }
+        }
+    }
     reach(
         account.keys.is_suspended() ? "suspended_after_" + type_of(act) : "suspension_lifted",
         was_suspended

@@ -314,6 +314,9 @@ std::string Model::revoke_key(const Signers& signers, const RevokeKey& act) {
         }
     }
     key.revoked = true;
+    for (auto& [name, account] : books_.accounts) {
+        reach("revocation_cancels_recovery", account.keys.cancel_recovery_by(act.key));
+    }
     return "ok";
 }
 

@@ -295,7 +295,7 @@ TEST(Rules7, ModelAndLedgerAgreeAboutEverything) {
         "objection_meets_accept objection_meets_accept_except objection_meets_reject "
         "objection_answered objection_withdrawn program_claims_too_much attested_by_program "
         "removed_shop_refunds removed_shop_cannot_sell first_key_ends_freeze "
-        "second_recovery_disputes freeze_meets_recovery",
+        "second_recovery_disputes freeze_meets_recovery revocation_cancels_recovery",
         {"account.thaw change_open", "account.settle key_not_found"}
     );
 }

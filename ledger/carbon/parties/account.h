@@ -70,6 +70,7 @@ struct AccountGuard {
     std::vector<KeyId> coming;  // keys that the change brings
     std::vector<KeyId> leaving;
     TimeMs suspended_until = 0;  // by its custodian, from rules 6 on; no change of keys ends it
+    std::vector<KeyId> begun_by = {};  // the custodian's keys that signed the pending recovery
 
     bool is_closed(TimeMs now) const { return closed_at != 0 && closed_at <= now; }
     bool is_frozen(TimeMs now) const { return now < frozen_until; }
@@ -83,7 +84,11 @@ struct AccountGuard {
     void serialize(Archive& archive) {
         archive(closed_at, frozen_until, change, change_at);
         archive(counted<std::uint8_t>(coming, 255), counted<std::uint8_t>(leaving, 255));
-        trailing(archive, suspended_until);
+        bool has_signers = !begun_by.empty();
+        trailing(archive, suspended_until, has_signers);
+        if (has_signers) {
+            archive(counted<std::uint8_t>(begun_by, 255));
+        }
     }
 };
 std::optional<AccountGuard> find_guard(const Reader& reader, std::string_view account);

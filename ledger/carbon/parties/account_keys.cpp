@@ -17,6 +17,30 @@ bool key_signed(const Execution& execution, const KeyId& key) {
     return std::ranges::any_of(execution.signers, [&](const auto& each) { return each.id == key; });
 }
 
+// Other members' signatures do not count, because anybody could add one, and then revoke that key.
+std::vector<KeyId> signing_keys_of_custodian(const Execution& execution, const AccountRow& row) {
+    const std::string custodian = custodian_of(execution.state, row);
+    const std::string acquirer = responsible_member(execution.state, custodian);
+    std::vector<KeyId> keys;
+    for (const Signer& signer : execution.signers) {
+        if (signer.row.command && (signer.row.owner == custodian || signer.row.owner == acquirer)) {
+            keys.push_back(signer.id);
+        }
+    }
+    return keys;
+}
+
+std::vector<Account> recovering_accounts(const Execution& execution) {
+    std::vector<Account> accounts;
+    const Bytes begin = schema::recovery(execution.now + 1, {});
+    const Bytes end = schema::end_of(schema::all_recoveries());
+    execution.state.scan(begin, end, [&](ByteView, ByteView account) {
+        accounts.push_back(*Account::parse(account));
+        return true;
+    });
+    return accounts;
+}
+
 }  // namespace
 
 std::vector<PublicKey> read_public_keys(
@@ -164,6 +188,9 @@ void KeyEditor::schedule_replacement(const std::vector<PublicKey>& keys, TimeMs 
     if (guard_.is_frozen(execution_.now)) {
         guard_.frozen_until = at;
     }
+    if (!older_rules::lets_recoveries_outlive_keys(execution_.rules)) {
+        guard_.begun_by = signing_keys_of_custodian(execution_, row_);
+    }
 }
 
 TimeMs KeyEditor::end_of_freeze() const {
@@ -252,6 +279,8 @@ void KeyEditor::save() {
     if (guard_.change == AccountGuard::Change::recovery) {
         recovers_at_ = guard_.change_at;
         state.put(schema::recovery(recovers_at_, account_.text()), Bytes(account_.text()));
+    } else {
+        guard_.begun_by.clear();
     }
     ledger::save(state, schema::account(account_.text()), row_);
     const bool is_plain = guard_.closed_at == 0 && !has_change() && guard_.usable_from() == 0;
@@ -263,19 +292,22 @@ void KeyEditor::save() {
 }
 
 void dispute_recoveries(Execution& execution) {
-    const Reader& reader = execution.state;
-    std::vector<Account> orphaned;
-    const Bytes end = schema::end_of(schema::all_recoveries());
-    reader.scan(schema::recovery(execution.now + 1, {}), end, [&](ByteView, ByteView account) {
-        if (is_suspended(reader, custodian_of(reader, *find_account(reader, account)))) {
-            orphaned.push_back(*Account::parse(account));
-        }
-        return true;
-    });
-    for (const Account& account : orphaned) {
+    for (const Account& account : recovering_accounts(execution)) {
         KeyEditor editor(execution, account);
-        editor.dispute();
-        editor.save();
+        if (is_suspended(execution.state, custodian_of(execution.state, editor.row()))) {
+            editor.dispute();
+            editor.save();
+        }
+    }
+}
+
+void cancel_recoveries_by(Execution& execution, const KeyId& revoked) {
+    for (const Account& account : recovering_accounts(execution)) {
+        KeyEditor editor(execution, account);
+        if (contains(editor.guard().begun_by, revoked)) {
+            editor.stop();
+            editor.save();
+        }
     }
 }
 

@@ -78,5 +78,8 @@ private:
 
 // Hands the open recoveries of suspended custodians to the registrars, as if a key had objected.
 void dispute_recoveries(Execution& execution);
+// Cancels the pending recoveries that this key of a member has begun, as if the custodian had
+// objected. A dispute would freeze every account that the key's thief has tried to take.
+void cancel_recoveries_by(Execution& execution, const KeyId& revoked);
 
 }  // namespace tanji::ledger

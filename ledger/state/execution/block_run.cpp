@@ -6,6 +6,7 @@
 #include "ledger/carbon/activities/issue.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/account.h"
+#include "ledger/carbon/parties/account_keys.h"
 #include "ledger/carbon/parties/custody.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/carbon/points/offer.h"
@@ -330,6 +331,12 @@ void BlockRun::begin_successor(ByteView successor_file) {
     const auto genesis = read_genesis(successor_file);
     assert(genesis.has_value());
     reset_for_successor(state_, *genesis, tree_.size());
+    // Nobody could object after the cut, so this includes recoveries that were due since then.
+    const SuccessorPlan& plan = genesis->succession->plan;
+    Execution at_cut{.state = state_, .now = plan.cut.time, .rules = rules_};
+    for (const KeyId& key : plan.revoked) {
+        cancel_recoveries_by(at_cut, key);
+    }
     state_.put(schema::decided_leaf(tree_.size()), {});
     add_first_leaf(*genesis, continues_type, public_succession(*genesis));
 }
