@@ -69,9 +69,9 @@ describe('rebinding', () => {
     await clerk.ok(`/v1/cases/${complaint.case}/answer`, { text: 'An answer' });
   });
 
-  test('the old login cancels, and so does an old key', async () => {
+  test('an old key cancels, and so does the old login', async () => {
     const holder = await personWithPhone({ cards: [] });
-    for (const cancel of [async () => (await holder.ask('/rebinding/cancel', {})).body, () => gatewayOf(holder).cancelRebinding()]) {
+    for (const cancel of [() => gatewayOf(holder).cancelRebinding(), async () => (await holder.ask('/rebinding/cancel', {})).body]) {
       const applicant = await applyFor(holder);
       const { at } = await manager.approve(await clerk.ok(pathOf(holder), applicant.asked));
       assert.equal(Math.round((at - Date.now() / 1000) / 3600), 72);
@@ -89,6 +89,68 @@ describe('rebinding', () => {
     assert.deepEqual(kinds.slice(0, 3), ['answer', 'rebind_cancelled', 'rebind_waiting']);
     await until(() => toldOf(holder).length === 4);
     assert.ok(toldOf(holder).every(({ login }) => login.subject === holder.openid));
+  });
+
+  const approveFor = async (holder, applicant) => manager.approve(await clerk.ok(pathOf(holder), applicant.asked));
+  const viewOf = ({ account }) => city.get(`/v1/accounts/${account}`, 'wallet');
+  async function endWait({ account }) {
+    await wallet.sql(`UPDATE rebindings SET at=1 WHERE account='${account}'`);
+    await wallet.runJobs('rebindings');
+  }
+
+  /** A new phone with this login asks for the account. Returns the gateway's refusal, or 200. */
+  async function recoverBy({ openid }, { account }, more) {
+    const other = await phone();
+    await other.logIn(openid);
+    await other.wallet.recover(account, other.login.evidence, (envelope) => other.cosign(envelope, more)).catch(() => null);
+    return other.answer.status === 200 ? 200 : refusal(other.answer);
+  }
+
+  test('after the approval, a stolen login cannot recover the account, even if it cancels', async () => {
+    const thief = await personWithPhone({ cards: [] });
+    await approveFor(thief, await applyFor(thief));
+    for (const lost of [false, true]) assert.equal(await recoverBy(thief, thief, { lost }), '409 login_contested');
+    assert.deepEqual((await thief.ask('/rebinding/cancel', {})).body, { cancelled: true });
+    await wallet.runJobs('notices', 'reviews');
+    assert.equal(await recoverBy(thief, thief), '409 login_contested');
+    const holder = await applyFor(thief);
+    assert.equal(await recoverBy(thief, thief), '409 login_contested');
+    await approveFor(thief, holder);
+    await endWait(thief);
+    assert.equal(await recoverBy(holder, thief), 200);
+  });
+
+  test("a stolen login's recovery leaves the request, whose approval disputes it", async () => {
+    const thief = await personWithPhone({ cards: [] });
+    const holder = await applyFor(thief);
+    assert.equal(await recoverBy(thief, thief), 200);
+    await approveFor(thief, holder);
+    assert.equal((await viewOf(thief)).change.kind, 'disputed');
+  });
+
+  test('after a thaw, the login that has stopped an impostor recovers again', async () => {
+    const holder = await personWithPhone({ cards: [] });
+    await approveFor(holder, await applyFor(holder));
+    await holder.ask('/rebinding/cancel', {});
+    await city.tanji(`account thaw ${holder.account} --evidence ${sha256('passport')}`, { by: 'wallet' });
+    await wallet.runJobs('notices', 'reviews');
+    await holder.wallet.freeze();
+    assert.equal(await recoverBy(holder, holder), 200);
+  });
+
+  test('a stolen phone cancels at most once, and cannot close the case that follows', async () => {
+    const thief = await personWithPhone({ cards: [] });
+    const cancel = () => gatewayOf(thief).cancelRebinding();
+    await approveFor(thief, await applyFor(thief));
+    assert.deepEqual(await cancel(), { cancelled: true });
+    const followUp = (await clerk.ok(pathOf(thief))).case;
+    const holder = await applyFor(thief);
+    assert.deepEqual(await cancel(), { cancelled: false });
+    assert.deepEqual([await stateOf(holder), (await clerk.ok(`/v1/cases/${followUp}`)).state], ['asked', 'open']);
+    await approveFor(thief, holder);
+    await assert.rejects(cancel(), { code: 'account_frozen' });
+    await endWait(thief);
+    assert.equal((await holder.logIn()).body.account, thief.account);
   });
 
   test('one clerk cannot cancel it by deleting the number', async () => {

@@ -66,6 +66,7 @@ Json approve_rebinding(Gateway& gateway, Call& call) {
     const std::string identified_by = in.word("identified_by", {"id_document", "account_details"});
     in.finish();
     const std::string freeze = fmt::format("rebinding freeze {} {}", account, case_id);
+    const auto view = read_account(gateway, account);
     std::optional<Rebinding> rebinding;
     gateway.db().transaction([&] {
         rebinding = lock_rebinding(gateway, account);
@@ -82,6 +83,9 @@ Json approve_rebinding(Gateway& gateway, Call& call) {
         );
         need_open_case(close_case(gateway.db(), case_id, "rebinding", call.staff.value().number));
         begin_rebinding_wait(gateway, *rebinding);
+        if (view) {
+            note_earlier_freeze(gateway, *view);
+        }
         gateway.outbox().queue(freeze, rebinding_freeze(gateway, *rebinding, freeze));
     });
     gateway.outbox().deliver(freeze, Reach::all_nodes);

@@ -1,6 +1,6 @@
 // What a frozen account may not do at the gateway. A freeze means that a thief may have its key.
 // Each check reads the ledger, so it covers every freeze, and sessions that began before it.
-// Recovery and cancelling a rebinding need no check.
+// Recovery and cancelling a rebinding have their own (login_changes.h).
 
 #pragma once
 

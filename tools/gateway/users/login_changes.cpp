@@ -1,5 +1,6 @@
 #include "tools/gateway/users/login_changes.h"
 
+#include "tools/gateway/core/marks.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/users/freezes.h"
@@ -19,6 +20,16 @@ constexpr std::int64_t rebinding_requests_a_day = 3;
 // How long after its recovery a key may replace the login. Without a limit, whoever later steals
 // the key could take the account.
 constexpr TimeS recovered_key_seconds = 30 * 86'400;
+
+// These two outlast the row, which the next request replaces. A mark is never deleted, so its name
+// hides the account.
+FlagMark earlier_freeze_mark(const Gateway& gateway, const std::string& account) {
+    return FlagMark("frozen before rebinding " + gateway.mac({"frozen before", account}));
+}
+
+FlagMark contested_login_mark(const Gateway& gateway, const std::string& account) {
+    return FlagMark("login contested " + gateway.mac({"login contested", account}));
+}
 
 void set_rebinding_state(Gateway& gateway, Rebinding& rebinding, std::string state) {
     rebinding.at = now() + (state == "waiting" ? rebinding_wait_seconds : 0);
@@ -57,6 +68,8 @@ void stop_waiting_rebinding(
 ) {
     rebinding.case_id = open_rebinding_case(gateway, rebinding.account);
     set_rebinding_state(gateway, rebinding, state);
+    contested_login_mark(gateway, rebinding.account).set(gateway.db());
+    request_user_review(gateway.db(), rebinding.account);  // it may have been thawed already
     const User user = need_user(user_of_account(gateway, rebinding.account));
     notify_of_rebinding(gateway, user, state, now(), text);
 }
@@ -71,6 +84,7 @@ bool change_login(Gateway& gateway, const std::string& login, const std::string&
     drop_other_logins(gateway.db(), account);
     drop_first_login(gateway.db(), account);
     set_first_login(gateway.db(), account, login);
+    end_login_contest(gateway, account);
     const Message text = tr("Your account has a new login. Its earlier logins no longer work");
     notify_of_rebinding(gateway, before, "done", now(), text);
     return true;
@@ -113,6 +127,32 @@ Json request_rebinding(Gateway& gateway, const Call& call) {
         );
     });
     return find_rebinding(gateway, session.login).value().json();
+}
+
+// A request that is not approved yet is for staff to decide. Otherwise a thief could cancel each
+// one at once. A key that may not cancel can still object to the new login's recovery.
+Json cancel_own_rebinding(Gateway& gateway, const Call& call) {
+    const User user = user_of_token(gateway, call);
+    const std::string login = session_of(gateway, call.bearer).login;
+    const bool is_first_login = !login.empty() && !user.rests_on_key(login);
+    call.fields().finish();
+    bool was_waiting = false;
+    gateway.db().transaction([&] {
+        const auto rebinding = lock_rebinding(gateway, user.account);
+        was_waiting = rebinding && rebinding->state == "waiting";
+        if (!was_waiting) {
+            return;
+        }
+        need(
+            is_first_login || !earlier_freeze_mark(gateway, user.account).is_set(gateway.db()),
+            409,
+            "account_frozen",
+            tr("This phone cannot cancel the change, because the account was already frozen. Sign "
+               "in with your login, or call customer service")
+        );
+        cancel_rebinding(gateway, user.account);
+    });
+    return json_object({{"cancelled", was_waiting}});
 }
 
 void finish_rebindings(Gateway& gateway) {
@@ -219,10 +259,14 @@ bool is_pending_rebinding(const std::optional<Rebinding>& rebinding) {
     return rebinding && (rebinding->state == "asked" || rebinding->state == "waiting");
 }
 
-bool cancel_rebinding(Gateway& gateway, const std::string& account) {
+void note_earlier_freeze(Gateway& gateway, const client::AccountView& view) {
+    earlier_freeze_mark(gateway, view.account).set(gateway.db(), view.state == "frozen");
+}
+
+void cancel_rebinding(Gateway& gateway, const std::string& account) {
     auto rebinding = lock_rebinding(gateway, account);
     if (!is_pending_rebinding(rebinding)) {
-        return false;
+        return;
     }
     if (rebinding->state == "asked") {
         close_case(gateway.db(), rebinding->case_id, "cancelled", 0);
@@ -232,7 +276,26 @@ bool cancel_rebinding(Gateway& gateway, const std::string& account) {
             tr("The change of login was cancelled. The operator was asked to end the freeze");
         stop_waiting_rebinding(gateway, *rebinding, "cancelled", text);
     }
-    return true;
+}
+
+void need_uncontested_login(Gateway& gateway, const client::AccountView& view) {
+    const auto rebinding = lock_rebinding(gateway, view.account);
+    const bool is_waiting = rebinding && rebinding->state == "waiting";
+    const bool is_undecided =
+        view.state == "frozen" && contested_login_mark(gateway, view.account).is_set(gateway.db());
+    need(
+        !is_waiting && !is_undecided,
+        409,
+        "login_contested",
+        tr("Another login has claimed this account, so this one cannot recover it now. Cancel the "
+           "change of login if it is not yours, and contact customer service")
+    );
+}
+
+void end_login_contest(Gateway& gateway, const std::string& account) {
+    if (const FlagMark mark = contested_login_mark(gateway, account); mark.is_set(gateway.db())) {
+        mark.set(gateway.db(), false);
+    }
 }
 
 void forget_login_changes(Gateway& gateway, const std::string& account) {
@@ -325,13 +388,11 @@ void add_login_changes(Gateway& gateway) {
     gateway.route(
         "POST /v1/me/rebinding", anyone, std::bind_front(request_rebinding, std::ref(gateway))
     );
-    gateway.route("POST /v1/me/rebinding/cancel", anyone, [&gateway](Call& call) {
-        const User user = user_of_token(gateway, call);
-        call.fields().finish();
-        bool was_pending = false;
-        gateway.db().transaction([&] { was_pending = cancel_rebinding(gateway, user.account); });
-        return json_object({{"cancelled", was_pending}});
-    });
+    gateway.route(
+        "POST /v1/me/rebinding/cancel",
+        anyone,
+        std::bind_front(cancel_own_rebinding, std::ref(gateway))
+    );
     gateway.on_start([&gateway] {
         if (gateway.away_since()) {
             restart_rebinding_waits(gateway);

@@ -2,9 +2,13 @@
 //
 // A rebinding is `asked` by a login that has proved the account's number, and only that request
 // names the new login, so staff cannot choose it. Once staff have approved it, it is `waiting`
-// for three days, and then `done`. Until then the account's logins and keys can make it
-// `cancelled`. It is `refused` if its case closes without an approval, or the new login gets
-// another account. It is deleted 30 days after it and its case have ended.
+// for three days, and then `done`. While it waits, the account's first login can make it
+// `cancelled`, and so can its keys, unless they were frozen before. It is `refused` if its case
+// closes without an approval, or the new login gets another account. It is deleted 30 days after it
+// and its case have ended.
+//
+// After an approval, either login may be a thief's. So a cancellation decides nothing: the old
+// login cannot end the freeze by a recovery, and staff get a case.
 //
 // Without the number, the operator recovers the account with its command key, and the recovered
 // key replaces the login.
@@ -28,12 +32,18 @@ bool is_pending_rebinding(const std::optional<Rebinding>& rebinding);
 // The last rebinding of an account, or the one that a login has asked for.
 std::optional<Rebinding> find_rebinding(Gateway& gateway, std::string_view account_or_login);
 // Reads the rebinding after concurrent changes of this account's login have ended. REQUIRES: inside
-// a transaction, like the next three functions.
+// a transaction, like the next six functions.
 std::optional<Rebinding> lock_rebinding(Gateway& gateway, const std::string& account);
 // Notifies the holder, and starts the three days.
 void begin_rebinding_wait(Gateway& gateway, Rebinding& rebinding);
-// Returns false if none was pending.
-bool cancel_rebinding(Gateway& gateway, const std::string& account);
+// Stores whether an approval has found the account frozen, so that its keys cannot cancel.
+void note_earlier_freeze(Gateway& gateway, const client::AccountView& view);
+// Does nothing if none is pending.
+void cancel_rebinding(Gateway& gateway, const std::string& account);
+// Throws 409 `login_contested` while a rebinding waits, or the freeze of a stopped one lasts.
+void need_uncontested_login(Gateway& gateway, const client::AccountView& view);
+// Call it when a freeze has ended, because then staff or a registrar have decided.
+void end_login_contest(Gateway& gateway, const std::string& account);
 void forget_login_changes(Gateway& gateway, const std::string& account);
 
 // The key may replace the login before `until`. 0 is final: it marks a recovery that the gateway

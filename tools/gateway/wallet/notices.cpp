@@ -555,6 +555,9 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
         if (view && freeze_end == 0) {  // otherwise the dispute has lapsed under older rules
             drop_overruled_logins(gateway, user, *view);
         }
+        if (view && view->state == "open" && freeze_end == 0) {
+            end_login_contest(gateway, user.account);
+        }
         if (view) {
             adopt_suspension(gateway, *view);
             store_freeze_end(gateway, user.account, freeze_end);

@@ -338,9 +338,13 @@ void report_other_recovery(Gateway& gateway, const client::AccountView& view) {
     });
 }
 
+bool is_being_recovered(const client::AccountView& view) {
+    return view.change && (view.change->kind == "recovery" || view.change->kind == "disputed");
+}
+
 // A second recovery sends the first to the registrar, so only another phone's report begins one.
 void need_cause_for_dispute(const client::AccountView& view, const std::string& key, bool is_lost) {
-    if (!view.change || (view.change->kind != "recovery" && view.change->kind != "disputed")) {
+    if (!is_being_recovered(view)) {
         return;
     }
     const auto own =
@@ -388,10 +392,12 @@ Submission recovery_submission(Gateway& gateway, const CosignRequest& request) {
             report_other_recovery(gateway, *view);
         }
     }
-    const auto alongside = [&gateway, &request, key] {
+    const auto alongside = [&gateway, &request, key, view] {
+        if (view && !is_being_recovered(*view)) {  // a second recovery wins only by a ruling
+            need_uncontested_login(gateway, *view);
+        }
         limit_recoveries(gateway, "recoveries", request);
         note_recovery_key(gateway, request.account, key, 0);
-        cancel_rebinding(gateway, request.account);  // the login is not lost
     };
     return {.body = {}, .alongside = alongside};
 }
