@@ -8,7 +8,7 @@ import { city, fresh, policyText, sha256, wallet } from '../city.mjs';
 import { changeProgramme } from '../granting.mjs';
 import { grantPoints, person } from '../people.mjs';
 import { browser, look, openOffice, press, settled, skip, textIn } from './browser.mjs';
-import { staffOf } from './office.mjs';
+import { hire, staffOf } from './office.mjs';
 
 const year = new Date().getUTCFullYear();
 const voters = ['metro', 'bike', 'verifier', 'registry', 'shop'];
@@ -367,6 +367,9 @@ describe('decisions in the browser', { skip }, () => {
     await press(office, 'Record a withdrawn consent');
     await look(office, 'support-withdrawal');
     await press(office, 'Withdraw');
+    const approval = (await office.page.getAttribute('[role=status] a', 'href')).split('/').at(-1);
+    await (await hire(wallet, 'manager')).approve({ approval });
+    await office.page.reload();
     await office.page.getByRole('heading', { name: /^Account / }).waitFor();
     await press(office, 'Close the account');
     assert.match(await flat(office, 'dialog'), /Points to forfeit 501/);

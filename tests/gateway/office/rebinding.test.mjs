@@ -162,6 +162,17 @@ describe('rebinding', () => {
     assert.deepEqual([await stateOf(applicant), (await holder.ask()).body.phone], ['cancelled', null]);
   });
 
+  test('one clerk cannot take both login and number, and the holder hears that the login has ended', async () => {
+    const holder = await personWithPhone({ cards: [] });
+    const post = (action, body) => clerk.post(`/v1/people/${holder.account}/${action}`, body);
+    assert.equal((await post('withdrawal', { consent: 'phone' })).status, 202);
+    for (const login_stolen of [false, true, true]) assert.equal((await post('freeze', { login_stolen })).status, 200);
+    assert.equal((await post('withdrawal', { consent: 'phone' })).status, 202);
+    const { data } = await gatewayOf(holder).ask('/messages');
+    assert.deepEqual(data.map(({ kind }) => kind), ['login_ended', 'frozen']);
+    await applyFor(holder);
+  });
+
   test('a restored backup, which may lack a cancellation, begins the wait again', async () => {
     const holder = await personWithPhone({ cards: [] });
     await manager.approve(await clerk.ok(pathOf(holder), (await applyFor(holder)).asked));

@@ -198,7 +198,7 @@ describe('a suspension', () => {
   test('staff close the account, which bars its login and number', async () => {
     const [{ account }, evidence] = [cheat, sha256('The decision')];
     const [{ class: unit, held }] = (await cheat.wallet.home()).credits;
-    await clerk.ok(`/v1/people/${account}/withdrawal`, { consent: 'phone' }); // the number must stay barred
+    await manager.approve(await clerk.ok(`/v1/people/${account}/withdrawal`, { consent: 'phone' })); // the number must stay barred
     await city.tanji('key new --out staff.key');
     await city.tanji(`account recover ${account} --new-key staff.key --evidence ${evidence}`, { by: 'wallet' });
     await city.advance(dayS + 60);

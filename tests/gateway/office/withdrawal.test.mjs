@@ -82,7 +82,8 @@ describe('withdrawing and leaving', () => {
     const withdraw = (consent, link) => clerk.ok(`/v1/people/${me.account}/withdrawal`, { consent, link });
     const linked = async () => (await me.ask()).body.links.filter(({ ended }) => !ended).map(({ provider }) => provider).sort();
 
-    for (const consent of ['phone', 'phone', 'pooling', 'pooling']) await withdraw(consent);
+    await manager.approve(await withdraw('phone'));
+    for (const consent of ['phone', 'pooling', 'pooling']) assert.deepEqual(await withdraw(consent), {});
     assert.deepEqual([(await me.ask()).body.phone, (await app.pooling()).since], [null, null]);
     await assert.rejects(personWithPhone({ number: me.number }), /phone_held/);
     const request = await withdraw('links', me.links.bike);

@@ -216,6 +216,27 @@ void freeze_for_staff(
     });
 }
 
+// The holder's phone can still read the message. REQUIRES: inside a transaction.
+void end_stolen_logins(Gateway& gateway, const Call& call, const std::string& account) {
+    const auto logins = logins_of(gateway, need_user(user_of_account(gateway, account)));
+    audit_details(gateway, call, fmt::format("logins={}", logins.size()));
+    if (logins.empty()) {
+        return;
+    }
+    drop_other_logins(gateway.db(), account);
+    drop_first_login(gateway.db(), account);
+    add_message(
+        gateway,
+        {.kind = "login_ended",
+         .account = account,
+         .author = call.staff.value().number,
+         .text =
+             tr("Customer service has ended your login, because it was reported stolen. To get the "
+                "account back, verify your phone number with a new login. If you did not report "
+                "this, contact customer service.")}
+    );
+}
+
 // A thief who has the login could recover the account, and so end the freeze. The freeze comes
 // first, because it keeps the stolen key from binding a login again.
 Json freeze_person(Gateway& gateway, Call& call) {
@@ -237,8 +258,7 @@ Json freeze_person(Gateway& gateway, Call& call) {
     if (is_login_stolen) {
         gateway.db().transaction([&] {
             gateway.limit(counter, uncharged, gateway.state<PeopleSettings>().freezes_a_day);
-            drop_other_logins(gateway.db(), account);
-            drop_first_login(gateway.db(), account);
+            end_stolen_logins(gateway, call, account);
         });
     }
     return json_object({});

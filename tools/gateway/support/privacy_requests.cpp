@@ -43,6 +43,21 @@ std::size_t withdraw_links_of(
     return ids.size();
 }
 
+// Returns whether the account had a number. It needs approval, because a clerk can end the login
+// alone, and the holder's way back is a rebinding, which rests on the number.
+bool withdraw_phone_of(Gateway& gateway, const Call& call, const std::string& account) {
+    const std::string hint = phone_hint(gateway, account);
+    if (hint.empty()) {
+        return false;
+    }
+    const Json preview = json_object({{"phone", hint}});
+    need_approval(
+        gateway, call, {.kind = "phone_deletion", .preview = preview, .account = account}
+    );
+    cancel_rebinding(gateway, account);
+    return delete_phone(gateway, account);
+}
+
 Json record_withdrawal(Gateway& gateway, Call& call) {
     const std::string account = person_in_path(gateway, call).account;
     FieldReader in = call.fields();
@@ -57,16 +72,7 @@ Json record_withdrawal(Gateway& gateway, Call& call) {
             .kind = "withdrawn", .account = account, .author = call.staff.value().number
         };
         if (consent == "phone") {
-            // A rebinding rests on the number, and nobody can ask for one without it.
-            if (is_pending_rebinding(lock_rebinding(gateway, account))) {
-                need_approval(
-                    gateway,
-                    call,
-                    {.kind = "phone_deletion", .preview = json_object({}), .account = account}
-                );
-                cancel_rebinding(gateway, account);
-            }
-            ended = delete_phone(gateway, account) ? 1 : 0;
+            ended = withdraw_phone_of(gateway, call, account) ? 1 : 0;
             message.text =
                 tr("Customer service has deleted your phone number. If you did not ask for this, "
                    "contact us");

@@ -35,8 +35,8 @@ export const privacyRequests = (): Record<string, RequestKind> => ({
     title: say('删除手机号', 'Delete a phone number'),
     preview: () => html`<p>
       ${say(
-        '该账户正在换绑。删除手机号会取消换绑，且无法再次申请。',
-        "This cancels the account's pending change of login, and nobody can ask for it again.",
+        '删除手机号后，持有人丢失登录账号时将无法申请换绑。正在办理的换绑随之取消。',
+        'Without the number, a holder who loses their login cannot ask for a rebinding. This also cancels a pending one.',
       )}
     </p>`,
   },
