@@ -270,6 +270,28 @@ describe('links', () => {
     }
   });
 
+  test('whatever tells a clerk whether a card is linked is logged with its link, and counts towards a limit', async () => {
+    const [clerk, me] = [await hire(metro, 'clerk'), await person()];
+    const [card, link] = [me.cards.metro, me.links.metro];
+    const ask = (more) => clerk.post('/v1/link-tickets', { card, wallet: li.account, ...more });
+    const end = (more) => clerk.post('/v1/links/end', { card, withdraw: true, ...more });
+    assert.equal(refusal(await ask()), '409 card_linked');
+    assert.equal((await end()).status, 202);
+    await metro.ok('/v1/links/end', { card, withdraw: true });
+    assert.equal(refusal(await ask({ first_day: dayText(Date.now()) })), '409 first_day_taken');
+    assert.equal((await ask({ card: freshCard() })).status, 202);
+    assert.deepEqual((await end({ card: freshCard() })).body, { ended: [] });
+    const trail = await metro.sql(`SELECT object FROM audit WHERE staff = ${clerk.number} AND action LIKE '%link%' ORDER BY id`);
+    assert.deepEqual(trail.map(({ object }) => object), [link, link, link, null, null]);
+
+    const counter = `name = 'card_lookups:staff ${clerk.login}'`;
+    assert.deepEqual(await metro.sql(`SELECT n FROM counters WHERE ${counter}`), [{ n: 5 }]);
+    await metro.sql(`UPDATE counters SET n = 100 WHERE ${counter}`);
+    for (const send of [ask, end]) {
+      for (const each of [card, freshCard()]) assert.equal(refusal(await send({ card: each })), '429 daily_limit_reached');
+    }
+  });
+
   test('a request for a ticket lasts an hour', async () => {
     const clerk = await staffOf(metro, 'clerk');
     const ask = async () => (await clerk.ok('/v1/link-tickets', { card: freshCard(), wallet: li.account })).approval;

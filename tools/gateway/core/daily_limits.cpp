@@ -33,6 +33,7 @@ void add_point_limit(Gateway& gateway, FieldReader& settings) {
 
 Message counted_by(std::string_view counter) {
     const std::map<std::string_view, Message> words{
+        {"card_lookups", tr_in("limit", "one clerk's requests that name a card")},
         {"codes", tr_in("limit", "claim codes")},
         {"disputes", tr_in("limit", "disputes")},
         {"freezes", tr_in("limit", "reports of lost phones")},
@@ -57,6 +58,7 @@ Message counted_by(std::string_view counter) {
 
 void warn_near_limit(Gateway& gateway, std::string_view name, std::int64_t used, std::int64_t max) {
     static const std::map<std::string_view, std::string_view> settings{
+        {"card_lookups", "tickets_a_day"},
         {"codes", "codes_a_day"},
         {"freezes", "recoveries_a_day"},
         {"login_tickets", "tickets_a_day"},

@@ -142,6 +142,21 @@ std::vector<CardLink> links_of_card(Database& db, const std::string& card) {
     );
 }
 
+// Every answer to staff who name a card tells whether it is linked. So each such request is
+// charged, and logged with the card's latest link. REQUIRES: outside a transaction, which a refusal
+// or a request for approval would roll back.
+void note_card_lookup(Gateway& gateway, Call& call, const std::string& card) {
+    if (!call.staff || call.approval) {
+        return;
+    }
+    gateway.db().transaction([&] {
+        gateway.charge(call, "card_lookups");
+        if (const auto links = links_of_card(gateway.db(), card); !links.empty()) {
+            audit_object(gateway, call, links.front().id);
+        }
+    });
+}
+
 bool has_live_link(Database& db, const std::string& card) {
     return db.one("SELECT id FROM links WHERE card = $1 AND ended IS NULL", {card}).has_value();
 }
@@ -240,6 +255,7 @@ Json issue_ticket(Gateway& gateway, Call& call) {
     }
     in.finish();
     const std::string& digest = card.digest;
+    note_card_lookup(gateway, call, digest);
     const std::string ticket =
         ticket_for(gateway, random_id().substr(0, ticket_nonce_digits), wallet);
     const std::string link = link_of_ticket(ticket);
@@ -324,6 +340,9 @@ Json end_links_of_card(Gateway& gateway, Call& call) {
         is_by_id ? in.hex("link", link_id_digits) : read_named_card(gateway, call, in).digest;
     const TimeS until = read_end_of_consent(call, in);
     in.finish();
+    if (!is_by_id) {
+        note_card_lookup(gateway, call, key);
+    }
     if (until > 0) {
         audit_details(gateway, call, fmt::format("until={}", until));
     }

@@ -141,7 +141,8 @@ void audit_object(Gateway& gateway, Call& call, std::string_view id) {
     if (call.staff) {
         begin_audit_row(gateway, call);
         gateway.db().run(
-            "UPDATE audit SET object = NULLIF(COALESCE(object || ' ', '') || $2, '') WHERE id = $1",
+            "UPDATE audit SET object = NULLIF(COALESCE(object || ' ', '') || $2, '') WHERE id = $1 "
+            "AND COALESCE(object, '') <> $2",
             {call.audit_row, id}
         );
     }

@@ -388,7 +388,7 @@ std::optional<Staff> find_staff(Gateway& gateway, std::int64_t number) {
     const ApiKey key{
         .name = "staff " + person->text("login"),
         .scopes = {},
-        .limits = {{"tickets", settings.tickets_a_day}}
+        .limits = {{"card_lookups", settings.tickets_a_day}, {"tickets", settings.tickets_a_day}}
     };
     return Staff{.number = number, .roles = roles_of_row(*person), .key = key};
 }
