@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { afterEach, before, describe, test } from 'node:test';
 import { city, fresh, launch, metro, run, sha256 } from './city.mjs';
 import { ride } from './people.mjs';
-import { assertNoTrace, columns, csvOf, dayMs, deliver, havePoints, hears, inbox, issue, newCard, riders, withKm } from './providing.mjs';
+import { assertNoTrace, attest, columns, csvOf, dayMs, deliver, havePoints, hears, inbox, issue, newCard, riders, withKm } from './providing.mjs';
 
 const cwd = `${city.folder}/uploads`;
 const parts = `${inbox}/.uploads`;
@@ -256,6 +256,24 @@ describe('uploads', () => {
     const env = { ...city.env, TANJI_API_KEY_FILE: 'rides', TANJI_ACCOUNT_SALT: 'all', TANJI_EVENT_KEY: 'all' };
     assert.match(await run(tanji, ['import', file, '--via', metro.url], { cwd, env, status: 1 }), /lacks the scope deliveries/);
     assert.ok(!fs.existsSync(parts));
+  });
+
+  test('a correction asks the gateway before it moves a ride to another card', async () => {
+    const [ann, bob] = await riders(2);
+    const trip = ann.trip(10);
+    const file = saved(csvOf([trip]));
+    const cards = saved(csvOf([ann, bob].map(({ account, cards }) => ({ card: cards.metro, account })), ['card', 'account']));
+    const keys = fs.readdirSync(city.eventKeys).map((name) => `--event-key=${city.eventKeys}/${name}`);
+    const salt = `${cwd}/${fresh()}.hex`;
+    fs.writeFileSync(salt, fresh() + fresh(), { mode: 0o600 });
+    const words = ['--map', `${metro.folder}/map.toml`, '--cards', cards, '--account-salt', salt, ...keys, '--key', city.keyFile('metro')];
+    const env = { ...city.env, XDG_STATE_HOME: `${cwd}/${fresh()}` };
+    await run(tanji, ['import', file, ...words, '--gateway', 'none', '--yes'], { cwd, env });
+    for (const batch of (await city.get('/v1/activities?state=submitted')).data) await attest(batch);
+    const correct = (change) =>
+      run(tanji, ['import', saved(csvOf([{ ...trip, ...change }])), ...words, '--corrects', file, '--gateway', metro.url], { cwd, env, status: 2 });
+    assert.match(await correct({ distance_m: 9000 }), /nothing was sent: add --yes/);
+    assert.match(await correct({ card: bob.cards.metro }), /gateway_strict/);
   });
 
   test('a plain import refuses unless the gateway answers that it reports other activities', async () => {
