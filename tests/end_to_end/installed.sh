@@ -41,6 +41,16 @@ works() {
     cd "$work"
 }
 
+# uses_own_runtime PROGRAM FOLDER: a server's libstdc++ is too old, although this machine's may be the compiler's.
+uses_own_runtime() {
+    local library
+    for library in libstdc++.so.6 libgcc_s.so.1; do
+        [ "$(ldd "$1" | awk -v name=$library '$1 == name { print $3 }')" -ef "$2/gcc/$library" ] ||
+            fail "$1 does not load $library from $2/gcc"
+    done
+    readelf --dynamic "$1" | grep -q 'RUNPATH.*\[[$]ORIGIN/[^:]*\]' || fail "$1 searches other folders too"
+}
+
 # dpkg runs the packages' scripts too, and changes nothing outside of the folder.
 into_folder=(dpkg "--root=$work/debian" "--log=$work/dpkg.log" --force-not-root
     --force-script-chrootless --force-depends --force-bad-path)
@@ -62,7 +72,7 @@ for program in tanjid tanji; do
     quietly "$root/tests/pages.py" "$installed/share/doc/$program"
     [ ! -e "$installed/share/doc/$program/docs/rationale.md" ] || fail "the manual has pages for developers"
     sbom=$installed/share/doc/$program/sbom.cdx.json
-    quietly jq -e '[.components[].name] | contains(["cereal", "preact", "libsodium"])' "$sbom"
+    quietly jq -e '[.components[].name] | contains(["cereal", "gcc", "preact", "libsodium"])' "$sbom"
     unlicensed=$(jq -r '.components[] | select(.licenses == []) | .name' "$sbom")
     [ -z "$unlicensed" ] || fail "licences.txt lacks the licence of $unlicensed"
 done
@@ -72,6 +82,10 @@ for program in "$installed"/bin/* "$installed"/libexec/tanji/*; do
     for mark in BIND_NOW GNU_RELRO ' PIE' __stack_chk_fail '_chk@'; do
         grep -q "$mark" "$work/elf" || fail "$program is not hardened: it lacks $mark"
     done
+done
+uses_own_runtime "$installed/bin/tanji" "$installed/lib/tanji"
+for program in bin/tanjid bin/tanji-gateway libexec/tanji/tanjid-demo; do
+    uses_own_runtime "$installed/$program" "$installed/lib/tanjid"
 done
 works "$installed"
 
@@ -89,6 +103,7 @@ quietly cmake -S "$work/clone" --preset release -DTANJI_TESTS=OFF
 cp "$programs"/{tanjid,tanjid-demo,tanji-gateway,tanji} "$work/clone/build/release"
 DESTDIR="$work/tree" quietly cmake --install "$work/clone/build/release" --prefix /opt/tanji
 rm -rf "$work/clone"
+uses_own_runtime "$work/tree/opt/tanji/bin/tanjid" "$work/tree/opt/tanji/lib/tanjid"
 works "$work/tree/opt/tanji"
 for program in tanjid tanji-gateway; do
     grep -q "^ExecStart=/opt/tanji/bin/$program " "$work/tree/opt/tanji/lib/systemd/system/$program.service" ||

@@ -28,8 +28,8 @@ else  # under qemu, on the real date
 fi
 
 sbom=system$top/share/doc/tanji/sbom.cdx.json
-jq -e '[.components[].name] | contains(["libc6", "libcurl4", "libqrencode", "libkrb5", "rocksdb", "preact"])' "$sbom"
-incomplete=$(jq -r '.components[] | select(.licenses == [] or (.purl | test("^pkg:(deb|npm)/") | not)) | .name' "$sbom")
+jq -e '[.components[].name] | contains(["gcc", "libc6", "libcurl4", "libqrencode", "libkrb5", "rocksdb", "preact"])' "$sbom"
+incomplete=$(jq -r '.components[] | select(.licenses == [] or (.purl | test("^pkg:(deb/|npm/|generic/gcc@)") | not)) | .name' "$sbom")
 [ -z "$incomplete" ] || fail "no licence or package is known for $incomplete"
 
 "${inside[@]}" tanjid init --member metro --data-dir data --out . --origin log.example/metro >init.log

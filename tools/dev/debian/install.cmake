@@ -14,13 +14,21 @@ install(CODE [[
     endforeach()
 ]] ALL_COMPONENTS)
 
+install(TARGETS tanji RUNTIME DESTINATION bin COMPONENT tanji)
 # The gateway is in the node's package, because members run it beside a node and the demo starts it.
-install(TARGETS tanji-gateway RUNTIME DESTINATION bin COMPONENT tanjid)
+install(TARGETS tanjid tanji-gateway RUNTIME DESTINATION bin COMPONENT tanjid)
+install(TARGETS tanjid-demo RUNTIME DESTINATION libexec/tanji COMPONENT tanjid)  # for `tanjid demo`
+
+include(${CMAKE_CURRENT_LIST_DIR}/gcc_runtime.cmake)
+install_gcc_runtime(tanji bin/tanji)
+install_gcc_runtime(tanjid bin/tanjid bin/tanji-gateway libexec/tanji/tanjid-demo)
+
 set(others_of_tanjid "\"$<TARGET_FILE:tanji-gateway>\"")
 set(demo_of_tanjid "\"$<TARGET_FILE:tanjid-demo>\"")
 
-# For sbom.cmake: the libraries whose code is compiled into a package's programs, as NAME VERSION (LICENCE) DEBIAN_PACKAGE.
+# For sbom.cmake: the libraries whose code is in a package, as NAME VERSION (LICENCE) [DEBIAN_PACKAGE].
 set(bundled_in_tanji
+    "gcc ${CMAKE_CXX_COMPILER_VERSION} (GPL-3.0-or-later WITH GCC-exception-3.1)"
     "boost ${Boost_VERSION} (BSL-1.0) libboost${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}-dev"
     "cereal ${cereal_VERSION} (BSD-3-Clause) libcereal-dev"
     "cli11 ${CLI11_VERSION} (BSD-3-Clause) libcli11-dev"
@@ -31,8 +39,6 @@ set(bundled_in_tanjid ${bundled_in_tanji}
     "spdlog ${spdlog_VERSION} (MIT) libspdlog-dev")
 
 foreach(program tanjid tanji)
-    install(TARGETS ${program} RUNTIME DESTINATION bin COMPONENT ${program})
-
     # The manual as it is in the repository, so that its links work, but without pages for developers.
     set(manual share/doc/${program})
     install(FILES README.md CHANGELOG.md SECURITY.md LICENSE ${CMAKE_CURRENT_LIST_DIR}/copyright
@@ -62,8 +68,6 @@ foreach(program tanjid tanji)
     install(CODE "set(demo ${demo_of_${program}})\nset(sysroot \"${CMAKE_SYSROOT}\")" COMPONENT ${program})
     install(SCRIPT ${CMAKE_CURRENT_LIST_DIR}/sbom.cmake COMPONENT ${program})
 endforeach()
-
-install(TARGETS tanjid-demo RUNTIME DESTINATION libexec/tanji COMPONENT tanjid)  # for `tanjid demo`
 
 install(FILES docs/systemd/sysusers.conf RENAME tanjid.conf DESTINATION lib/sysusers.d COMPONENT tanjid)
 

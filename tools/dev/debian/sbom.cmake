@@ -1,5 +1,5 @@
 # Run while files are installed: writes a package's software bill of materials in CycloneDX 1.5. It lists the code that
-# is compiled in, and the shared libraries that the programs link directly. Those have no version, as apt upgrades them.
+# is in it, and the system's libraries that the programs link directly. Those have no version, as apt upgrades them.
 # REQUIRES: `bundled`, `demo` and `sysroot` from install.cmake, and the variables of write_files.cmake.
 
 file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/licences.txt shared_licences REGEX "^[^#]")
@@ -67,7 +67,9 @@ execute_process(COMMAND readelf --dynamic ${program} ${others} ${demo} OUTPUT_VA
 string(REGEX MATCHALL "(lib|ld-)[A-Za-z0-9_+-]+\\.so[.0-9]*" libraries "${sections}")
 list(REMOVE_DUPLICATES libraries)
 foreach(library ${libraries})
-    add_shared(${library})
+    if(NOT EXISTS "$ENV{DESTDIR}${CMAKE_INSTALL_PREFIX}/lib/${name}/gcc/${library}")
+        add_shared(${library})
+    endif()
 endforeach()
 
 string(CONFIGURE [[{

@@ -54,10 +54,11 @@ licence_of() {
     done <"$root/tools/dev/debian/licences.txt"
 }
 
-# Prints a row for each library: package, version, SOURCE=VERSION, package URL and licence.
+# Prints a row for each of Debian's libraries: package, version, SOURCE=VERSION, package URL and licence.
 describe_libraries() {
     local library files=() file owner package release architecture source source_release system
     for library in "$folder"/lib/tanji/*.so*; do
+        [[ ${library##*/} != lib@(stdc++|gcc_s).so.* ]] || continue  # the compiler's: see gcc_runtime.cmake
         file=$(system_library "${library##*/}")
         files+=("/lib/$machine-linux-gnu/${file##*/}")
     done
@@ -101,12 +102,15 @@ warn_of_outdated_libraries() {
 }
 
 make_folder() {
-    local program stub
+    local library program stub
     DESTDIR=$work cmake --install "$from" --prefix /opt/tanji --strip >/dev/null
     mv "$work/opt/tanji" "$folder"
     cd "$folder" || return
     mkdir -p lib/tanji/gconv share/licences
     mv bin/* libexec/tanji
+    mv lib/tanji/gcc/* lib/tanji
+    rm -r lib/tanji/gcc lib/tanjid  # the other package's copy
+    for library in lib/tanji/*.so*; do bundle_libraries_of "$library"; done
     for program in libexec/tanji/*; do bundle_program "$program"; done
     # The loader obeys the host's /etc/ld.so.preload. Libraries built before glibc 2.34 need these stubs.
     for stub in libdl.so.2 libpthread.so.0 librt.so.1 libutil.so.1; do cp "$(system_library $stub)" lib/tanji/$stub; done
