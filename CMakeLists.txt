@@ -43,6 +43,10 @@ add_compile_options(-fsigned-char)
 # (CMakePresets.json). Debuggers need the whole paths, so only what is shipped loses them everywhere.
 set(prefix_map -f$<IF:$<CONFIG:Release>,file,macro>-prefix-map)
 add_compile_options(${prefix_map}=${PROJECT_SOURCE_DIR}/= ${prefix_map}=../../=)
+# Nor the folder of the compiler, which the standard library's assertions would name.
+find_path(standard_headers bits/stl_vector.h PATHS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES}
+    NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH NO_CACHE REQUIRED)
+add_compile_options(${prefix_map}=${standard_headers}=)
 
 # Debian's hardening flags, as `dpkg-buildflags` gives them with hardening=+all. The compiler makes
 # position-independent programs by default.

@@ -87,6 +87,8 @@ uses_own_runtime "$installed/bin/tanji" "$installed/lib/tanji"
 for program in bin/tanjid bin/tanji-gateway libexec/tanji/tanjid-demo; do
     uses_own_runtime "$installed/$program" "$installed/lib/tanjid"
 done
+compiler=$(realpath "$(g++ -print-libgcc-file-name)")
+! grep -rlF "${compiler%/*}" "$installed" || fail "these files name the compiler's folder"
 works "$installed"
 
 echo mine >"$work/debian/etc/tanji/node.toml"
