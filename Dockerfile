@@ -5,11 +5,19 @@
 # Export the portable archive and the RPM:
 #     docker build --target packages --output build/packages .
 ARG BASE=docker.io/library/debian:12
+ARG MICROMAMBA=docker.io/mambaorg/micromamba:2
+
+FROM $MICROMAMBA AS micromamba
 
 FROM $BASE AS build
-COPY . /src
+ARG DEBIAN_FRONTEND=noninteractive
 # Some bundled libraries come with the base, which lacks the latest security fixes.
-RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get -y upgrade
+RUN apt-get update && apt-get -y upgrade && apt-get -y install ca-certificates
+COPY --from=micromamba /bin/micromamba /usr/local/bin/
+COPY tools/toolchain /src/tools/
+RUN /src/tools/toolchain /opt/toolchain
+ENV PATH=/opt/toolchain/bin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+COPY . /src
 ARG KINDS="archive rpm"
 RUN /src/tools/package --out /packages $KINDS
 RUN mkdir /opt/tanji && tar -xzf /packages/*.tar.gz -C /opt/tanji --strip-components=1

@@ -1,28 +1,32 @@
 #!/usr/bin/env bash
-# buildah builds both targets of the Dockerfile, on a base from mmdebstrap. A stand-in for tools/package copies
-# packages of the given build, so nothing is compiled. The image then runs in its own network namespace, and a browser
-# in another one plays all roles through the published ports.
+# buildah builds both targets of the Dockerfile, on a base from mmdebstrap. A stand-in for tools/package checks
+# the toolchain and copies packages of the given build, so nothing is compiled. The image then runs in its own network
+# namespace, and a browser in another one plays all roles through the published ports.
 #
 #     tests/end_to_end/dockerfile.sh BUILD_DIR
 # shellcheck disable=SC2016  # for other shells and tools
 set -euo pipefail
 . "$(dirname "$0")/helpers"
 begin_story "$@"
-"$here/../needs" root buildah mmdebstrap node20 chromium "$root/api/pages"
+"$here/../needs" root buildah micromamba mmdebstrap node20 chromium "$root/api/pages"
 unset LD_PRELOAD  # apt and the container have the real date
 buildah=(buildah --root "$TANJI_STORY/images" --runroot "$TANJI_STORY/run" --storage-driver vfs)
 export BUILDAH_ISOLATION=chroot
 
 if [ "${2:-}" != offline ]; then
     "$root/tools/package" --from "$programs" --out context/made --fast archive
-    printf '#!/bin/sh\ncp -r /src/made "$2"\n' | install -D /dev/stdin context/tools/package
+    printf '%s\n' '#!/bin/sh -e' 'g++ -dumpversion | grep ^16' 'cpack --version | grep " 4\.4"' 'cp -r /src/made "$2"' |
+        install -D /dev/stdin context/tools/package
+    cp "$root/tools/toolchain" context/tools
     cp "$root"/{Dockerfile,.dockerignore} context
     base=$("${buildah[@]}" from scratch)
     apt-get indextargets --format 'deb $(REPO_URI) $(RELEASE) $(COMPONENT)' 'Created-By: Packages' 'Origin: Debian' |
         mmdebstrap --quiet --variant=essential --include=passwd "" "$("${buildah[@]}" mount "$base")" -
     ln -s true "$("${buildah[@]}" mount "$base")/usr/bin/apt-get"  # this base is current, and has no apt
+    "${buildah[@]}" copy --quiet "$base" "$(type -P micromamba)" /bin/micromamba
+    "${buildah[@]}" copy --quiet "$base" /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
     "${buildah[@]}" commit --quiet --rm "$base" base
-    bud=("${buildah[@]}" bud --pull-never --build-arg BASE=localhost/base)
+    bud=("${buildah[@]}" bud --pull-never --build-arg BASE=localhost/base --build-arg MICROMAMBA=localhost/base)
     "${bud[@]}" --target packages --output exported context
     diff -r context/made exported
     "${bud[@]}" -t tanji context

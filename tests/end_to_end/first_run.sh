@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Where apt is missing or fails, tools/demo says why, and prints the README's Docker command.
+# Where the compiler, CMake or apt will not do, tools/demo says why, and prints the README's Docker command.
 #
 #     tests/end_to_end/first_run.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
@@ -7,7 +7,7 @@ set -euo pipefail
 begin_story "$@"
 mkdir bin tools
 cp "$root"/tools/{demo,packages.sh} tools
-for name in bash cat dirname env grep id mkdir mktemp rm uname; do ln -s "$(type -P $name)" bin; done
+for name in bash cat dirname env grep id mkdir mktemp rm sort tail uname; do ln -s "$(type -P $name)" bin; done
 
 explains() {
     ! PATH=$work/bin tools/demo --city >said 2>&1 || fail "it claims success"
@@ -18,7 +18,20 @@ explains() {
     done
 }
 
+# stand_in PROGRAM FIRST_LINE_OF_ITS_VERSION: it fails at everything else.
+stand_in() {
+    printf '#!/bin/sh\n[ "$*" = --version ] && echo "%s"\n' "$2" | install /dev/stdin "bin/$1"
+}
+
+explains '16 or newer on the PATH, and found none'
+stand_in g++ 'g++ (Debian 14.2.0-19) 14.2.0'
+explains 'found 14.2.0'
+has tools/toolchain
+stand_in g++ 'g++ (GCC) 16.1.0'
+stand_in cmake 'cmake version 3.31.6'
+explains 'needs cmake 4.4'
+stand_in cmake 'cmake version 4.4.0'
 explains 'has no apt'
-printf '#!/bin/sh\necho "E: clang-19 is not installable"; exit 100\n' | install /dev/stdin bin/apt-get
+printf '#!/bin/sh\necho "E: librocksdb-dev is not installable"; exit 100\n' | install /dev/stdin bin/apt-get
 ln -s env bin/sudo
-explains 'clang-19 is not installable'
+explains 'librocksdb-dev is not installable'

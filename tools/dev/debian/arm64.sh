@@ -1,7 +1,9 @@
-# Read by tools/package with `.`: cross-builds for ARM64 in build/arm64. Debian's cross compiler, qemu and the ARM64
+# Read by tools/package with `.`: cross-builds for ARM64 in build/arm64. The cross compiler, qemu and the ARM64
 # libraries are only unpacked there, so this machine gains no dpkg architecture and no binfmt handler.
 cross=$root/build/arm64
 sysroot=$cross/root
+arm64_libraries=$sysroot/usr/lib/aarch64-linux-gnu
+gcc_version=16
 
 # cross_apt ARCHITECTURE PROGRAM ARGUMENT…: apt with this machine's sources, and a state in which nothing is installed.
 cross_apt() {
@@ -12,21 +14,39 @@ cross_apt() {
 }
 
 download_for_sysroot() {
-    local host package libraries="libc6-dev, libstdc++-$(g++ -dumpversion)-dev" tools
+    local host package libraries=libc6-dev emulator
     for package in "${build_packages[@]}"; do
         if [[ $package == *-dev* ]]; then libraries+=", $package"; fi
     done
     cross_apt arm64 apt-get update
     cross_apt arm64 apt-get -y --download-only satisfy "$libraries"
 
-    # The compiler takes its other libraries from this machine, and the C library from the sysroot.
     host=$(dpkg --print-architecture)
     cross_apt "$host" apt-get update
-    tools=$(cross_apt "$host" apt-cache depends --recurse --important g++-aarch64-linux-gnu qemu-user-static |
-        grep -E '^([a-z].*-(aarch64-linux-gnu|arm64-cross)|qemu-user|qemu-user-static)$' | grep -vE '^(libc6|linux-libc)')
+    emulator=$(cross_apt "$host" apt-cache depends --recurse --important qemu-user-static | grep -xE 'qemu-user(-static)?')
     cd "$cross/apt/$host/archives"
     # shellcheck disable=SC2086
-    cross_apt "$host" apt-get download $tools
+    cross_apt "$host" apt-get download $emulator
+}
+
+# Debian's cross compiler is too old. conda-forge's has to be told Debian's folders.
+install_cross_compiler() {
+    local tools=$cross/gcc/bin/aarch64-conda-linux-gnu program
+    if ! micromamba create --quiet --yes --override-channels --channel conda-forge --prefix "$cross/gcc" \
+        "gxx_impl_linux-aarch64=$gcc_version"; then
+        echo "Cross-building needs micromamba, and conda-forge's GCC $gcc_version for ARM64. Or run tools/package on an ARM64 machine." >&2
+        return 1
+    fi
+    mkdir "$cross/tools"
+    for program in ar objdump ranlib strip; do
+        ln -s "$tools-$program" "$cross/tools/aarch64-linux-gnu-$program"
+    done
+    cat >"$cross/tools/aarch64-linux-gnu-g++" <<END
+#!/bin/sh
+exec "$tools-g++" "-B$arm64_libraries" "-Wl,-rpath-link,$arm64_libraries" \\
+    -idirafter "$sysroot/usr/include/aarch64-linux-gnu" "\$@"
+END
+    chmod +x "$cross/tools/aarch64-linux-gnu-g++"
 }
 
 # register_in_sysroot DEB: lets dpkg-query find its version and files, for the bills of materials.
@@ -40,9 +60,10 @@ register_in_sysroot() {
 
 # Remove build/arm64 to get newer libraries.
 make_sysroot() {
-    local wanted="${build_packages[*]}" package file link
+    local wanted="gcc-$gcc_version ${build_packages[*]}" package file link
     if [ "$(cat "$cross/unpacked" 2>/dev/null)" = "$wanted" ] && [ -d "$sysroot/var/lib/dpkg/info" ]; then return; fi
     rm -rf "$cross"
+    install_cross_compiler
     download_for_sysroot
     mkdir -p "$sysroot/usr/lib" "$sysroot/DEBIAN"
     ln -s usr/lib "$sysroot/lib"
@@ -63,24 +84,22 @@ make_sysroot() {
         ln -sfnr "$sysroot$(readlink "$link")" "$link"
     done
     find "$sysroot" -type f -name '*.cmake' -exec sed -i -E "s#([\";])/usr([/\"])#\\1$sysroot/usr\\2#g" {} +
-    mkdir "$cross/tools"
-    ln -s "$sysroot"/usr/bin/aarch64-linux-gnu-* "$cross/tools"
+    # The linker and qemu look here first.
+    cp --remove-destination "$cross"/gcc/lib/gcc/aarch64-*/*/{libstdc++.so.6,libgcc_s.so.1} "$arm64_libraries"
     rm -r "$cross/apt"
     echo "$wanted" >"$cross/unpacked"
 }
 
-# The cross binutils need their own shared libraries.
 use_cross_tools() {
     PATH=$cross/tools:$PATH
-    LD_LIBRARY_PATH=$sysroot/usr/lib/$(g++ -print-multiarch)
-    export LD_LIBRARY_PATH DEB_HOST_ARCH=arm64
+    export DEB_HOST_ARCH=arm64
 }
 
 build_for_arm64() {
     cd "$root"
-    cmake --preset gcc -B "$cross/release" --toolchain "$root/tools/dev/debian/arm64.cmake" \
+    cmake --preset release -B "$cross/release" --toolchain "$root/tools/dev/debian/arm64.cmake" -DTANJI_TESTS=OFF \
         -DCMAKE_CXX_COMPILER="$cross/tools/aarch64-linux-gnu-g++" -DCMAKE_COMPILE_WARNING_AS_ERROR=OFF >/dev/null
-    cmake --build "$cross/release" --target tanjid tanjid-demo tanji-gateway tanji
+    cmake --build "$cross/release" --parallel "$(build_jobs)" --target tanjid tanjid-demo tanji-gateway tanji
 }
 
 # build/arm64/programs: scripts that run the programs of the packages under qemu, for the end-to-end tests.
