@@ -184,7 +184,7 @@ needs_version() {
     local found
     found=$("$1" --version 2>/dev/null | grep -m 1 -oE '[0-9]+(\.[0-9]+)+' | tail -n 1)
     if ! printf '%s\n' "$2" "${found:-0}" | sort -CV; then
-        echo "Tanji needs $1 $2 or newer on the PATH, and found ${found:-none}" >&2
+        echo "Tanji needs $1 $2 or newer on the PATH, and found ${found:-none}. tools/toolchain installs it." >&2
         return 1
     fi
 }
