@@ -75,17 +75,9 @@ public:
 private:
     // Sends a confirmation again whose answer was lost. Returns whether it was applied.
     bool repeat(const OfflineSale& accepted) {
-        const auto parcels = try_call([&] { return load_outbox(); });
-        if (accepted.command.empty() || !parcels) {
-            return false;
-        }
-        const auto kept = std::ranges::find_if(*parcels, [&](const OutboxEntry& outbox_entry) {
-            return outbox_entry.id.hex() == accepted.command;
-        });
-        if (kept == parcels->end()) {
-            return false;
-        }
-        return is_applied(deliver_proven(tool_, counter_.remote, *kept, "", {}));
+        const auto lost = unanswered_confirmation(accepted.redemption);
+        return lost &&
+               is_applied(deliver_proven(tool_, counter_.remote, pack(lost->envelope), "", {}));
     }
 
     // Fails if it is applied, but still lacks its certificate.
@@ -149,15 +141,6 @@ private:
     PosSession& counter_;
     const OfflineSaleStore& list_;
 };
-
-CliError accepted_before(const OfflineSale& accepted) {
-    const std::string at = clock_text(accepted.at);
-    return make_error(
-        Exit::refused,
-        tr("this till accepted the same code at {}, on trust", at),
-        "redemption_state"
-    );
-}
 
 void send_offline_sale(CliContext& tool) {
     const auto list = open_offline_sales(tool);
@@ -263,6 +246,28 @@ std::string pickup_proof(const client::Redemption& redemption, const PresentedCo
     return shown.secret && redemption.pickup_commitment ? shown.secret->hex() : "";
 }
 
+std::optional<Unanswered> unanswered_confirmation(const CommandId& redemption) {
+    for (Unanswered& each : unanswered_commands()) {
+        if (each.command.type == "redemption.confirm" &&
+            text_of(each.command.body, "redemption") == redemption.hex()) {
+            return std::move(each);
+        }
+    }
+    return std::nullopt;
+}
+
+void check_not_accepted(const OfflineSaleStore& list, const CommandId& redemption) {
+    for (const OfflineSale& accepted : list.all()) {
+        if (accepted.redemption == redemption) {
+            fail(
+                Exit::refused,
+                tr("this till accepted the same code at {}, on trust", clock_text(accepted.at)),
+                "redemption_state"
+            );
+        }
+    }
+}
+
 void accept_offline(
     const CliContext& tool, const OfflineSaleStore& list, const OfflineSale& accepted, Amount limit
 ) {
@@ -271,12 +276,9 @@ void accept_offline(
             fail(Exit::refused, "this shop has never sold the code");
         }
     }
-    const auto waiting = list.all();
+    check_not_accepted(list, accepted.redemption);
     Int128 sum = accepted.points;
-    for (const OfflineSale& other : waiting) {
-        if (other.redemption == accepted.redemption) {
-            throw accepted_before(other);
-        }
+    for (const OfflineSale& other : list.all()) {
         sum += other.points;
     }
     if (sum > limit) {

@@ -5,10 +5,12 @@
 
 #pragma once
 
+#include "tools/cmd/tanji/command/delivery.h"
 #include "tools/cmd/tanji/shop/pos.h"
 #include "tools/cmd/terminal/cli_context.h"
 
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -41,6 +43,13 @@ private:
 
 // The list of the till that owns --key.
 OfflineSaleStore open_offline_sales(const CliContext& tool);
+
+// A confirmation of this redemption whose answer was lost, or that was not certified in time.
+// Unlike other repeats, it is known by its order alone, which the ledger sells once.
+std::optional<Unanswered> unanswered_confirmation(const CommandId& redemption);
+
+// Refuses a code that is in the queue, because its goods were handed over.
+void check_not_accepted(const OfflineSaleStore& list, const CommandId& redemption);
 
 // Queues an offline sale, unless the queue would exceed `limit` points.
 void accept_offline(

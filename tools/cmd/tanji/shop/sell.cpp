@@ -72,18 +72,6 @@ void print_offline(const CliContext& tool) {
     );
 }
 
-// A confirmation of this redemption whose answer was lost, or that was not certified in time.
-// Unlike other repeats, it is known by its order alone, which the ledger sells once.
-std::optional<Unanswered> unanswered(const CommandId& redemption) {
-    for (Unanswered& each : unanswered_commands()) {
-        if (each.command.type == "redemption.confirm" &&
-            text_of(each.command.body, "redemption") == redemption.hex()) {
-            return std::move(each);
-        }
-    }
-    return std::nullopt;
-}
-
 bool is_in_outbox(const CommandId& command) {
     return std::ranges::any_of(unanswered_commands(), [&](const Unanswered& each) {
         return each.command.id == command;
@@ -207,7 +195,7 @@ void reprint_voucher(
 }
 
 // Sends the same bytes again, so that it is no second sale. Returns nothing if the ledger refused
-// them.
+// them. Fails after a refund, because the ledger repeats its first answer, which knows of none.
 std::optional<Delivered> ask_again(
     const CliContext& tool, PosSession& counter, const Sale& sale, const Unanswered& lost
 ) {
@@ -216,6 +204,9 @@ std::optional<Delivered> ask_again(
     auto delivered = send_sale(tool, counter.remote, pack(lost.envelope), send);
     if (!delivered.applied()) {
         return std::nullopt;
+    }
+    if (redemption.refunded > 0) {
+        throw why_not(redemption);
     }
     if (tool.json) {
         print_outcomes(tool, {delivered});
@@ -229,7 +220,7 @@ std::optional<Delivered> ask_again(
 
 // Sells at a node. Fails as unavailable if none answers.
 void sell_here(const CliContext& tool, PosSession& counter, const Sale& sale) {
-    if (const auto lost = unanswered(sale.shown.redemption)) {
+    if (const auto lost = unanswered_confirmation(sale.shown.redemption)) {
         if (const auto sold = ask_again(tool, counter, sale, *lost)) {
             return conclude({*sold});
         }
@@ -298,6 +289,7 @@ void sell_and_settle(CliContext& tool, const Sale& sale) {
     const auto list = try_call([&] { return open_offline_sales(tool); });
     if (list && has_accepted(*list, sale.shown.redemption)) {
         settle_or_warn(tool, counter, *list);
+        check_not_accepted(*list, sale.shown.redemption);
         return sell_here(tool, counter, sale);
     }
     auto sold = try_call([&] { return sell_here(tool, counter, sale); });
@@ -353,12 +345,13 @@ void sell(CliContext& tool, const SellOptions& options) {
             "--points"
         );
     }
+    const auto lost = unanswered_confirmation(sale.shown.redemption);
     const OfflineSale accepted{
         .redemption = sale.shown.redemption,
         .code = options.code,
         .points = sale.points,
         .at = now_ms(),
-        .command = is_in_outbox(sale.command) ? sale.command.hex() : std::string(),
+        .command = lost ? lost->command.id.hex() : std::string(),
     };
     accept_offline(tool, list, accepted, sale.limit);
 }
