@@ -218,6 +218,8 @@ int CommandLine::run(const std::vector<std::string>& words) {
     } catch (const CLI::Success& done) {
         app_->exit(done, tool_.out, tool_.err);
         return 0;
+    } catch (const CliError& error) {
+        return finish(tool_, std::unexpected(error));
     } catch (const CLI::ParseError& error) {
         std::vector<std::string> extras = app_->remaining(true);
         std::erase(extras, "--");

@@ -2,6 +2,7 @@
 
 #include "node/version/version.h"
 #include "tools/cmd/manual/manual.h"
+#include "tools/lib/base/files.h"
 
 #include <type_traits>
 
@@ -50,6 +51,11 @@ Subcommand& Subcommand::lasting(std::int64_t max_seconds) {
                          "expected a duration such as 12h or 3d, {}d at most", max_seconds / 86'400
                      );
     });
+    return *this;
+}
+
+Subcommand& Subcommand::writable() {
+    last_->each([](const std::string& file) { check_writable(file); });
     return *this;
 }
 

@@ -90,6 +90,8 @@ public:
     Subcommand& between(unsigned min, unsigned max);
     // The value must be a duration such as 3d or 12h, with this maximum.
     Subcommand& lasting(std::int64_t max_seconds);
+    // The value must name a file that can be written. Otherwise the parser throws a Failure.
+    Subcommand& writable();
     // The option can be repeated. Its value is then a list with commas.
     Subcommand& joined_by_commas();
     Subcommand& or_env(const std::string& environment);

@@ -114,6 +114,18 @@ void write_file(const fs::path& path, std::string_view bytes, bool secret) {
     sync_name(path);
 }
 
+void check_writable(const fs::path& path) {
+    std::error_code ignored;
+    if (fs::is_directory(path, ignored)) {
+        fail("{} is a folder, not a file", path.string());
+    }
+    const std::string beside = path.string() + ".part";
+    if (Descriptor(open(beside.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600)).number() < 0) {
+        cannot("write", path);
+    }
+    fs::remove(beside, ignored);
+}
+
 void make_folder(const fs::path& path) {
     std::error_code error;
     std::vector<fs::path> missing;

@@ -29,7 +29,9 @@ std::string read_secret(const std::filesystem::path& path);
 
 // Writes a file atomically.
 void write_file(const std::filesystem::path& path, std::string_view bytes, bool secret = false);
-// The same in a folder that it makes if there is none.
+// Fails like write_file() if that could not create the file. Leaves an existing one as it is.
+void check_writable(const std::filesystem::path& path);
+// Like write_file(), in a folder that it makes if there is none.
 void save_file(const std::filesystem::path& path, std::string_view bytes, bool secret = false);
 void make_folder(const std::filesystem::path& path);
 

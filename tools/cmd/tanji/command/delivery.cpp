@@ -301,7 +301,16 @@ void save_receipt(const Delivered& delivered, const std::string& file) {
     if (file.empty() || receipt == nullptr || receipt->object() == nullptr) {
         return;
     }
-    write_file(file, to_ascii_json(to_canonical_text(*receipt)) + "\n");
+    const auto saved =
+        try_call([&] { write_file(file, to_ascii_json(to_canonical_text(*receipt)) + "\n"); });
+    if (!saved) {
+        fail(
+            "{0}. The ledger has recorded command {1}, so do not repeat it. To save its receipt, "
+            "run tanji receipt {1} --save FILE",
+            saved.error().translatable(),
+            delivered.id.hex()
+        );
+    }
 }
 
 }  // namespace tanji::tools

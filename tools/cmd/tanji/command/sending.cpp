@@ -36,6 +36,7 @@ void add_delivery_options(Subcommand& command, SendOptions& send) {
         )
         .lasting(command_ttl_max_ms / 1'000)
         .option("--save", &send.save, "file for the receipt")
+        .writable()  // a failure after sending would invite a repeat
         .option("--dry-run", &send.dry_run, "only show what would happen")
         .option(
             "--anyway",
