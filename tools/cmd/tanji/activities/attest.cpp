@@ -14,6 +14,7 @@
 #include "tools/cmd/tanji/activities/activities.h"
 #include "tools/cmd/tanji/activities/activity.h"
 #include "tools/cmd/tanji/check/proven_sending.h"
+#include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/cmd/terminal/cli_context.h"
@@ -454,6 +455,23 @@ Draft draft_of(
     return attest.draft(rules);
 }
 
+// Each generated report has a new salt. So a repeat takes the report of the unanswered verdict,
+// which is already saved.
+void reuse_report(PreparedVerdict& verdict, const Repeats& repeats, std::uint64_t rules) {
+    for (const Unanswered& earlier : repeats.commands()) {
+        const auto digest = Hash::from_hex(text_of(earlier.command.body, "report"));
+        if (!digest) {
+            continue;
+        }
+        Draft draft = draft_of(verdict.options, verdict.findings, *digest, rules);
+        if (repeats.has(draft)) {
+            verdict.report = {.digest = *digest, .text = {}};
+            verdict.draft = std::move(draft);
+            return;
+        }
+    }
+}
+
 // Does a dry run without signatures, for a verdict without findings. The node never gets a command
 // that it could execute.
 void simulate_verdict(
@@ -710,8 +728,11 @@ void attest(CliContext& tool, const AttestOptions& given) {
     if (given.all) {
         return attest_all(tool, remote, verifier, facts, given);
     }
-    const auto [options, findings, report, draft] =
-        prepare_verdict(tool, remote, verifier, facts, given);
+    PreparedVerdict verdict = prepare_verdict(tool, remote, verifier, facts, given);
+    if (given.evidence.empty() && given.send.is_final()) {
+        reuse_report(verdict, Repeats(tool, remote, facts), facts.rules);
+    }
+    const auto& [options, findings, report, draft] = verdict;
     if (findings.is_supposed) {
         return simulate_verdict(tool, remote, facts, draft);
     }

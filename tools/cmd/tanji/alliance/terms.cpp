@@ -8,6 +8,7 @@
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "tools/cmd/tanji/command/publication.h"
+#include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/remote/day_option.h"
 #include "tools/cmd/tanji/remote/print.h"
@@ -172,7 +173,11 @@ void register_activate_rules(Group& group) {
                 fmt::format("rules {} come first: run this again once they are in force", next)
             );
         }
-        if (present != 0 && rules != next) {
+        const Json body =
+            json_object({{"rules", rules}, {"block", block == 0 ? nullptr : Json(block)}});
+        const Draft vote{.type = "rules.activate", .body = body.text()};
+        if (present != 0 && rules != next &&
+            !Repeats(tool, remote, fetch_ledger_info(remote)).has(vote)) {
             fail(
                 Exit::refused,
                 tr("rules {} are next, not {}", next, rules),
@@ -190,9 +195,7 @@ void register_activate_rules(Group& group) {
         } else if (present != 0 && rules == 7) {
             print_rules_7_changes(tool);
         }
-        const Json body =
-            json_object({{"rules", rules}, {"block", block == 0 ? nullptr : Json(block)}});
-        dispatch(tool, "rules.activate", body, send);
+        dispatch(tool, vote, send);
         if (send.is_final()) {
             if (const auto after = remote.try_json("/v1/ledger")) {
                 print_vote_status(tool, *after, rules);

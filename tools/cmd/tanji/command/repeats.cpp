@@ -14,6 +14,7 @@ namespace {
 // salt, the command's ID or the state that the first attempt has changed.
 constexpr auto incidental_fields = std::to_array<std::string_view>({
     "account.open owner",
+    "membership.decide base",
     "offer.publish opens_at",
     "proposal.open expires_at",
     "redemption.refund reason",
@@ -32,11 +33,13 @@ std::string essence_of(std::string_view type, JsonValue body) {
     return to_canonical_text(body);
 }
 
-// Whether a second execution would add to the first. Other commands set a state, such as a price.
+// Whether a second execution would add to the first, or can never replace it. Other commands set a
+// state, such as a price.
 bool is_cumulative(std::string_view type) {
     constexpr auto prefixes = std::to_array<std::string_view>(
         {"account.open",
          "account.recover",
+         "activity.",
          "clearing.",
          "credit.",
          "declaration.",
