@@ -13,11 +13,13 @@ import sys
 import tempfile
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from unittest.mock import patch
 
 from pinned import Release, Terminal, free_ports, helps, open_ledger, vote_for_newest_rules
 
 TABLE = pathlib.Path(__file__).with_suffix(".txt").read_text().replace("\\\n", "").splitlines()
 WRITING = ("/v1/commands", "/v1/activities", "/v1/groups")
+NO_ANSWER = 504, [("Retry-After", "600")], b""  # so that the program gives up at once
 
 
 class LosingProxy(ThreadingHTTPServer):
@@ -26,6 +28,7 @@ class LosingProxy(ThreadingHTTPServer):
         self.node_port = node_port
         self.leaves: set[int] = set()  # of all commands that the ledger has recorded, also refused ones
         self.loses_at: int | None = None  # answers are lost once there are this many leaves
+        self.drops = False  # commands do not reach the node
 
     def is_lost(self, answer: bytes) -> bool:
         replies = [json.loads(line) for line in answer.splitlines()]
@@ -40,15 +43,18 @@ class LosingProxy(ThreadingHTTPServer):
 class Forwarder(BaseHTTPRequestHandler):
     server: LosingProxy
 
-    def forward(self) -> None:
+    def ask_node(self, sent: bytes) -> tuple[int, list[tuple[str, str]], bytes]:
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.server.node_port)) as node:
-            sent = self.rfile.read(int(self.headers.get("Content-Length", 0)))
             node.request(self.command, self.path, sent or None, dict(self.headers))
             reply = node.getresponse()
-            status, headers, body = reply.status, reply.getheaders(), reply.read()
+            return reply.status, reply.getheaders(), reply.read()
+
+    def forward(self) -> None:
+        sent = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         writes = self.command == "POST" and self.path.startswith(WRITING) and "dry_run" not in self.path
+        status, headers, body = NO_ANSWER if writes and self.server.drops else self.ask_node(sent)
         if writes and self.server.is_lost(body):
-            status, headers, body = 504, [("Retry-After", "600")], b""  # so that the program gives up at once
+            status, headers, body = NO_ANSWER
         self.send_response_only(status)
         for name, value in headers:
             if name.lower() not in ("connection", "content-length", "transfer-encoding"):
@@ -109,6 +115,12 @@ class Player:
                 self.run(words, 0, None)
             case ["lose", leaves, *words]:
                 self.lose(words, int(leaves))
+            case ["drop", *words]:
+                with patch.object(self.proxy, "drops", True):
+                    self.run(words, 5, 0)
+            case ["elsewhere", *words]:
+                with patch.dict(release.environment, XDG_STATE_HOME=str(release.folder / "elsewhere")):
+                    self.run(words, 0, 1)
             case ["run", leaves, status, *words]:
                 self.run(words, int(status), int(leaves))
             case ["repeat", leaves, status, *words]:

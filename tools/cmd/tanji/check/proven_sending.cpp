@@ -2,8 +2,11 @@
 
 #include "ledger/log/command.h"
 #include "tools/cmd/tanji/check/node_trust.h"
+#include "tools/cmd/tanji/command/kept_lists.h"
+#include "tools/cmd/tanji/command/repeats.h"
 
 #include <algorithm>
+#include <ostream>
 #include <utility>
 
 namespace tanji::tools {
@@ -61,27 +64,100 @@ bool hands_over(const OutboxEntry& outbox_entry) {
                        command->type == "redemption.refund" || command->type == "voucher.use");
 }
 
-void resume(CliContext& tool) {
-    const auto parcels = load_outbox();
-    Remote remote(tool);
-    std::vector<Delivered> all;
-    for (const OutboxEntry& outbox_entry : parcels) {
-        auto delivered = try_call([&] {
-            return hands_over(outbox_entry) ? deliver_proven(tool, remote, outbox_entry, "", {})
-                                            : deliver(tool, remote, outbox_entry, {});
-        });
-        if (!delivered) {
-            print_outcomes(tool, all);
-            throw std::move(delivered).error();
+// One run of `tanji resume`.
+class Resumption {
+public:
+    explicit Resumption(const CliContext& tool) : tool_(tool), remote_(tool) {}
+
+    void send_kept() {
+        const auto lists = load_lists();
+        for (const OutboxEntry& entry : load_outbox()) {
+            const auto has_it = [&](const KeptList& list) { return list.has(entry.id); };
+            if (std::ranges::none_of(lists, has_it)) {
+                send_unless_stale(entry);
+            }
         }
-        all.push_back(std::move(*delivered));
+        for (const KeptList& list : lists) {
+            finish(list);
+        }
     }
-    if (all.empty()) {
+
+    const std::vector<Delivered>& delivered() const { return delivered_; }
+    // Why something was not sent.
+    const std::vector<CliError>& skipped() const { return skipped_; }
+
+private:
+    void send(const OutboxEntry& entry, const Delivery& delivery) {
+        delivered_.push_back(
+            hands_over(entry) ? deliver_proven(tool_, remote_, entry, "", delivery)
+                              : deliver(tool_, remote_, entry, delivery)
+        );
+    }
+
+    void send_unless_stale(const OutboxEntry& entry) {
+        const auto kept = try_call([&] { return read_unanswered(entry.body); });  // not a batch
+        if (kept && would_undo_change(remote_, kept->command)) {
+            forget(entry.id);
+            skipped_.push_back(stale_revision(kept->command));
+            return;
+        }
+        send(entry, {});
+    }
+
+    bool needs_signing_anew(const ledger::Command& command) {
+        return would_undo_change(remote_, command) ||
+               (command.not_after < ledger_now_ms() &&
+                ledger_status_of(remote_, command) == "expired");
+    }
+
+    // Its commands stay in the outbox until the last is answered, so that submitting the list
+    // again counts them once.
+    void finish(const KeptList& list) {
+        const auto is_outdated = [&](const auto& each) { return needs_signing_anew(each.command); };
+        if (std::ranges::any_of(list.commands, is_outdated)) {
+            skipped_.push_back(make_error(
+                Exit::refused,
+                tr("the list from {} is not finished, and its remaining commands are out of date. "
+                   "Submit it again: what was done counts once. To give it up, delete {}",
+                   list.source,
+                   list.file().string())
+            ));
+            return;
+        }
+        for (const Unanswered& each : list.commands) {
+            send(pack(each.envelope), {.stays_in_outbox = true});
+        }
+        forget_list(list);
+        for (const Delivered& each : std::span(delivered_).last(list.commands.size())) {
+            if (!each.applied() || !each.wants_certificate || flag_of(each.outcome, "certified")) {
+                forget(each.id);
+            }
+        }
+    }
+
+    const CliContext& tool_;
+    Remote remote_;
+    std::vector<Delivered> delivered_;
+    std::vector<CliError> skipped_;
+};
+
+void resume(CliContext& tool) {
+    Resumption run(tool);
+    const auto sent = try_call([&] { run.send_kept(); });
+    if (!run.delivered().empty()) {
+        print_outcomes(tool, run.delivered());
+    }
+    for (const CliError& why : run.skipped()) {
+        tool.err << to_text(why, tool.language) << '\n';
+    }
+    unwrap(sent);
+    conclude(run.delivered());
+    if (!run.skipped().empty()) {
+        fail(Exit::refused, tr("not everything was sent"));
+    }
+    if (run.delivered().empty()) {
         tool.log_info("the outbox is empty");
-        return;
     }
-    print_outcomes(tool, all);
-    conclude(all);
 }
 
 }  // namespace
@@ -122,7 +198,7 @@ Delivered deliver_proven(
         delivery.until_certified = true;
         delivery.certificate_s = pos_timeout_s;
     }
-    delivery.stays_in_outbox = true;
+    const bool stays_in_outbox = std::exchange(delivery.stays_in_outbox, true);
     Delivered delivered = deliver(tool, remote, outbox_entry, delivery);
     const bool is_certified = flag_of(delivered.outcome, "certified");
     if (delivery.until_certified && delivered.applied() && !is_certified) {
@@ -135,7 +211,9 @@ Delivered deliver_proven(
             throw unproven_outcome(node, outbox_entry.id, verified.error());
         }
     }
-    forget(outbox_entry.id);
+    if (!stays_in_outbox) {
+        forget(outbox_entry.id);
+    }
     return delivered;
 }
 

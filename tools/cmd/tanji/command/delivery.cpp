@@ -155,15 +155,16 @@ std::vector<OutboxEntry> load_outbox() {
     return parcels;
 }
 
+Unanswered read_unanswered(std::string_view envelope) {
+    auto read = unwrap(Exit::usage, ledger::read_envelope(envelope));
+    auto command = unwrap(Exit::usage, ledger::read_command(read.payload));
+    return {.envelope = std::move(read), .command = std::move(command)};
+}
+
 std::vector<Unanswered> unanswered_commands() {
     std::vector<Unanswered> commands;
     for (const std::string& name : file_names(folder())) {
-        ignore_errors([&] {
-            auto envelope =
-                unwrap(Exit::usage, ledger::read_envelope(read_outbox_entry(name).body));
-            auto command = unwrap(Exit::usage, ledger::read_command(envelope.payload));
-            commands.push_back({std::move(envelope), std::move(command)});
-        });
+        ignore_errors([&] { commands.push_back(read_unanswered(read_outbox_entry(name).body)); });
     }
     return commands;
 }

@@ -31,6 +31,7 @@ struct Unanswered {
     ledger::Envelope envelope;
     ledger::Command command;
 };
+Unanswered read_unanswered(std::string_view envelope);
 // Without batches, and without files that cannot be read, which `tanji resume` reports.
 std::vector<Unanswered> unanswered_commands();
 

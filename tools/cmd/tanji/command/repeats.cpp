@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <ostream>
+#include <ranges>
 #include <string_view>
 
 namespace tanji::tools {
@@ -52,12 +53,44 @@ bool is_cumulative(std::string_view type) {
     return std::ranges::any_of(prefixes, [&](auto prefix) { return type.starts_with(prefix); });
 }
 
-// Empty if the node cannot tell.
-std::string ledger_status_of(Remote& remote, const ledger::Command& command) {
-    const auto known = remote.try_json(
-        fmt::format("/v1/commands/{}?not_after={}", command.id.hex(), command.not_after)
+// Commands that set a value anew, and the field that says whose value it is.
+constexpr auto subject_fields = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"history.set", ""},
+    {"member.rename", "member"},
+    {"node.move", "node"},
+    {"offer.revise", "offer"},
+    {"proposal.vote", "proposal"},
+    {"role.limit", "member"},
+    {"scheme.publish", "scheme"},
+    {"scheme.review", "scheme"},
+    {"threshold.set", "action"},
+});
+
+// What the command sets a value of. Nothing for other commands.
+std::optional<std::string> subject_of(std::string_view type, const JsonValue& body) {
+    for (const auto& [setter, field] : subject_fields) {
+        if (setter == type) {
+            const JsonValue* value = body.find(field);
+            return fmt::format("{} {}", type, value != nullptr ? to_canonical_text(*value) : "");
+        }
+    }
+    return std::nullopt;
+}
+
+// Null if the node cannot tell.
+JsonValue ledger_record_of(Remote& remote, const ledger::Command& command) {
+    return remote
+        .try_json(fmt::format("/v1/commands/{}?not_after={}", command.id.hex(), command.not_after))
+        .value_or(JsonValue{});
+}
+
+// A UUIDv7 begins with 48 bits of time.
+std::uint64_t time_in(const CommandId& id) {
+    return std::ranges::fold_left(
+        id.bytes | std::views::take(6),
+        std::uint64_t{0},
+        [](std::uint64_t time, std::uint8_t byte) { return (time << 8U) | byte; }
     );
-    return known ? text_of(*known, "status") : "";
 }
 
 // The next command may change such a state again. After a freeze and a thaw, the same freeze is
@@ -97,6 +130,7 @@ std::optional<ledger::Envelope> Repeats::take(const Draft& draft) {
     });
     if (found == commands_.end()) {
         forget_applied_states(remote_, commands_);
+        forget_replaced_by(draft);
         return std::nullopt;
     }
     Unanswered earlier = std::move(*found);
@@ -120,7 +154,29 @@ bool Repeats::is_repeated_by(const Unanswered& earlier, const Draft& draft) cons
     }
     const auto body = parse_json(draft.body);
     return body && essence_of(draft.type, *body) == essence_of(draft.type, earlier.command.body) &&
-           earlier.envelope.signatures.front().keyid == load_keys(tool_, {}).front().id();
+           is_own(earlier);
+}
+
+bool Repeats::is_own(const Unanswered& earlier) const {
+    return earlier.envelope.signatures.front().keyid == load_keys(tool_, {}).front().id();
+}
+
+// Otherwise `tanji resume` would send the older value after the newer one.
+void Repeats::forget_replaced_by(const Draft& draft) {
+    const auto subject = subject_of(draft.type, parse_json(draft.body).value_or(JsonValue{}));
+    std::erase_if(commands_, [&](const Unanswered& earlier) {
+        const ledger::Command& command = earlier.command;
+        const bool is_replaced =
+            subject && subject == subject_of(command.type, command.body) && is_own(earlier);
+        if (is_replaced) {
+            forget(command.id);
+            const Message note =
+                tr("this replaces command {}, which had no answer and is not sent again",
+                   command.id.hex());
+            tool_.err << tool_.text(note) << '\n';
+        }
+        return is_replaced;
+    });
 }
 
 // An expired command gives way to a new one if it never ran, or if it set a state that may have
@@ -128,6 +184,37 @@ bool Repeats::is_repeated_by(const Unanswered& earlier, const Draft& draft) cons
 bool Repeats::is_obsolete(const ledger::Command& earlier) const {
     return earlier.not_after < ledger_time_ &&
            (!is_cumulative(earlier.type) || ledger_status_of(remote_, earlier) == "expired");
+}
+
+std::string ledger_status_of(Remote& remote, const ledger::Command& command) {
+    return text_of(ledger_record_of(remote, command), "status");
+}
+
+bool is_stale_revision(Remote& remote, const ledger::Command& command) {
+    if (command.type != "offer.revise") {
+        return false;
+    }
+    auto offer = remote.try_json("/v1/offers/" + query_value(text_of(command.body, "offer")));
+    if (!offer && offer.error().cause == Exit::unavailable) {
+        throw std::move(offer).error();
+    }
+    return offer && number_of(*offer, "time") > time_in(command.id) &&
+           number_of(*offer, "leaf_index") !=
+               number_of(ledger_record_of(remote, command), "leaf_index");
+}
+
+bool would_undo_change(Remote& remote, const ledger::Command& command) {
+    return is_stale_revision(remote, command) && ledger_status_of(remote, command) != "applied";
+}
+
+CliError stale_revision(const ledger::Command& command) {
+    return make_error(
+        Exit::refused,
+        tr("command {0} was not sent: {1} has changed since it was signed, and it would undo "
+           "that. Make the change again: tanji offer revise {1}",
+           command.id.hex(),
+           text_of(command.body, "offer"))
+    );
 }
 
 }  // namespace tanji::tools

@@ -25,6 +25,8 @@ public:
 
 private:
     bool is_repeated_by(const Unanswered& earlier, const Draft& draft) const;
+    bool is_own(const Unanswered& earlier) const;
+    void forget_replaced_by(const Draft& draft);
     bool is_obsolete(const ledger::Command& earlier) const;
 
     const CliContext& tool_;
@@ -32,5 +34,16 @@ private:
     TimeMs ledger_time_;
     std::vector<Unanswered> commands_;  // of this ledger
 };
+
+// `unknown`, `expired`, `applied` or `refused`. Empty if the node cannot tell.
+std::string ledger_status_of(Remote& remote, const ledger::Command& command);
+
+// Whether this is the revision of an offer that another command has changed since the time in the
+// revision's ID. A revision states all terms, so it would undo that change.
+bool is_stale_revision(Remote& remote, const ledger::Command& command);
+
+// Whether it is such a revision, and the ledger has not applied it yet.
+bool would_undo_change(Remote& remote, const ledger::Command& command);
+CliError stale_revision(const ledger::Command& command);
 
 }  // namespace tanji::tools

@@ -1,8 +1,10 @@
 #include "tools/cmd/tanji/command/submit.h"
 
+#include "ledger/base/crypto.h"
 #include "ledger/log/envelope.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "tools/cmd/tanji/command/envelope_view.h"
+#include "tools/cmd/tanji/command/kept_lists.h"
 #include "tools/cmd/tanji/command/publication.h"
 #include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/terminal/subcommand.h"
@@ -230,7 +232,7 @@ void send_typed(CliContext& tool, const TypedOptions& options) {
     const Json body = Json::raw(writer.take(options.type));
     const Json command =
         json_object({{"type", options.type}, {"v", newest->version}, {"body", body}});
-    send_all(tool, {command.text()}, options.send);
+    send_all(tool, {command.text()}, "tanji send", options.send);
 }
 
 // Splits a file into commands: either one per line, or a single one over several lines.
@@ -252,6 +254,7 @@ std::vector<std::string_view> split(std::string_view text) {
 // Returns an envelope unchanged. Completes a bare command and signs it with --key.
 ledger::Envelope to_envelope(
     const CliContext& tool,
+    Remote& remote,
     std::string_view json,
     const LedgerInfo& facts,
     const SendOptions& send,
@@ -263,7 +266,12 @@ ledger::Envelope to_envelope(
         fail("the command already says until when it is valid: leave out --valid");
     }
     if (is_signed) {
-        return unwrap(Exit::usage, ledger::read_envelope(json));
+        auto envelope = unwrap(Exit::usage, ledger::read_envelope(json));
+        const auto command = unwrap(Exit::usage, ledger::read_command(envelope.payload));
+        if (send.is_final() && !send.anyway && would_undo_change(remote, command)) {
+            throw stale_revision(command);
+        }
+        return envelope;
     }
     auto payload = complete(json, facts, ttl_of(send));
     if (send.is_final() && value && value->find("id") == nullptr) {
@@ -290,6 +298,42 @@ Delivered send_one(
         throw_if_refused(tool, remote, envelope, send);
     }
     return deliver(tool, remote, outbox_entry, delivery);
+}
+
+// Different lists come through one pipe, so their digests tell them apart.
+std::string source_of(const std::string& file, std::string_view text) {
+    std::error_code error;
+    const auto path = std::filesystem::canonical(file, error);
+    return file != "-" && std::filesystem::is_regular_file(path, error)
+               ? path.string()
+               : fmt::format("stdin ({:.16})", sha256(text).hex());
+}
+
+// Prints the outcomes so far if it cannot go on.
+std::vector<Delivered> send_in_order(
+    const CliContext& tool, Remote& remote, const KeptList& list, SendOptions send
+) {
+    // A refused command does not keep a script from sending those after it.
+    send.anyway = send.anyway || (list.commands.size() > 1 && !tool.is_interactive());
+    std::vector<Delivered> all;
+    for (const Unanswered& each : list.commands) {
+        auto delivered = try_call([&] { return send_one(tool, remote, each.envelope, send); });
+        if (!delivered) {
+            print_outcomes(tool, all);
+            if (list.commands.size() > 1) {
+                tool.log_info(
+                    tr("stopped at command {} of {}", all.size() + 1, list.commands.size())
+                );
+            }
+            if (delivered.error().cause == Exit::refused) {
+                forget_list(list);  // `resume` must not send what the user has declined
+            }
+            throw delivered.error();
+        }
+        save_receipt(*delivered, send.save);
+        all.push_back(std::move(*delivered));
+    }
+    return all;
 }
 
 void register_submit(Group& top) {
@@ -479,38 +523,35 @@ void submit(CliContext& tool, const SubmitOptions& options) {
             commands.size()
         );
     }
-    send_all(tool, commands, options.send);
+    send_all(tool, commands, source_of(options.file, text), options.send);
 }
 
 void send_all(
-    CliContext& tool, const std::vector<std::string_view>& commands, const SendOptions& options
+    CliContext& tool,
+    const std::vector<std::string_view>& commands,
+    std::string source,
+    const SendOptions& options
 ) {
     Remote remote(tool);
     const auto facts = fetch_ledger_info(remote);
     // Read and check all commands before sending the first one, so that an error in the last line
     // stops everything.
-    std::vector<ledger::Envelope> envelopes;
+    KeptList list{.source = std::move(source), .commands = {}};
     Repeats repeats(tool, remote, facts);
     for (const std::string_view json : commands) {
-        envelopes.push_back(to_envelope(tool, json, facts, options, repeats));
+        auto envelope = to_envelope(tool, remote, json, facts, options, repeats);
+        auto command = unwrap(Exit::usage, ledger::read_command(envelope.payload));
+        list.commands.push_back({std::move(envelope), std::move(command)});
     }
     if (!options.envelope.empty()) {
-        return save_for_others(tool, envelopes.front(), options.envelope);
-    }
-    SendOptions send = options;
-    // A refused command does not keep a script from sending those after it.
-    send.anyway = send.anyway || (envelopes.size() > 1 && !tool.is_interactive());
-    std::vector<Delivered> all;
-    for (const ledger::Envelope& envelope : envelopes) {
-        auto delivered = try_call([&] { return send_one(tool, remote, envelope, send); });
-        if (!delivered) {
-            print_outcomes(tool, all);
-            throw delivered.error();
-        }
-        save_receipt(*delivered, options.save);
-        all.push_back(std::move(*delivered));
+        return save_for_others(tool, list.commands.front().envelope, options.envelope);
     }
     if (!options.dry_run) {
+        keep_list(tool, list);
+    }
+    const auto all = send_in_order(tool, remote, list, options);
+    if (!options.dry_run) {
+        forget_list(list);
         std::ranges::for_each(all, forget, &Delivered::id);
     }
     print_outcomes(tool, all);

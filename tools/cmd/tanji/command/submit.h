@@ -20,9 +20,12 @@ struct SubmitOptions {
 };
 void submit(CliContext& tool, const SubmitOptions& options);
 // Completes, signs and sends these commands; an error in one of them stops all. Envelopes are sent
-// as they are.
+// as they are. `source` says where they were read from (kept_lists.h).
 void send_all(
-    CliContext& tool, const std::vector<std::string_view>& commands, const SendOptions& options
+    CliContext& tool,
+    const std::vector<std::string_view>& commands,
+    std::string source,
+    const SendOptions& options
 );
 void cosign(CliContext& tool, const SubmitOptions& options);
 // Shows what a saved envelope contains, without signing it.

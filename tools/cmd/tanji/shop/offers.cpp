@@ -4,6 +4,7 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/points/offer.h"
+#include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/remote/day_option.h"
 #include "tools/cmd/tanji/shop/pos.h"
@@ -200,12 +201,11 @@ std::string summary(const CliContext& tool, const TermsDraft& draft, const std::
 void send_terms(
     const CliContext& tool,
     Remote& remote,
-    Draft command,
+    const LedgerInfo& facts,
+    const Draft& command,
     const OfferTerms& options,
     const std::string& said
 ) {
-    const auto facts = fetch_ledger_info(remote);
-    command.id = new_id(now_ms());
     const auto sent = send_draft(tool, remote, facts, command, options.send);
     if (sent) {
         print_outcomes(tool, {*sent});
@@ -262,12 +262,24 @@ void publish_terms(const CliContext& tool, const OfferTerms& options) {
     errors.verdict();
     const client::OfferPublish publish{draft.offer, draft, draft.programme, stock, draft.pickup};
     const std::string said = print_terms(tool, options, draft, tr("published"));
-    send_terms(tool, remote, publish.draft(facts->rules), options, said);
+    send_terms(tool, remote, *facts, publish.draft(facts->rules), options, said);
+}
+
+// After a newer change, the same options are a new revision, not the repeat of an unanswered one.
+void forget_stale_revisions(Remote& remote, const std::string& offer) {
+    for (const Unanswered& earlier : unanswered_commands()) {
+        if (text_of(earlier.command.body, "offer") == offer &&
+            is_stale_revision(remote, earlier.command) &&
+            ledger_status_of(remote, earlier.command) == "applied") {
+            forget(earlier.command.id);
+        }
+    }
 }
 
 void revise_terms(const CliContext& tool, const OfferTerms& options) {
     Remote remote(tool);
-    require_selling_rules(fetch_ledger_info(remote));
+    const auto facts = fetch_ledger_info(remote);
+    require_selling_rules(facts);
     const client::Offer offer = fetch_offer(remote, options.offer);
     const auto programme = remote.get_json("/v1/programmes/" + offer.programme);
     InputErrors errors;
@@ -278,9 +290,10 @@ void revise_terms(const CliContext& tool, const OfferTerms& options) {
     const auto pickup =
         options.pickup || options.no_pickup ? std::optional(draft.pickup) : std::nullopt;
     const std::string said = print_terms(tool, options, draft, tr("revised"));
-    send_terms(
-        tool, remote, client::OfferRevise{draft.offer, draft, pickup}.draft(), options, said
-    );
+    Draft revision = client::OfferRevise{draft.offer, draft, pickup}.draft();
+    revision.id = new_id(facts.time);  // is_stale_revision() compares it with the ledger's clock
+    forget_stale_revisions(remote, options.offer);
+    send_terms(tool, remote, facts, revision, options, said);
 }
 
 bool has_terms(const OfferTerms& options) {
