@@ -231,8 +231,22 @@ async function reloadInSale(till) {
   must((await page.locator('[data-earlier]').count()) === 1, 'another number of earlier customers');
   await page.click('[data-earlier=good] .stamp');
   await answered(till, 'good');
-  await next(till);
+  await refundedMeanwhile(till);
   await page.unroute('**/confirm?*', lose);
+}
+
+/** The owner has refunded the earlier sale before the cashier sees its answer. */
+async function refundedMeanwhile(till) {
+  const { page } = till;
+  await page.route('**/v1/redemptions/*', async (route) => {
+    const bought = await (await route.fetch()).json();
+    await route.fulfill({ json: { ...bought, state: 'refunded', refunded: bought.confirmed } });
+  });
+  await page.reload();
+  await page.click('[data-earlier=bad] .stamp');
+  await page.locator('[data-ticket=bad]').getByText('并已退款').waitFor();
+  await next(till);
+  await page.unroute('**/v1/redemptions/*');
 }
 
 /** Scans a photo of the code. */

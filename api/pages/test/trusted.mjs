@@ -21,8 +21,9 @@ globalThis.localStorage = Object.defineProperties({}, {
 globalThis.document = { baseURI: 'http://node.example/' };
 globalThis.navigator ??= { language: 'en' }; // Node.js 20 has none
 
-const { accept, commit, forget, setLimit, settleAll, trusted, wasTrusted } = await loadParts(
-  `export * from './src/shop/trusted.ts'; export { commit } from '../js/src/hash.ts';`,
+const { accept, commit, forget, nodeAddress, setLimit, settleAll, trusted, wasTrusted } = await loadParts(
+  `export * from './src/shop/trusted.ts'; export { commit } from '../js/src/hash.ts';
+   export { nodeAddress } from './src/node.ts';`,
   resolve(join(process.argv[2], 'trusted.mjs')),
 );
 
@@ -146,6 +147,14 @@ assert.equal(fates(), 'doubt 20');
 [hasReceipts, claimsReport, purchases.get(denied.redemption).state] = [true, false, 'reserved'];
 await settleAll(till);
 assert.deepEqual([fates(), purchases.get(denied.redemption).confirmed], ['', '20']);
+
+// The customer stepped aside, and the answer to the sale came or is still to come. Then the line fails again.
+for (const answer of [null, { isProven: true, problem: null }]) {
+  const aside = reserve();
+  const sent = { id: aside.redemption, about: { act: 'sale', redemption: aside.redemption }, answer };
+  localStorage.setItem(`tanji.sent ${nodeAddress()} ${sent.id}`, JSON.stringify(sent));
+  assert.notEqual(accept(till, aside, '20'), '', 'a paid order is also sold on trust');
+}
 
 // A forged code takes the purchase from nobody.
 const real = reserve();

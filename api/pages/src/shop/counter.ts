@@ -102,7 +102,7 @@ export function Counter({ till, kept, children }: Place): View {
   if (ticket) return html`<${Result} key=${ticket.id} sent=${ticket} till=${till} next=${next} />`;
   return html`<div>
     ${till && html`<${Scan} take=${take} isCamera=${isCamera} />`}
-    <${Earlier} kept=${kept} show=${(sent: Sent) => setCurrent(sent.id)} />
+    <${Earlier} kept=${kept} till=${till} show=${(sent: Sent) => setCurrent(sent.id)} />
     ${typeof children === 'function' ? (children as (sent: typeof sold) => View)(sold) : children}
   </div>`;
 }

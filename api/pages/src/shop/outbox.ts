@@ -101,6 +101,13 @@ const soldName = 'sold';
 const soldKept = 500;
 const soldBefore = (): string[] => recallJson<string[]>(soldName) ?? [];
 
+/** Whether a sale of this purchase was or may be executed, and waits for the cashier to see its answer. */
+export const hasUnseenSale = (redemption: string): boolean =>
+  kept().some(
+    ({ about, answer }) =>
+      about.act === 'sale' && about.redemption === redemption && !answer?.problem,
+  );
+
 /** Whether this browser has seen the sale of a purchase. Without a line, nobody else can say that it is over. */
 export const wasSoldHere = (redemption: string): boolean => soldBefore().includes(redemption);
 

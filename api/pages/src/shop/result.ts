@@ -99,7 +99,23 @@ function Expired({ points, expired }: { points: string; expired: bigint }): View
   </p>`;
 }
 
-function Done({ sent, next, answer }: Ticket & { answer: Answer }): View {
+/** An answer can come or be seen much later, and knows of no refund since. */
+export function useRefunded({ id, about, answer }: Sent, till: Till | null): Redemption | null {
+  const isSold = about.act === 'sale' && answer !== null && !answer.problem;
+  const { value: bought } = useAnswer(`refunded ${id} ${isSold} ${Boolean(till)}`, async () =>
+    till && isSold ? till.read<Redemption>(`/v1/redemptions/${about.redemption}`) : null,
+  );
+  return bought && BigInt(bought.refunded) > 0n ? bought : null;
+}
+
+function Done({ sent, till, next, answer }: Ticket & { answer: Answer }): View {
+  const refunded = useRefunded(sent, till);
+  if (refunded && till) {
+    return html`<${Screen} look="bad" word=${stopWord()} title=${describe(sent)} ticket="bad">
+      <p>${soldText(refunded, till)}</p>
+      <${Next} next=${next} />
+    <//>`;
+  }
   return html`<${Screen}
     look=${sent.about.act === 'refund' ? 'back' : 'good'}
     word=${wordOf(sent, 'good')}

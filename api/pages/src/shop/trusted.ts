@@ -10,7 +10,7 @@ import { client } from '../parts/client.js';
 import { sendSigned } from '../parts/signing.js';
 import { pointsTo } from '../proof/leaf.js';
 import { say, sum } from '../text.js';
-import { wasSoldHere } from './outbox.js';
+import { hasUnseenSale, wasSoldHere } from './outbox.js';
 import { type Shown, proofIn } from './pickup.js';
 import type { Till } from './till.js';
 
@@ -69,6 +69,12 @@ export const wasTrusted = (till: Till, { redemption, secret }: Shown): boolean =
 export function accept(till: Till, shown: Shown, points: string): string {
   if (wasTrusted(till, shown) || wasSoldHere(shown.redemption)) {
     return say('该取货码已核销', 'This code was already used');
+  }
+  if (hasUnseenSale(shown.redemption)) {
+    return say(
+      '该订单已提交核销，请在“待处理订单”中查看结果',
+      'This order was already sent. See its result under “Pending orders”',
+    );
   }
   const waiting = sum(
     trusted(till)
