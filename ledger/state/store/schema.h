@@ -20,6 +20,20 @@
 
 namespace tanji::ledger::schema {
 
+// Things that fall due at a time. The sweep handles one kind after the other.
+enum class Due : std::uint8_t {
+    hold,
+    mature,
+    expire,
+    lapse,
+    abandon,
+    proposal,
+    erase,
+    backlog,
+    sales,
+    history,
+};
+
 // The smallest key above all keys that begin with `prefix`.
 Bytes end_of(ByteView prefix);
 
@@ -250,19 +264,7 @@ inline constexpr RowKey<Text> lifetime{'*'};  // account: the sums of its pruned
 // Batch: the accounts that have an allocation row, but no grams and hence no text.
 inline constexpr RowKey<CommandId> unlisted_accounts{'7', "unlisted"};
 inline constexpr RowKey<> all_known_intervals{'7', "known"};
-// Things that fall due at a time. The sweep handles one kind after the other.
-enum class Due : std::uint8_t {
-    hold,
-    mature,
-    expire,
-    lapse,
-    abandon,
-    proposal,
-    erase,
-    backlog,
-    sales,
-    history,
-};
+
 inline constexpr std::array due_kinds = {
     Due::hold,
     Due::mature,
