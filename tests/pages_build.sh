@@ -14,8 +14,8 @@ trap 'rm -rf "$folder"' EXIT INT TERM
 cd api/pages
 failed=
 npm run --silent lint || failed=lint
-for name in translations reasons draws inventories bills tables declared_files key_text lists trusted weeks forecast \
-    offer_pauses import_cycles signers; do
+for name in translations reasons refusals draws inventories bills tables declared_files key_text lists trusted weeks \
+    forecast offer_pauses import_cycles signers; do
     node "test/$name.mjs" "$folder" || failed="$failed $name"
 done
 node build.mjs "$folder/dist"

@@ -97,6 +97,6 @@ export async function pinLedger(options: PinOptions, patienceMs: number): Promis
     if (!verdict.ok) throw refuse(unproven, true);
     if (verdict.leaf?.outcome === 'applied') return;
     const code = verdict.leaf?.code as Problem['code'];
-    throw refuse({ code, detail: 'The ledger refused this', detail_zh: '账本已拒绝该操作' });
+    throw refuse({ code, detail: 'the ledger refused this', detail_zh: '账本已拒绝该操作' });
   };
 }

@@ -10,7 +10,7 @@ declare function clearTimeout(timer: unknown): void;
 
 export const sleep = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
 
-const unreachable = { detail: 'No node answered', detail_zh: '没有节点应答', retryable: true };
+const unreachable = { detail: 'no node answered', detail_zh: '没有节点应答', retryable: true };
 // A page of events may take 30 seconds, and a command 10.
 const answerWithinMs = 40_000;
 const outcomeWithinMs = 15_000;

@@ -194,6 +194,17 @@ const onlyAtHome = {
   detail_zh: '请到开通账户的应用中操作',
 };
 
+const silent = {
+  sentence: 'no_gateway',
+  detail: "The operator's service does not answer. Check your network, or try again later",
+  detail_zh: '运营方的服务没有响应，请检查网络或稍后再试',
+};
+
+/** Says which service is missing, because the nodes may well answer. */
+function nameGateway(refusal: Refusal): never {
+  throw refusal.code === 'unreachable' ? refuse({ ...refusal.problem, ...silent }) : refusal;
+}
+
 export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 }: GatewayOptions) {
   let session: Session | undefined;
   /** Parallel requests share one login. */
@@ -206,15 +217,17 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
     to = url,
     unwanted?: Promise<unknown>,
   ): Promise<Reply> =>
-    connect([to], request, patienceMs).call(
-      path,
-      {
-        ...(body && { 'Content-Type': 'application/json' }),
-        ...(token && { Authorization: `Bearer ${token}` }),
-      },
-      body && JSON.stringify(body),
-      unwanted,
-    );
+    connect([to], request, patienceMs)
+      .call<Reply>(
+        path,
+        {
+          ...(body && { 'Content-Type': 'application/json' }),
+          ...(token && { Authorization: `Bearer ${token}` }),
+        },
+        body && JSON.stringify(body),
+        unwanted,
+      )
+      .catch(nameGateway);
 
   const readPublic = <Reply>(path: string, to: string, unwanted?: Promise<unknown>) =>
     send<Reply>(path, undefined, undefined, to, unwanted);

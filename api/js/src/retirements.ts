@@ -34,7 +34,7 @@ export function retirementCalls(
         (each) => !isLess(each.held, grams) && each.class === (options.class || each.class),
       );
       if (!from) {
-        const detail = `No class has ${grams} grams`;
+        const detail = `no class has ${grams} grams`;
         throw refuse({
           code: 'insufficient_credits',
           detail,

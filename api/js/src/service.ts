@@ -28,6 +28,7 @@ export type { MemberReads } from './app/member_reads.js';
 export type { Message, MessageDay, Messages } from './app/messages.js';
 export type { DayOutcome } from './app/outcomes.js';
 export type { Pending } from './app/pending.js';
+export { refusalText } from './app/refusals.js';
 export { rideStatus, rideTexts, usedWh } from './app/ride_texts.js';
 export type { ReadsOfDay, StaffRead } from './app/staff_reads.js';
 export { suspensionText, whileSuspended } from './app/suspension.js';

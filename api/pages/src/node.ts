@@ -18,6 +18,8 @@ export interface Problem {
   code: string;
   detail: string;
   detail_zh?: string;
+  /** Names the cause more exactly than `code`. */
+  sentence?: string;
   /** It may have been done, so nobody should do it again. */
   isPending?: boolean;
 }

@@ -1,5 +1,7 @@
 // Pages with large parts, such as a reader of codes or a workbook. They load together when the first of them is
 // opened.
+import './sentences.js';
+
 export { DemoRole } from './demo/enter.js';
 export { default as board } from './pages/board.js';
 export { default as certificate } from './pages/certificate.js';

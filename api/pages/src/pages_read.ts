@@ -1,4 +1,6 @@
 // What people read behind the first page. It loads once that one has its tick, or when somebody opens one of these.
+import './sentences.js';
+
 export { default as batches } from './pages/batches.js';
 export { default as blocks } from './pages/blocks.js';
 export { default as factors } from './pages/factors.js';

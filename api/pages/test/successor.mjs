@@ -36,8 +36,8 @@ async function readLog(window) {
   for (const { index } of (await (await fetch(`${node}/v1/blocks?limit=4`)).json()).data) {
     await show(window, `#/blocks/${index}`);
     // A successor does not keep the blocks of its predecessor.
-    const { hash, detail } = await (await fetch(`${node}/v1/blocks/${index}`)).json();
-    assert.match(await window.page.textContent('main'), new RegExp(hash ?? detail));
+    const { hash } = await (await fetch(`${node}/v1/blocks/${index}`)).json();
+    assert.match(await window.page.textContent('main'), new RegExp(hash ?? 'no longer keeps details that old'));
   }
 }
 

@@ -1,6 +1,6 @@
 // What all pages share. A page has `paint`, which shows stored data and works offline, and `load`, which asks the
 // servers. Both run when the page appears, after each action, and after each event of the account.
-const { whileSuspended } = require('tanji-kit/service');
+const { refusalText, whileSuspended } = require('tanji-kit/service');
 const { isSynthetic = false } = require('./config');
 const { displayData, switchMode } = require('./elder');
 const { openSession } = require('./session');
@@ -39,12 +39,10 @@ let timer = 0;
  * @param {import('tanji-kit').Contract.Home} [home] What the phone has stored.
  */
 function messageOf({ code, problem, message, errMsg }, home) {
-  if (code === 'no_leader' || code === 'stopped_at_block') {
-    const age = home ? say(`余额截至 ${timeOf(home.as_of.time)}`, ` Balances are as of ${timeOf(home.as_of.time)}`) : '';
-    return say('账本暂停更新，请稍后再试。', 'The ledger is not updating. Try again later.') + age;
-  }
-  if (code === 'unreachable') return say('网络不可用，请稍后再试', 'No connection. Please try again later');
-  return (zh && problem && problem.detail_zh) || message || `${errMsg}`;
+  if (!problem) return message || `${errMsg}`;
+  const isHalted = home && (code === 'no_leader' || code === 'stopped_at_block');
+  const age = isHalted ? say(`余额截至 ${timeOf(home.as_of.time)}`, ` Balances are as of ${timeOf(home.as_of.time)}`) : '';
+  return titleOf(refusalText(problem, timeOf)) + age;
 }
 
 /** @param {Screen} page */

@@ -2,16 +2,13 @@
 import type { Activity } from '../../../js/src/contract.js';
 import { Refused } from '../node.js';
 import { send } from '../office/api.js';
-import { say } from '../text.js';
+import { reasonText } from '../parts/refusals.js';
 import type { Office } from '../verifier/access.js';
 
 /** A GET, or a POST of `body`. A refusal is in the language of the page. */
 const ask = <T>(path: string, body?: object): Promise<T> =>
   send<T>(body ? 'POST' : 'GET', path, body).catch(({ problem }: Refused) => {
-    throw new Refused({
-      ...problem,
-      detail: say(problem.detail_zh || problem.detail, problem.detail),
-    });
+    throw new Refused({ ...problem, detail: reasonText(problem) });
   });
 
 const batchPath = (batch: string): string => `v1/batches/${encodeURIComponent(batch)}`;

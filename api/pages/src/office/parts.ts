@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { Problem, Refused } from '../node.js';
 import { showModal } from '../polyfills/elements.js';
 import type { Place } from '../route.js';
+import { reasonText } from '../parts/refusals.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import {
@@ -79,7 +80,7 @@ export function reasonOf(error: unknown, form?: HTMLFormElement): string {
   const fields = problem.errors?.map(
     (each) => `${labelOf(each.pointer.slice(1))} ${detailOf(each)}`,
   );
-  return fields?.join(say('；', '; ')) || detailOf(problem);
+  return fields?.join(say('；', '; ')) || reasonText(problem);
 }
 
 export const Failure = ({ error }: { error: unknown }): View => html`<p

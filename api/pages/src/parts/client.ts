@@ -1,9 +1,9 @@
 // Asks the node that serves the page. On a bad line, a question without an answer is asked again soon.
 import { type Refusal, connect } from '../../../js/src/client.js';
-import type { Problem } from '../../../js/src/contract.js';
 import { overFetch } from '../../../js/src/transport.js';
 import { Refused, nodeAddress } from '../node.js';
-import { languageNow, say } from '../text.js';
+import { say } from '../text.js';
+import { reasonText } from './refusals.js';
 
 const answerWithinMs = 8_000;
 const patienceMs = 10_000;
@@ -16,10 +16,6 @@ export const clientOf = (url: string): ReturnType<typeof connect> =>
   connect([url.replace(/\/$/, '')], request, patienceMs);
 export const client = clientOf(nodeAddress());
 
-/** Why something was refused, in the language of the page. */
-export const detailOf = ({ detail, detail_zh }: Partial<Problem>): string =>
-  (languageNow() === 'zh' && detail_zh) || detail || '';
-
 /** Reads an answer. A refusal is thrown in the form that the views know. */
 export async function read<T>(path: string, headers = {}, node = client): Promise<T> {
   try {
@@ -29,8 +25,8 @@ export async function read<T>(path: string, headers = {}, node = client): Promis
     const { status = 0, code = 'no_answer' } = problem;
     const detail =
       code === 'pruned'
-        ? say('所选时段有明细已超出保留期，无法完整列出。', detailOf(problem))
-        : detailOf(problem);
+        ? say('所选时段有明细已超出保留期，无法完整列出。', reasonText(problem))
+        : reasonText(problem);
     throw new Refused({ status, code, detail });
   }
 }

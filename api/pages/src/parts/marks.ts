@@ -7,6 +7,7 @@ import { checkName, checkReason } from '../proof/checks.js';
 import { forgetLedger } from '../proof/trust.js';
 import { say } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
+import { reasonText } from './refusals.js';
 
 export type Standing = 'checked' | 'told' | 'wrong' | 'waiting';
 
@@ -94,6 +95,7 @@ const isMissing = ({ status }: Problem): boolean => status === 400 || status ===
 
 /** What to do about it. */
 function advice(problem: Problem): string {
+  if (problem.sentence === 'no_gateway') return problem.detail;
   if (isMissing(problem))
     return say(
       '编号可能有误，或不属于本账本。',
@@ -111,22 +113,24 @@ function advice(problem: Problem): string {
       '其中含有被屏蔽的文字，因此不再提供。屏蔽决定见“声明公示”。',
       'It is not served, because it has withheld text. The order is under Declarations.',
     );
-  return say('请稍后重试。', 'Try again later.');
+  return reasonText(problem);
 }
 
 function problemTitle(problem: Problem): string {
   if (isMissing(problem)) return say('未找到', 'Not found');
   if (problem.code === 'pruned') return say('已超出保留期', 'Past the retention period');
   if (problem.code === 'withheld') return say('登记机构已屏蔽', 'Withheld by a registrar');
-  return problem.status === 0
+  return problem.status === 0 && !problem.sentence
     ? say('无法连接服务器', 'The node does not answer')
     : say('服务器无响应', 'No answer');
 }
 
-const Advice = ({ problem }: { problem: Problem }): View => {
-  const detail = say(problem.detail_zh ?? '', problem.detail);
-  return html`<p>${advice(problem)}</p>${detail && html`<p class="soft">${detail}</p>`}`;
-};
+const Advice = ({ problem }: { problem: Problem }): View => html`
+  <p>${advice(problem)}</p>
+  ${(problem.status === 400 || problem.code === 'no_answer') && html`<p class="soft">
+    ${reasonText(problem)}
+  </p>`}
+`;
 
 /** In place of a part of a page. */
 export const Problems = ({ problem }: { problem: Problem }): View => html`<div

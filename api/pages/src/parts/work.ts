@@ -1,8 +1,8 @@
 // Calls of the kit, with their refusals as people read them.
 import { Refusal } from '../../../js/src/client.js';
 import { Refused } from '../node.js';
-import { say } from '../text.js';
 import { type View, html, useRef, useState } from '../view.js';
+import { reasonText } from './refusals.js';
 
 /** By code: what to say instead of the server's text, while the page knows the cause better. */
 export const rewordings = new Map<string, string>();
@@ -13,9 +13,10 @@ export async function told<T>(asked: Promise<T>): Promise<T> {
     return await asked;
   } catch (fault) {
     if (!(fault instanceof Refusal)) throw fault;
-    const { code, message, problem, isPending } = fault;
-    const detail = rewordings.get(code) ?? say(problem.detail_zh ?? message, message);
-    throw new Refused({ status: problem.status ?? 0, code, detail, isPending });
+    const { code, problem, isPending } = fault;
+    const { status = 0, sentence } = problem;
+    const detail = rewordings.get(code) ?? reasonText(problem);
+    throw new Refused({ status, code, sentence, detail, isPending });
   }
 }
 
@@ -45,7 +46,7 @@ export function useWork(): Work {
       setState({
         isBusy: false,
         isPending: fault?.problem?.isPending ?? false,
-        why: fault?.message ?? '',
+        why: fault?.problem ? reasonText(fault.problem) : (fault?.message ?? ''),
       });
     };
     told(work()).then(() => end(), end);

@@ -8,6 +8,7 @@ import {
   verifyFile,
   verifyOutcome,
 } from '../../../js/src/proof/verify.js';
+import { reasonText } from '../parts/refusals.js';
 import { say } from '../text.js';
 import { pinned } from './first_use.js';
 import { withSignatures } from './signature.js';
@@ -41,7 +42,11 @@ export async function requireApplied(envelope: string, { receipt }: Outcome): Pr
   if (leaf?.outcome === 'applied') return;
   throw new Error(
     leaf
-      ? say(`账本已拒绝该操作（${leaf.code}）。`, `The ledger refused this (${leaf.code}).`)
+      ? reasonText({
+          code: leaf.code ?? '',
+          detail: 'the ledger refused this',
+          detail_zh: '账本已拒绝',
+        })
       : say(
           '结果未知：节点未提供有效回执。请再次提交，不会重复执行。',
           'Outcome unknown: the node gave no valid receipt. Submit again: nothing is done twice.',

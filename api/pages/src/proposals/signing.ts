@@ -3,7 +3,8 @@ import type { Refusal } from '../../../js/src/client.js';
 import type { Action, OwnedKey } from '../../../js/src/contract.js';
 import { type Command, compose, envelopeOf, fresh } from '../command.js';
 import { Refused, askJson, nodeAddress } from '../node.js';
-import { client, detailOf } from '../parts/client.js';
+import { client } from '../parts/client.js';
+import { reasonText } from '../parts/refusals.js';
 import { type Key, keyOf, readKeyFile } from '../parts/key.js';
 import { sendProven } from '../parts/signing.js';
 import { useWork } from '../parts/work.js';
@@ -49,8 +50,8 @@ export async function dryRun(ledger: string, unsigned: Unsigned): Promise<Obstac
   } catch (fault) {
     const { problem } = fault as Refusal;
     const { code = '', status = 0, retryable } = problem;
-    if (retryable) throw new Refused({ status, code, detail: detailOf(problem) });
-    return code === 'signatures_insufficient' ? null : { code, text: () => detailOf(problem) };
+    if (retryable) throw new Refused({ status, code, detail: reasonText(problem) });
+    return code === 'signatures_insufficient' ? null : { code, text: () => reasonText(problem) };
   }
 }
 

@@ -1,6 +1,6 @@
 // What became of a sale or refund. It fills the screen until the next customer comes, also after a reload.
 import type { Redemption } from '../../../js/src/contract.js';
-import { detailOf } from '../parts/client.js';
+import { reasonText } from '../parts/refusals.js';
 import { Mark } from '../parts/marks.js';
 import { checkReason } from '../proof/checks.js';
 import { clock, count, say, time as dateTime, titleOf } from '../text.js';
@@ -62,7 +62,7 @@ function Reason({ sent, till, answer }: { sent: Sent; till: Till | null; answer:
       `Outcome unknown: the ledger’s history no longer reaches back to ${dateTime(sent.signed)}. Do not enter this again. Check that month’s statement.`,
     );
   }
-  return bought?.sold_at && till ? soldText(bought, till) : detailOf(problem);
+  return bought?.sold_at && till ? soldText(bought, till) : reasonText(problem);
 }
 
 const Next = ({ next }: { next: () => void }): View => html`<button

@@ -4,7 +4,8 @@ import type { Ledger, Problem } from '../../../js/src/contract.js';
 import { sha256Hex } from '../../../js/src/hash.js';
 import { recallJson, remember } from '../memory.js';
 import { Refused, askJson, nodeAddress } from '../node.js';
-import { client, detailOf } from '../parts/client.js';
+import { client } from '../parts/client.js';
+import { reasonText } from '../parts/refusals.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
 import { csvText, save } from '../parts/tables.js';
@@ -63,7 +64,7 @@ async function askGateway(url: string, key: string, body?: object): Promise<Mont
   throw new Refused({
     status: response?.status ?? 0,
     code: problem.code ?? 'no_answer',
-    detail: detailOf(problem) || silent,
+    detail: problem.code ? reasonText(problem) : silent,
   });
 }
 

@@ -5,6 +5,7 @@ import { chosen, digestOf } from '../parts/files.js';
 import { save } from '../parts/save.js';
 import { useWork } from '../parts/work.js';
 import { to } from '../route.js';
+import { reasonText } from '../parts/refusals.js';
 import { say, time } from '../text.js';
 import { type View, html, useAll, useAnswer, useState } from '../view.js';
 import { type Handed, dropHanded, keepHanded, readHanded } from './handed.js';
@@ -172,9 +173,7 @@ export function Second({ verifier, review, handed, signed }: Second): View {
       <summary>${say('查看原文', 'View raw text')}</summary>
       <pre>${JSON.stringify(JSON.parse(command.text), null, 1)}</pre>
     </details>
-    ${problem && html`<p class="fault" role="alert">
-      ${say(problem.detail_zh ?? problem.detail, problem.detail)}
-    </p>`}
+    ${problem && html`<p class="fault" role="alert">${reasonText(problem)}</p>`}
     <p class="soft">
       ${say(
         '请先查看上面的记录。签署后，结论将永久公开。',

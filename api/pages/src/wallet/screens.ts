@@ -1,4 +1,5 @@
 // The screens that load after home, by their name in `#/wallet/NAME`.
+import '../sentences.js';
 import type { View } from '../view.js';
 import { Actions } from './actions.js';
 import { AddApp, OneAccount } from './apps.js';
