@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
 import decodeQR from 'qr/decode.js';
 import { openBrowser, openPages, openWindow, usePages } from './browser.mjs';
+import { comparePaper } from './papers.mjs';
 
 const [programs, folder] = process.argv.slice(2);
 const at = (name) => join(folder, name);
@@ -59,6 +60,33 @@ async function printCertificate(browser, id) {
   assert.match(pdf, /\/MediaBox\s*\[0 0 59[45][.\d]* 84[12]/);
   assert.deepEqual(faults, []);
   await context.close();
+}
+
+/** A person's certificate with and without the name, and a member's with its statement. */
+async function compareAllKinds(browser, id) {
+  const { opening } = JSON.parse(readFileSync(at('certificate.json'), 'utf8'));
+  await comparePaper(browser, url, `#/certificate/${id}`, /name is withheld[^]*180 g/);
+  await comparePaper(browser, url, `#/certificate/${id}?${new URLSearchParams(opening)}`, /王小明[^]*180 g/);
+  const [{ account, key, class: unit }] = facts.accounts;
+  const grams = ['--class', unit, '--amount', '70g', '--until', 'certified', '-y'];
+  const metro = `${alliance.folder}/keys/metro.key`;
+  tanji('assign', '--account', account, '--to', 'metro', '--key', key, '--also-key', metro, ...grams);
+  tanji('retire', '--account', 'metro', '--purpose', 'event', '--beneficiary', 'Marathon', '--statement', 'For the race',
+    '--key', metro, '--save', at('open.json'), ...grams);
+  const open = JSON.parse(JSON.parse(readFileSync(at('open.json'), 'utf8')).leaf);
+  await comparePaper(browser, url, `#/certificate/${open.id}`, /Marathon[^]*70 g[^]*For the race/);
+}
+
+/** A person's entry does not name its ledger, and this browser has no genesis file. */
+async function alterLedger(browser) {
+  const window = await openPages(browser, url, { locale: 'en' });
+  await window.page.goto(`${url}/#/verify`);
+  const text = readFileSync(at('certificate.json'), 'utf8');
+  for (const [ledger, expected] of [[facts.ledger, 'certified'], ['0'.repeat(64), 'invalid']]) {
+    const file = { name: 'file.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify({ ...JSON.parse(text), ledger })) };
+    assert.equal((await verdictAfter(window, (page) => page.setInputFiles('input[type=file]', file))).standing, expected);
+  }
+  await window.context.close();
 }
 
 /** The node as everybody reaches it, with `api.public_url`. Nothing leaves this machine. */
@@ -167,6 +195,8 @@ try {
   const { id } = leaf;
   await printCertificate(browser, id);
   await followCode(browser, id);
+  await compareAllKinds(browser, id);
+  await alterLedger(browser);
   copyFileSync(new URL('../dist/tanji.html', import.meta.url), at('tanji.html'));
   tanji('certificate', id, '--compact', '--save', at('code.txt'), '--svg', at('code.svg'));
   const { page: drawn } = await openWindow(browser, 'file://', { deviceScaleFactor: 2 });

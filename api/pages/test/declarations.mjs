@@ -7,6 +7,7 @@ import { hex, sha256 } from '../../../tests/contract/alliance.mjs';
 import { look, openDesk } from './at_desk.mjs';
 import { openPages, openWindow, settled, show } from './browser.mjs';
 import { tooWide } from './narrow.mjs';
+import { comparePaper } from './papers.mjs';
 
 const dayMs = 86_400_000;
 const inDays = (days) => new Date(Date.now() + days * dayMs).toISOString().slice(0, 10);
@@ -227,6 +228,7 @@ export async function checkDeclarations(browser, alliance, batch, programs) {
   await show(english, `#/declarations/withdraw/${ids.withdrawn}`);
   await sign(english, alliance, 'shop');
   await checkCodes(browser, english, alliance, ids, photo, programs);
+  await comparePaper(browser, alliance.url, `#/declarations/${ids.label}`, /热轧钢板[^]*registrar/);
   await checkObjection(browser, english, alliance, batch);
   await checkBoard(english, alliance);
   await show(english, '#/declarations/new/monthly-report');

@@ -12,6 +12,7 @@ import { Alliance } from '../../../tests/contract/alliance.mjs';
 import decodeQR from 'qr/decode.js';
 import { look } from './at_desk.mjs';
 import { openBrowser, openPages, settled, show } from './browser.mjs';
+import { comparePaper, printAndScan } from './papers.mjs';
 import { scanKeys } from './scanners.mjs';
 import { lookAt, openWithKey, phone, shows } from './in_wallet.mjs';
 
@@ -183,7 +184,9 @@ async function give(browser, id) {
   await page.getByRole('link', { name: '查看证书' }).click();
   const { title } = await (await fetch(`${url}/v1/inventories/${id}`)).json();
   await shows(page, '.sheet .finding', `已为“${title}”注销`);
+  const { hash } = new URL(page.url());
   await context.close();
+  await comparePaper(browser, url, hash, /Certificate of retirement[^]*500 g[^]*Serial numbers/);
 }
 
 /** Other readers cover the rest, and the last one keeps the certificate. */
@@ -312,6 +315,9 @@ try {
   const code = await printSheet(browser, id);
   assert.match(code, /^TJC2:/);
   await verifyOffline(browser, code);
+  // These texts are too long for the code, so the verification refers to the inventory.
+  const { unproven } = await printAndScan(browser, url, `#/inventory/${id}/sheet`, 1);
+  assert.deepEqual(unproven, ['Boundary一间阅览室', 'ExclusionsNot stated']);
   await readYear(browser, id);
   await signAsVenue(browser);
   await handOver(browser);

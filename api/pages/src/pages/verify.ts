@@ -68,14 +68,21 @@ function Content({
   if (isDeclaration(verdict))
     return html`<${ScannedDeclaration} leaf=${verdict.leaf} index=${verdict.index} ...${named} />`;
   if (isOfCode(verdict)) {
-    const inventory = inventoryIn(verdict);
-    if (inventory)
-      return html`<div>
+    // A gift's code is also on its recipient's sheet, and does not say which paper was scanned.
+    const [certified, inventory] = [certifiedBy(verdict), inventoryIn(verdict)];
+    return html`<div>
+      ${certified && inventory && html`<p class="note">
+        ${say(
+          '此二维码印在两种文件上：本笔注销的证书，以及下方受益方的排放公示（含全部抵消量）。请与标题和编号相同的一份核对。',
+          'This code is printed on two papers: the certificate of one retirement and, below it, the recipient’s statement of all its offsets. Compare yours with the one that has its title and ID.',
+        )}
+      </p>`}
+      ${certified && html`<${Sheet} of=${certified} ...${named} />`}
+      ${inventory && html`
         <${DoorSheet} of=${inventory} ...${named} />
         <${Today} id=${inventory.id} />
-      </div>`;
-    const certified = certifiedBy(verdict);
-    return certified && html`<${Sheet} of=${certified} ...${named} />`;
+      `}
+    </div>`;
   }
   if (!retirement) return null;
   const certified = certifiedIn(retirement, verdict.cosigners);
@@ -140,6 +147,8 @@ function Result({ name, verdict, retirement }: Checked): View {
         `截至 ${time(Date.parse(verdict.time))}，签名单位：${cosigners.join('、')}`,
         `As of ${time(Date.parse(verdict.time))}, signed by ${cosigners.join(', ')}`,
       )}
+      <br />
+      <code data-place>${verdict.receipts[0]?.checkpoint?.origin} ${verdict.index}</code>
     </p>`}
     <details class="opens">
       <summary>${say('验证步骤', 'Verification steps')} (${count(checks.length)})</summary>

@@ -47,9 +47,9 @@ interface Retired {
   statement?: string;
 }
 
-/** What the code of a certificate proves. Every figure is read from the signed entry. */
+/** What the code of a certificate proves, all from the signed entry. Null if that retired nothing. */
 export function certifiedBy({ leaf, name, cosigners }: CompactVerdict): Certified | null {
-  if (!leaf) return null;
+  if (!leaf?.effects.retirement) return null;
   // What the holder asked for. Of a user, the ledger has only this much.
   const stated = leaf.public ?? (JSON.parse(leaf.payload ?? '{}') as { body: unknown }).body;
   const {
@@ -60,7 +60,7 @@ export function certifiedBy({ leaf, name, cosigners }: CompactVerdict): Certifie
     statement = '',
     class: unit,
   } = stated as unknown as Retired;
-  const { first = '', last = '' } = leaf.effects.retirement ?? {};
+  const { first, last } = leaf.effects.retirement;
   const { id, time: at } = leaf;
   return {
     holder: account,

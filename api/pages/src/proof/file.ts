@@ -30,7 +30,7 @@ export function pin(text: string): boolean {
 interface Known {
   policy: string;
   isPinned: boolean;
-  /** The id of the ledger from whose genesis file the pinned policy follows. Empty for a policy that somebody wrote. */
+  /** The id of the policy's ledger. Empty for a policy that somebody wrote. */
   ledger: string;
 }
 
@@ -39,8 +39,9 @@ export async function policyForFiles(): Promise<Known | null> {
   const pinned = recall('policy');
   if (pinned) return { policy: pinned, isPinned: true, ledger: recall('policy ledger') ?? '' };
   if (!nodeAddress()) return null;
-  const policy = recallLedger()?.policy ?? (await trust().catch(() => null))?.policy;
-  return policy ? { policy, isPinned: false, ledger: '' } : null;
+  const last = recallLedger();
+  const seen = last ? { ...last, ...last.proven } : await trust().catch(() => null);
+  return seen && { policy: seen.policy, isPinned: false, ledger: seen.ledger };
 }
 
 const patienceMs = 5_000;
@@ -50,9 +51,6 @@ function soon<T>(answer: Promise<T>): Promise<T | null> {
   const tooLate = new Promise<null>((resolve) => setTimeout(() => resolve(null), patienceMs));
   return Promise.race([answer.catch(() => null), tooLate]);
 }
-
-/** The policy of today. */
-const newestPolicy = async (): Promise<string | undefined> => (await soon(trust()))?.policy;
 
 const otherHistory: Check = {
   kind: 'history',
@@ -77,18 +75,28 @@ async function compareWithNode<T extends Verdict>(verdict: T): Promise<T> {
     : { ...verdict, ok: false, standing: 'invalid', checks: [otherHistory, ...verdict.checks] };
 }
 
+/** A person's entry does not name its ledger, so the ID in its certificate is compared with the known one. */
+async function checkUnder(
+  text: string,
+  { policy, ledger }: Pick<Known, 'policy' | 'ledger'>,
+): Promise<Verdict | CompactVerdict> {
+  const verdict = await checkFile(text, policy);
+  const isOpen = ledger && verdict.unproven.includes('/ledger');
+  return compareWithNode(
+    isOpen ? await checkFile(text, `${policy}\n# ledger ${ledger}\n`) : verdict,
+  );
+}
+
 /** Checks what somebody has chosen. Null if nobody has said whose signatures count. */
 export async function checkChosen(text: string): Promise<Verdict | CompactVerdict | null> {
   const known = await policyForFiles();
   if (!known) return null;
-  const verdict = await compareWithNode(await checkFile(text, known.policy));
+  const verdict = await checkUnder(text, known);
   const isDecided = verdict.standing !== 'invalid' || verdict.checks.includes(otherHistory);
   if (isDecided || known.isPinned || !nodeAddress()) return verdict;
   // Other members may have signed it than those that this browser remembers.
-  const newest = await newestPolicy();
-  return newest && newest !== known.policy
-    ? compareWithNode(await checkFile(text, newest))
-    : verdict;
+  const newest = await soon(trust());
+  return newest && newest.policy !== known.policy ? checkUnder(text, newest) : verdict;
 }
 
 /** Also takes the text in the code of a printed certificate. */
