@@ -179,6 +179,9 @@ export async function readLargeCity(browser, { url, facts }, folder) {
   assert.match(book.Debts[1].join(' '), / \d+ CNY 51\.20* Open Rounded down to a multiple of ¥51\.20/);
   assert.deepEqual(book.Points.slice(1, 3).map((row) => row[6]), ['Rounded down to a multiple of 200,000 points', 'Exact']);
   await printLater(window, report, sums);
+  report.today = '2024-12-20';
+  await page.reload();
+  await page.getByText('The period has not begun').first().waitFor();
   report.today = '2025-12-20';
   await page.reload();
   assert.match(await paperOf(window), /Points outstanding[^]*Yesterday's data[^]*revoked: 208,000/);

@@ -14,13 +14,14 @@ import { promisify } from 'node:util';
 import { fileURLToPath } from 'node:url';
 import { violationsOf } from './accessibility.mjs';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
-import { openBrowser, openWindow, settled, usePages } from './browser.mjs';
+import { openBrowser, openPages, openWindow, settled, usePages } from './browser.mjs';
 import { writeWorkbook } from './workbook.mjs';
 
 const [programs, folder] = process.argv.slice(2);
 const packs = fileURLToPath(new URL('../../../packs', import.meta.url));
 const pictures = process.env.PICTURES; // a folder for screenshots
 const rides = 6; // so few, and so alike, that the draw hits each
+const statement = 'Each ride was compared with its ticket.';
 const note = '=1+1 <b>票据</b>'; // stays text, also in a spreadsheet
 
 const alliance = await Alliance.start(programs, folder);
@@ -187,9 +188,12 @@ async function judge(window, sampled) {
   await record(window, changed).getByLabel('Note').fill(note);
   await record(window, others[0]).locator('> summary').press('Enter');
   await record(window, others[0]).getByLabel('Accept').check();
-  await page.getByRole('button', { name: `Accept the ${rides - 2} fully matching` }).click();
+  await page.getByRole('textbox', { name: 'Statement' }).fill(statement);
+  await page.selectOption('[name=level]', 'reasonable');
   await page.reload();
   await openDesk(window, 'verico', 'verico');
+  // Only records that still have their rows match fully.
+  await page.getByRole('button', { name: `Accept the ${rides - 2} fully matching` }).click();
   await page.locator('.record[data-finding=fine]').nth(rides - 2).waitFor();
   assert.equal(await record(window, changed).getAttribute('data-finding'), 'except', 'a finding was lost');
   await record(window, changed).getByText('does not match the digest').waitFor();
@@ -198,7 +202,6 @@ async function judge(window, sampled) {
 async function sign(window, batch, changed) {
   const { page } = window;
   writeFileSync(`${folder}/report.pdf`, 'findings');
-  await page.getByRole('textbox', { name: 'Statement' }).fill('Each ride was compared with its ticket.');
   await page.setInputFiles('input[name=report]', `${folder}/report.pdf`);
   await page.getByRole('button', { name: 'Review and sign' }).click();
   await page.locator('.preview').getByText(`without record ${changed}`).waitFor();
@@ -212,7 +215,7 @@ async function sign(window, batch, changed) {
   const leaf = await (await fetch(`${url}/v1/leaves/${state.leaves[1]}`)).json();
   const { body } = JSON.parse(leaf.value.payload);
   assert.deepEqual(body.except, [[Number(changed), Number(changed)]]);
-  assert.equal(body.method, 'all');
+  assert.deepEqual([body.method, body.level, body.statement], ['all', 'reasonable', statement]);
   assert.equal(body.report, createHash('sha256').update('findings').digest('hex'));
 }
 
@@ -227,6 +230,25 @@ async function savePapers({ page }, changed) {
   assert.equal(lines.length, rides + 1);
   const row = lines.find((line) => line.split(',')[1] === changed);
   assert.ok(row.includes(`,except,'${note},`), row);
+}
+
+/** The public page names no finding before it has read the verdict, nor if it cannot. */
+async function publicFindings(browser, batch) {
+  const { page, context } = await openPages(browser, url, { locale: 'en' });
+  const { leaves } = await (await fetch(`${url}/v1/activities/${batch}`)).json();
+  const receipt = `**/v1/leaves/${leaves[1]}/receipt*`;
+  let release;
+  const held = new Promise((resolve) => (release = resolve));
+  await page.route(receipt, (route) => held.then(() => route.abort()));
+  await page.goto(`${url}/#/batches/${batch}`);
+  await page.getByText('Loading the findings').waitFor();
+  release();
+  await page.getByText('could not be read').waitFor();
+  assert.match(await page.innerText('h1'), new RegExp(` ${rides - 1} `));
+  await page.unroute(receipt);
+  await page.reload();
+  await page.getByText('excluded 1 ').waitFor();
+  await context.close();
 }
 
 /** The last digit behind this text, changed. */
@@ -360,6 +382,7 @@ try {
   await judge(window, sampled);
   await sign(window, batch, sampled[0]);
   await savePapers(window, sampled[0]);
+  await publicFindings(browser, batch);
   await lyingNode(window, young);
   await swappedBatch(window, young, batch);
   await misdescribedBatch(window, young);

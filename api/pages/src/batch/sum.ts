@@ -149,7 +149,7 @@ export function Sum({ proof, whole, ...shown }: Shown & { proof: Proof; whole: S
           time=${signed.attest?.leaf.time ?? batch.issued_at ?? dueAt(batch, method)}
           is=${signed.attest ? 'checked' : 'told'}
         >
-          <p>${checkedText(batch, signed, nameOf(batch.verifier))}</p>
+          <p>${checkedText(batch, signed, nameOf(batch.verifier), proof.isDone)}</p>
         <//>`}
     ${isIssued && html`
       <${Step}

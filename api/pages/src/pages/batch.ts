@@ -51,7 +51,8 @@ function Finding({ batch, way, people, is }: Told): View {
   }
   const left = gramsLeft(batch);
   if (left === null) {
-    const what = people ? peopleText(people) : countOf(batch.methodology, batch.count);
+    const valid = batch.corrections?.live ?? batch.count;
+    const what = people ? peopleText(people) : countOf(batch.methodology, valid);
     return html`<h1 data-fact data-mark=${is}>
       ${say(`${where}：`, `${where}: `)}
       <wbr />

@@ -7,7 +7,7 @@ import { Filters } from '../parts/filters.js';
 import { picture, pictureFor } from '../parts/icons.js';
 import { Instead, Waiting } from '../parts/marks.js';
 import { linkTo, options, useMembers } from '../parts/names.js';
-import { isPausedForCodes } from '../parts/offer_pause.js';
+import { isPausedForCodes, pauseOf } from '../parts/offer_pause.js';
 import { LowCarbonLabel, useLowCarbonLabels } from '../parts/related_declarations.js';
 import { Nothing, useList } from '../parts/tables.js';
 import { Withheld } from '../parts/withheld.js';
@@ -30,10 +30,13 @@ const stockOf = ({ stock }: Offer): string =>
 const isSoldOut = (offer: Offer): boolean =>
   offer.stock?.remaining === '0' || isPausedForCodes(offer);
 
+const isPaused = (offer: Offer): boolean => pauseOf(offer, Date.now()) !== 'none';
+
 /** Why it cannot be had now. Empty if it can. */
 function closedText(offer: Offer): string {
   if (isSoldOut(offer)) return say('已兑完', 'sold out');
   if (offer.open) return '';
+  if (offer.state === 'open' && isPaused(offer)) return say('已暂停', 'paused');
   return offer.state === 'open' && offer.opens_at > Date.now()
     ? say(`${dayName(offer.opens_at)}开始`, `from ${dayName(offer.opens_at)}`)
     : say('暂不可兑换', 'unavailable');
@@ -169,7 +172,9 @@ function factsOf(offer: Offer, body: { [name: string]: unknown }): Fact[] {
     },
     {
       name: say('兑换时间', 'Available'),
-      shown: `${time(offer.opens_at)} – ${time(offer.closes_at)}`,
+      shown: isPaused(offer)
+        ? say(`暂停中，${time(offer.closes_at)} 结束`, `paused, ends ${time(offer.closes_at)}`)
+        : `${time(offer.opens_at)} – ${time(offer.closes_at)}`,
       told: [offer.opens_at, offer.closes_at],
       proven: body.opens_at && [body.opens_at, body.closes_at],
     },

@@ -39,6 +39,7 @@ export function checkedText(
   { state, methodology }: Activity,
   { verdict }: Signed,
   verifier: string,
+  isRead: boolean,
 ): string {
   if (state === 'lapsed')
     return say('逾期未核查，不予发放。', 'It was not verified in time, so no credits were issued.');
@@ -47,6 +48,10 @@ export function checkedText(
       `未通过${verifier}的核查，不予发放。`,
       `${verifier} rejected it, so no credits were issued.`,
     );
+  if (!verdict.verdict)
+    return isRead
+      ? say(`未能读取${verifier}的核查结论。`, `The findings of ${verifier} could not be read.`)
+      : say('正在读取核查结论…', 'Loading the findings…');
   const excluded = (verdict.except ?? []).reduce((sum, [first, last]) => sum + last - first + 1, 0);
   const found = excluded
     ? say(
@@ -54,7 +59,7 @@ export function checkedText(
         `${verifier} excluded ${countOf(methodology, excluded)}.`,
       )
     : say(`${verifier}核查无误。`, `${verifier} found no errors.`);
-  return verdict.verdict ? joined([found, methodText(verdict) + say('。', '.')]) : found;
+  return joined([found, methodText(verdict) + say('。', '.')]);
 }
 
 /** `31 人`, or `31 people`. One person can have several accounts, but nobody sees that. */

@@ -99,9 +99,10 @@ export function unpublishedNote({ margin }: Model): string {
 }
 
 export function finality({
-  report: { today, provisional_until: until },
+  report: { today, from, provisional_until: until },
   isRunning,
 }: Model): string {
+  if (today < from) return say('本期尚未开始。', 'The period has not begun.');
   if (isRunning) return say('本期尚未结束，数据还会增加。', 'The period is still running.');
   if (today > until)
     return say(
@@ -139,7 +140,7 @@ function Headline(model: Model, previous: Report | null): View {
     : say('未联署：近期签名的成员不足', 'Unsigned: too few members have signed recently');
   return html`<div>
     <h2 class="r-headline">
-      ${isRunning
+      ${isRunning && report.from <= report.today
         ? say(`${name}至今，已公布减排`, `Published reductions, ${name} so far`)
         : say(`${name}，已公布减排`, `Published reductions, ${name}`)}
       <span>

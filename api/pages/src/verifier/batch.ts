@@ -7,6 +7,7 @@ import { linkTo, useMembers } from '../parts/names.js';
 import { FailedCheck, Mark, Problems, Waiting } from '../parts/marks.js';
 import { Objections } from '../parts/related_declarations.js';
 import { to } from '../route.js';
+import { reasonText } from '../parts/refusals.js';
 import { count, decimal, say, sum, titleOf } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { Conflicts } from './conflicts.js';
@@ -125,6 +126,9 @@ function lookedAt(review: Review, notes: Notes): Looked {
   );
   return { sample: recordsAt(review, first), others: more };
 }
+
+const indexesIn = ({ sample, others }: Looked): number[] =>
+  [...sample, ...others].map(({ index }) => index);
 
 /** The notes of the colleague who signed first. Version 3 of a verdict names only the wrong records. */
 function notesOf(handed: Handed, review: Review, own: Notes): Notes {
@@ -287,7 +291,7 @@ function Recorded(): View {
 function Desk({ verifier, review, signed }: Desk): View {
   const { batch, method } = review;
   const members = useMembers();
-  const [own, change] = useNotes(batch.id);
+  const [own, change] = useNotes(batch.id, (now) => indexesIn(lookedAt(review, now)));
   const [kept, setKept] = useState<File[]>([]);
   const isOpen = batch.state === 'submitted';
   const [wasOpen] = useState(isOpen);
@@ -295,7 +299,7 @@ function Desk({ verifier, review, signed }: Desk): View {
   // A colleague looks at what the first person found, and cannot change it.
   const notes = handed ? notesOf(handed, review, own) : own;
   const looked = lookedAt(review, notes);
-  const wanted = [...looked.sample, ...looked.others].map(({ index }) => index);
+  const wanted = indexesIn(looked);
   const table = kept.findLast(({ name }) => isTableOf(name, notes.rows));
   useEffect(() => {
     if (table) void readSource(table, notes.rows, wanted).then((source) => change({ source }));
@@ -349,7 +353,7 @@ const NotReadable = ({ id, problem }: { id: string; problem: Problem }): View =>
       'After a verdict, only its verifier, the provider and the registrar can revoke this batch. That verifier can read the records as long as they can be corrected.',
     )}
   </p>
-  <p class="soft">${say(problem.detail_zh ?? '', problem.detail)}</p>
+  <p class="soft">${reasonText(problem)}</p>
   <p class="buttons">
     <a class="button" href=${to('batches', id)}>${say('公开页面', 'Public page')}</a>
   </p>

@@ -1,5 +1,6 @@
 // The work on a batch: what the verifier has found, and the files that were compared. It stays while the
 // page is open, and longer if somebody asks the browser to remember it.
+import type { ActivityAttest } from '../../../js/src/contract.js';
 import { recall, recallJson, remember } from '../memory.js';
 import { useEffect, useState } from '../view.js';
 import type { Digested, ListedRow } from './files.js';
@@ -12,7 +13,17 @@ export interface Finding {
   at: number;
 }
 
+/** The form of the verdict, as far as it is filled in. */
+export interface Draft {
+  isRejected: boolean;
+  level: ActivityAttest['level'];
+  /** The statement, or before rules 3 the reason. */
+  text: string;
+  report: { name: string; digest: string } | null;
+}
+
 export interface Notes {
+  draft: Draft;
   findings: { [record: number]: Finding };
   /** So many records were drawn. */
   drawn: number;
@@ -30,6 +41,7 @@ export interface Notes {
 }
 
 const nothing: Notes = {
+  draft: { isRejected: false, level: 'limited', text: '', report: null },
   ...{ findings: {}, drawn: sampleLeast, others: [], isKept: false, isSaved: false, signed: null },
   ...{ rows: {}, files: [], source: { heading: [], rows: {} } },
 };
@@ -38,10 +50,10 @@ const nameOf = (batch: string): string => `verification ${batch}`;
 
 /**
  * Stores the notes if somebody wants it, and says whether the browser did. Of thousands of rows, only
- * those of records with a finding are worth the room.
+ * those of the records that are looked at are worth the room.
  */
-function store(batch: string, notes: Notes): boolean {
-  const rows = Object.entries(notes.rows).filter(([record]) => notes.findings[Number(record)]);
+function store(batch: string, notes: Notes, looked: Set<number>): boolean {
+  const rows = Object.entries(notes.rows).filter(([record]) => looked.has(Number(record)));
   const text = notes.isKept ? JSON.stringify({ ...notes, rows: Object.fromEntries(rows) }) : null;
   remember(nameOf(batch), text);
   return text !== null && recall(nameOf(batch)) === text;
@@ -51,12 +63,12 @@ function store(batch: string, notes: Notes): boolean {
 export type Change = (change: Partial<Notes> | ((now: Notes) => Partial<Notes>)) => boolean;
 
 /** The notes on a batch, and how to change them. */
-export function useNotes(batch: string): [Notes, Change] {
-  const now = (): Notes => open.get(batch) ?? recallJson<Notes>(nameOf(batch)) ?? nothing;
+export function useNotes(batch: string, lookedAt: (notes: Notes) => number[]): [Notes, Change] {
+  const now = (): Notes => open.get(batch) ?? { ...nothing, ...recallJson<Notes>(nameOf(batch)) };
   const [notes, setNotes] = useState(now);
   const change: Change = (made) => {
     const next = { ...now(), isSaved: false, ...(typeof made === 'function' ? made(now()) : made) };
-    next.isKept = store(batch, next);
+    next.isKept = store(batch, next, new Set(lookedAt(next)));
     open.set(batch, next);
     setNotes(next);
     return next.isKept;

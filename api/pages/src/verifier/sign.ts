@@ -1,7 +1,7 @@
 // The form of the verdict. It shows exactly what is signed and what the ledger would make of it, and only
 // then asks for the signature.
 import type { Refusal } from '../../../js/src/client.js';
-import type { ActivityAttest, AttestationOutcome } from '../../../js/src/contract.js';
+import type { AttestationOutcome } from '../../../js/src/contract.js';
 import type { Command } from '../command.js';
 import { type AnyVerdict, methodText } from '../parts/batch_looked.js';
 import { client } from '../parts/client.js';
@@ -12,7 +12,7 @@ import { count, day, say } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
 import { weekMs } from './handed.js';
 import { judged } from './judged.js';
-import { findingOf, rangesOf, recordsWith } from './notes.js';
+import { type Draft, findingOf, rangesOf, recordsWith } from './notes.js';
 import { type Looked, savePapers } from './papers.js';
 import { weightsOf } from './review.js';
 import { sampleLeast } from './sample.js';
@@ -26,11 +26,6 @@ interface Signing {
   work: Work;
   looked: Looked;
   signed: () => void;
-}
-
-interface Report {
-  name: string;
-  digest: string;
 }
 
 interface Tried {
@@ -74,8 +69,9 @@ function leftIn(signing: Signing, isRejected: boolean): number {
 }
 
 /** What still has to be done before the verdict can be signed. */
-function missing(signing: Signing, isRejected: boolean, report: Report | null): string[] {
+function missing(signing: Signing): string[] {
   const { review, notes } = signing.work;
+  const { isRejected, text, report } = notes.draft;
   const left = leftIn(signing, isRejected);
   const excepted = recordsWith(notes, 'except');
   const wrong = review.records.filter(({ agrees, index }) => !agrees && !excepted.includes(index));
@@ -102,6 +98,8 @@ function missing(signing: Signing, isRejected: boolean, report: Report | null): 
       ),
     );
   }
+  if (review.draw && !text.trim())
+    found.push(say('还没有填写核查说明。', 'The statement is missing.'));
   if (!report)
     found.push(
       say(
@@ -147,15 +145,15 @@ function missing(signing: Signing, isRejected: boolean, report: Report | null): 
   return found;
 }
 
-function ReportField({
-  signing,
-  report,
-  choose,
-}: {
-  signing: Signing;
-  report: Report | null;
-  choose: (report: Report) => void;
-}): View {
+/** The working papers do not have the form, so they stay saved. */
+const edit = ({ change }: Work, part: Partial<Draft>): boolean =>
+  change(({ draft, isSaved }) => ({ draft: { ...draft, ...part }, isSaved }));
+
+const valueOf = (event: Event): string => (event.currentTarget as HTMLInputElement).value;
+
+function ReportField({ signing }: { signing: Signing }): View {
+  const { report } = signing.work.notes.draft;
+  const choose = (chosen: Draft['report']) => edit(signing.work, { report: chosen });
   const read = async (event: Event): Promise<void> => {
     const [file] = (event.currentTarget as HTMLInputElement).files ?? [];
     if (file) choose({ name: file.name, digest: await digestOf(file) });
@@ -254,14 +252,13 @@ function rangesIn(records: number[], { looked }: Signing): [number, number][] {
   return all.length <= rangesMost ? all : rangesOf(records.filter((record) => sample.has(record)));
 }
 
-function bodyOf(signing: Signing, form: FormData, report: string): AnyVerdict {
+function bodyOf(signing: Signing): AnyVerdict {
   const { review, notes } = signing.work;
   const excepted = recordsWith(notes, 'except');
-  const isRejected = form.get('verdict') === 'reject';
+  const { isRejected, level } = notes.draft;
   const verdict = isRejected ? 'reject' : excepted.length ? 'accept_except' : 'accept';
-  const level = form.get('level') as ActivityAttest['level'];
   const begin = { batch: review.batch.id, verdict } as const;
-  const text = String(form.get('reason')).trim();
+  const [text, report] = [notes.draft.text.trim(), notes.draft.report?.digest ?? ''];
   if (isAllChecked(signing.work)) {
     return {
       ...begin,
@@ -291,25 +288,29 @@ function bodyOf(signing: Signing, form: FormData, report: string): AnyVerdict {
 }
 
 /** What everybody can read. From rules 3 on it is the verifier's statement, before that a short reason. */
-function PublicText({ signing }: { signing: Signing }): View {
-  if (!signing.work.review.draw) {
+function PublicText({ work }: { work: Work }): View {
+  const field = {
+    name: 'reason',
+    value: work.notes.draft.text,
+    onInput: (event: Event) => edit(work, { text: valueOf(event) }),
+  };
+  if (!work.review.draw) {
     return html`<label>
       ${say('理由（公开，选填）', 'Reason (public, optional)')} <input
-        name="reason"
+        ...${field}
         maxlength=${reasonBytesMax}
       />
     </label>`;
   }
   return html`<label>
     ${say('核查说明：做了什么、发现了什么（公开）', 'Statement: what you did and found (public)')}
-    <textarea name="reason" rows="4" required></textarea>
+    <textarea ...${field} rows="4"></textarea>
   </label>`;
 }
 
 export function Sign(signing: Signing): View {
   const { verifier, work, signed } = signing;
-  const [isRejected, setRejected] = useState(false);
-  const [report, setReport] = useState<Report | null>(null);
+  const { isRejected, level: chosen } = work.notes.draft;
   const [tried, setTried] = useState<Tried | null>(null);
   const { isBusy, run, fault } = useWork();
   const voteFirst = useVoteFirst('methods');
@@ -317,12 +318,11 @@ export function Sign(signing: Signing): View {
   // Another finding makes another verdict.
   useEffect(() => setTried(null), [work.notes.findings]);
   if (voteFirst && work.review.draw) return voteFirst;
-  const left = missing(signing, isRejected, report);
+  const left = missing(signing);
   const look = (event: SubmitEvent): void => {
     event.preventDefault();
-    const form = new FormData(event.currentTarget as HTMLFormElement);
     run(async () => {
-      const body = bodyOf(signing, form, report?.digest ?? '');
+      const body = bodyOf(signing);
       if ('statement' in body && bytesIn(body.statement) > statementBytesMax) {
         throw new Error(
           say(
@@ -383,21 +383,25 @@ export function Sign(signing: Signing): View {
               name="verdict"
               value=${value}
               checked=${isRejected === (value === 'reject')}
-              onChange=${() => setRejected(value === 'reject')}
+              onChange=${() => edit(work, { isRejected: value === 'reject' })}
             /> ${text}
           </label>`,
         )}
       </fieldset>
       <label>
         ${say('保证程度', 'Assurance')}
-        <select name="level">
+        <select
+          name="level"
+          value=${chosen}
+          onChange=${(event: Event) => edit(work, { level: valueOf(event) as Draft['level'] })}
+        >
           ${(['limited', 'reasonable'] as const).map(
             (level) => html`<option value=${level}>${levelName(level)}</option>`,
           )}
         </select>
       </label>
-      <${PublicText} signing=${signing} />
-      <${ReportField} signing=${signing} report=${report} choose=${setReport} />
+      <${PublicText} work=${work} />
+      <${ReportField} signing=${signing} />
       <ul class="missing">${left.map((text) => html`<li>${text}</li>`)}</ul>
       <button class="primary" disabled=${isBusy || left.length > 0}>
         ${say('查看将要签署的内容', 'Review and sign')}
