@@ -137,12 +137,8 @@ async function provenAnswer(
   const [time, code] = [leaf.time, leaf.code as Problem['code']];
   if (leaf.outcome === 'applied')
     return { time, isProven: true, problem: null, expired: `${expiredIn({ leaf })}` };
-  const wording = told?.code === code ? told : { detail: code };
-  return {
-    time,
-    isProven: true,
-    problem: { code, detail: wording.detail, detail_zh: wording.detail_zh },
-  };
+  const { detail = code, detail_zh, sentence, params } = told?.code === code ? told : {};
+  return { time, isProven: true, problem: { code, detail, detail_zh, sentence, params } };
 }
 
 /** An earlier attempt at a command whose time is over may have been executed. */

@@ -44,7 +44,8 @@ const detailsOf = ({ about: { points } }: Sent, time: number): string =>
 
 /** Another till may have been faster: then this says which one, and when. */
 function Reason({ sent, till, answer }: { sent: Sent; till: Till | null; answer: Answer }): View {
-  const { code, ...problem } = answer.problem ?? {};
+  const problem = answer.problem ?? {};
+  const { code } = problem;
   const { redemption } = sent.about;
   const isSold = code === 'redemption_state' && till && redemption;
   const { value: bought } = useAnswer(`reason ${sent.id} ${Boolean(till)}`, async () =>
