@@ -106,10 +106,15 @@ constexpr auto all_alerts = std::to_array<AccountAlert>({
      "A registrar has decided which phone gets your account."},
 });
 
-void write_warning(JsonWriter& out, std::string_view kind, TimeMs until) {
+void write_warning(
+    JsonWriter& out, std::string_view kind, TimeMs until, bool is_suspended = false
+) {
     const AccountAlert& news = account_alerts(kind);
     out.open_object().member("kind", kind);
     write_time_or_null(out, "until", until);
+    if (is_suspended) {
+        out.member("suspended", true);
+    }
     write_bilingual(out, "text", news.zh, news.en);
     out.close_object();
 }
@@ -164,7 +169,7 @@ void write_account_warnings(JsonWriter& out, const ledger::View& view, std::stri
         write_warning(out, "closed", 0);
     } else {
         if (now < guard.usable_from()) {
-            write_warning(out, "frozen", guard.usable_from());
+            write_warning(out, "frozen", guard.usable_from(), guard.is_suspended(now));
         }
         if (guard.has_change(now)) {
             write_warning(out, name_of_change(guard.change), guard.change_at);

@@ -6,6 +6,7 @@
 
 #include "api/events.h"
 
+#include "api/account_json.h"
 #include "api/http/conditions.h"
 #include "api/http/exchange.h"
 #include "api/routes/handlers.h"
@@ -37,6 +38,8 @@ struct FeedRequest {
 
 constexpr std::size_t events_per_read = 100;
 constexpr int pages_at_once = 4;
+// A freeze or a change of keys has no line that would wake a long poll, so the poll looks for it.
+constexpr std::int64_t warnings_every_ms = 6'000;
 constexpr std::size_t piece_bytes = 128 * 1024;  // a piece may exceed this by one event
 
 // Whether the history horizon has passed events that follow this one.
@@ -327,7 +330,10 @@ EventQuery read_order(Context& context, const Request& request, const ledger::Vi
 }
 
 Response page_reply(
-    const ledger::View& view, const EventPage& page, const std::string& certificate
+    const ledger::View& view,
+    const EventPage& page,
+    const std::string& certificate,
+    bool is_changed = false
 ) {
     JsonWriter out;
     out.open_object().name("events").open_array();
@@ -342,6 +348,9 @@ Response page_reply(
         out.string(to_text(*page.next));
     } else {
         out.null();
+    }
+    if (is_changed) {
+        out.member("changed", true);
     }
     return json_reply(view, out.member("caught_up", page.caught_up).close_object().take());
 }
@@ -362,35 +371,60 @@ public:
 
     void long_poll(const ledger::View& view) {
         const EventPage page = read_events(view, order_.after, order_.filter, order_.limit);
-        if (has_waited_ && !page.events.empty() &&
+        const bool is_changed = has_waited_ && warnings_in(view) != warnings_;
+        if (has_waited_ && (is_changed || !page.events.empty()) &&
             !may_still_follow(context_, *request_, view, order_.filter.account)) {
             // The reader learns why from its next request.
-            respond_(page_reply(view, {.events = {}, .next = order_.after, .caught_up = false}, {})
-            );
+            const EventPage nothing = {.events = {}, .next = order_.after, .caught_up = false};
+            respond_(page_reply(view, nothing, {}));
             return;
         }
         const bool newly = page.caught_up && certified_size(view) != certified_ &&
                            order_.filter.wants_checkpoints();
         const std::int64_t left = until_ - steady_ms();
-        const bool waits = page.events.empty() && page.caught_up && !newly && left > 0 &&
-                           !context_.service.is_draining() && !follower_.is_cancelled();
+        const bool waits = page.events.empty() && page.caught_up && !newly && !is_changed &&
+                           left > 0 && !context_.service.is_draining() && !follower_.is_cancelled();
         if (!waits) {
             context_.observer.events_sent(page.events.size());
-            respond_(page_reply(view, page, newly ? certified_data(view) : std::string()));
+            respond_(
+                page_reply(view, page, newly ? certified_data(view) : std::string(), is_changed)
+            );
             return;
         }
         if (!std::exchange(has_waited_, true)) {
+            warnings_ = warnings_in(view);
             respond_.park(follower_.canceller());
         }
         order_.after = page.next;
-        const auto ready = [self = shared_from_this(), size = view.head().size] {
+        wait_beyond(view.head().size);
+    }
+
+private:
+    // Empty if the poll follows no account.
+    std::string warnings_in(const ledger::View& view) const {
+        if (order_.filter.account.empty()) {
+            return {};
+        }
+        JsonWriter out;
+        write_account_warnings(out.open_object(), view, order_.filter.account);
+        return out.close_object().take();
+    }
+
+    void wait_beyond(TreeSize size) {
+        const auto ready = [self = shared_from_this(), size] {
             const LedgerPosition::Current position = self->follower_.now(self->context_.service);
             return position.draining || self->follower_.is_cancelled() || position.size > size ||
                    (position.certified > self->certified_ && self->order_.filter.wants_checkpoints()
                    );
         };
-        const auto resume = [self = shared_from_this()] {
-            self->long_poll(*self->context_.service.local());
+        const auto resume = [self = shared_from_this(), size, ready] {
+            const auto view = self->context_.service.local();
+            if (ready() || steady_ms() >= self->until_ ||
+                self->warnings_in(*view) != self->warnings_) {
+                self->long_poll(*view);
+            } else {
+                self->wait_beyond(size);
+            }
         };
         LongPoller::ChangeCounter changes;
         if (!order_.filter.account.empty() && !order_.filter.wants_checkpoints()) {
@@ -398,10 +432,10 @@ public:
                 return context.standing->account_changes(context.service);
             };
         }
-        context_.waiting.wait(static_cast<std::uint32_t>(left), ready, resume, std::move(changes));
+        const auto ms = std::clamp<std::int64_t>(until_ - steady_ms(), 1, warnings_every_ms);
+        context_.waiting.wait(static_cast<std::uint32_t>(ms), ready, resume, std::move(changes));
     }
 
-private:
     Context& context_;
     LedgerPosition::Subscription follower_;
     RequestPtr request_;
@@ -410,6 +444,7 @@ private:
     std::int64_t until_;
     TreeSize certified_;
     bool has_waited_ = false;
+    std::string warnings_;  // when the wait began
 };
 
 Response stream_reply(

@@ -105,7 +105,7 @@ struct KindTitle {
 constexpr auto kind_titles = std::to_array<KindTitle>({
     {"cancellation", "减排量被撤销", "Credits were cancelled"},
     {"certificate", "注销", "Retired"},
-    {"closing", "账户关闭", "The account was closed"},
+    {"closing", "申请注销账号", "Closure requested"},
     {"expiry", "积分到期", "Points expired"},
     {"maturity", "积分到账", "Points became available"},
     {"other", "其他", "Other"},

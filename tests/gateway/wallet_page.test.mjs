@@ -157,7 +157,6 @@ describe('the wallet page', () => {
       for (const table of ['users', 'phones']) await wallet.sql(`UPDATE ${table} SET account = '${lost}' WHERE account = '${account}'`);
       await wallet.sql(`INSERT INTO doubtful_accounts VALUES ('${lost}')`);
       const window = await openPhone(`#/wallet/join/${lost}`);
-      await window.page.check('[name=keep]');
       await window.page.click('[data-open=join] button');
       await shows(window.page, '[data-join]');
       const state = { ...(await storedOn(window.page)), home };

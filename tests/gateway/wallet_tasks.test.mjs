@@ -6,6 +6,8 @@ import { city, fresh, gateways, lacks, policyText, sdk, sha256, shop, until, ver
 import { secondOperator } from './guests.mjs';
 import { freshCard, person, phone as sdkPhone, report, ride, settle, ticketFor } from './people.mjs';
 import { localTime } from './providing.mjs';
+import { meetFaults } from './wallet_faults.mjs';
+import { goThroughStates } from './wallet_states.mjs';
 import { openWallets } from './wallets.mjs';
 
 const accept = ['已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }];
@@ -15,9 +17,9 @@ const shareGrams = '我同意计入小组合计，组员可能由此推算出我
 const assignmentsOf = async ({ account }) =>
   (await wallet.ok('/v1/pooling/assignments')).data.filter(({ payload }) => Buffer.from(payload, 'base64').includes(account));
 
-async function fileCause(title) {
+async function fileCause(title, amount = '500') {
   const day = localTime(Date.now()).slice(0, 10);
-  const lines = [{ source: 'goods', what: 'Paper', unit: 'g', amount: '500', factor: '1000000', from: 'Invented' }];
+  const lines = [{ source: 'goods', what: 'Paper', unit: 'g', amount, factor: '1000000', from: 'Invented' }];
   const body = {
     ...{ account: 'shop', title, kind: 'event', region: '440300', from: day, to: day, people: null, boundary: 'All' },
     ...{ left_out: null, lines, cuts: [], verifier: null, report: null, replaces: null, instruction: null },
@@ -66,6 +68,24 @@ function tooSmall() {
     return height > 0 && ((hasText && parseFloat(globalThis.getComputedStyle(element).fontSize) < 24) || (isTarget && Math.min(width, height) < 44));
   };
   return [...globalThis.document.querySelectorAll('#page *')].filter(isSmall).map(({ outerHTML }) => outerHTML);
+}
+
+async function showsPickupFirst({ page, goHome }) {
+  const size = page.viewportSize();
+  await page.setViewportSize({ width: 360, height: 640 });
+  await goHome();
+  const [pickup, tabs] = [await page.locator('[data-pickup]').boundingBox(), await page.locator('.w-tabs').boundingBox()];
+  assert.ok(pickup.y + 40 < tabs.y, `the pickup is at ${pickup.y}`);
+  await page.setViewportSize(size);
+  await page.click('[data-pickup]');
+}
+
+/** On a phone with another key than the one that gave the name. */
+async function showsNameOnCertificate({ page, does, fills, follow, goHome }) {
+  await follow('history/gifts');
+  await page.getByText('打开证书').first().click();
+  await does('在证书上显示姓名', () => fills({ name: '别人' }), '显示', /无法显示这个姓名.*100\s*克/);
+  await does('在证书上显示姓名', () => fills({ name: '<b>小林' }), '显示', /<b>小林/, goHome);
 }
 
 async function followsFontSetting({ page }) {
@@ -125,9 +145,10 @@ const tasks = {
     await phone.does('长辈版', () => phone.page.reload(), /^(?!.*(验真|核证|可捐)).*我的积分\s*1,120/, suitsElders, '积分换东西', /200\s*积分/, suitsElders);
     const backup = [() => phone.follow('backup'), /^(?!.*密钥).*显示账户钥匙/];
     await orderCoffee(phone);
-    await phone.does(/请向店员出示/, suitsElders);
+    await phone.does(/请向店员出示/, suitsElders, { web: () => showsPickupFirst(phone) });
     await shop.ok('/v1/redemptions/confirm', { code: await phone.pickupCode() });
-    await phone.does(/兑换成功.*920.*已在本机核对/, phone.goHome, { web: [...backup, phone.goHome] });
+    await phone.does(/^(?!.*锚定).*兑换成功.*920.*已在本机核对/, phone.goHome, '我的记录', { web: '收支', mini: '积分收支' }, /[−-]200/);
+    await phone.does(phone.goHome, { web: [...backup, phone.goHome] });
     await phone.does('标准版', /可捐减排量/, { mini: () => followsFontSetting(phone) });
   },
 
@@ -195,7 +216,7 @@ const tasks = {
     await phone.does(/如果是别人发来的，请勿使用/, { mini: '知道了' });
     await phone.pastes(confirmation, '粘贴确认口令');
     await phone.does(/使用您的全部积分、查看出行记录，也可以注销账号。它自称/, '允许', /添加成功/);
-    await next.does(/1\.12\s*公斤/, () => cancelsOrderOf(next, phone));
+    await next.does(/1\.12\s*公斤/, { web: () => showsNameOnCertificate(next) }, () => cancelsOrderOf(next, phone));
     await next.does('我的', '注销账号', /移除本应用.*对所有应用同时生效/, '移除本应用', /本应用立即退出/, { web: '确认移除', mini: '确定' }, /开通碳账户/);
     await next.page.close();
     await phone.goHome();
@@ -203,8 +224,8 @@ const tasks = {
     await phone.does({ web: ['阻止', '不是我，阻止'], mini: ['不是本人操作，阻止', '确定'] }, /^(?!.*阻止).*1\.12/);
   },
 
-  'erases the rides': (phone) => phone.does('我的', '删除我的行为数据', /会保留/, { mini: () => hasEverydayWords(phone, /会保留/) }, '永久删除', /已删除/),
-  'closes the account': (phone) => phone.does('我的', '注销账号', '我已了解，积分和数据无法恢复', '确认注销', /注销申请已提交/),
+  'erases the rides': (phone) => phone.does('我的', '删除我的行为数据', /反馈.*会保留.*仍可退款的订单保留在「我的兑换」中，\d+月\d+日/, { mini: () => hasEverydayWords(phone, /会保留/) }, '永久删除', /已删除/),
+  'closes the account': (phone) => phone.does('我的', '注销账号', /会保留.*仍可退款的订单.*累计减排/, '我已了解，积分和数据无法恢复', '确认注销', /注销申请已提交/),
 };
 
 /** In place of those that open an account at the app's own operator. */
@@ -231,7 +252,7 @@ const guestTasks = {
   ...Object.fromEntries(Object.entries(tasks).slice(-2)),
 };
 
-function describeTasks(title, operator, table) {
+function describeTasks(title, operator, table, others = {}) {
   describe(title, { skip: (city.isPostgres && 'runs on SQLite') || lacks('chromium') }, () => {
     let wallets;
     before(async () => (wallets = await openWallets(operator)));
@@ -256,9 +277,13 @@ function describeTasks(title, operator, table) {
         }
       });
     }
+    for (const [name, check] of Object.entries(others)) test(name, () => check(wallets));
   });
 }
 
 await city.tanji('voucher secret');
-describeTasks("a citizen's tasks", wallet, tasks);
+describeTasks("a citizen's tasks", wallet, tasks, {
+  'in every state of an account, both wallets offer what works': async (wallets) => goThroughStates(wallets, await fileCause('义卖', '9000')),
+  'the web wallet explains a missing gateway, and mistakes': meetFaults,
+});
 describeTasks("a guest's tasks", secondOperator, guestTasks);

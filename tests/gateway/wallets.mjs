@@ -35,6 +35,7 @@ function stepsOn(page, kind) {
   };
 }
 
+const storedFor = ({ seed, account }) => ({ seed, account, ledger: '', outbox: [] });
 const invitationIn = (address) => new URLSearchParams(address.split('?')[1]).get('invitation');
 
 async function webPhone(page) {
@@ -104,7 +105,7 @@ function miniPhone(page, openid, scan) {
   };
 }
 
-/** `web` and `mini` each open the phone of a new person, with an app of this operator. `close` fails if a page has thrown. */
+/** `web` and `mini` each open the phone of a new person, or of `holder`, with an app of this operator. `close` fails if a page has thrown. */
 export async function openWallets(operator = wallet) {
   const { openBrowser, openPages } = await import('../../api/pages/test/browser.mjs');
   const { lookAt, phone } = await import('../../api/pages/test/in_wallet.mjs');
@@ -120,14 +121,15 @@ export async function openWallets(operator = wallet) {
   for (const each of new Set([wallet, operator])) await each.restart({ wallet: { login: { origins: [city.url, host.origin], oidc: { redirect } } } });
   const faults = [host.faults];
   return {
-    async web() {
+    async web(holder) {
       const window = await openPages(browser, city.url, { ...phone, locale: 'zh-CN', reducedMotion: 'reduce' });
       faults.push(window.faults);
+      if (holder) await window.context.addInitScript((text) => (globalThis.localStorage['tanji.wallet'] ??= text), JSON.stringify(storedFor(holder)));
       return { ...(await webPhone(window.page)), checkAccessibility: () => lookAt(window, 'task') };
     },
-    async mini() {
+    async mini(holder) {
       const openid = `o${fresh()}`;
-      return miniPhone(await host.openPhone({ loginCode: () => weChat.code(openid) }), openid, scan);
+      return miniPhone(await host.openPhone({ stored: holder && storedFor(holder), loginCode: () => weChat.code(openid) }), openid, scan);
     },
     async close() {
       await Promise.all([browser.close(), host.close()]);

@@ -12,6 +12,7 @@ import { poolingCalls } from './app/pooling.js';
 import { rewardCalls } from './app/rewards.js';
 import { rideDayCalls } from './app/ride_days.js';
 import { rideCalls } from './app/rides.js';
+import { type Standing, standingOf } from './app/standing.js';
 import { unreadCalls } from './app/unread.js';
 import type { FooterLink, Root } from './contract.js';
 import type { Gateway } from './gateway.js';
@@ -32,6 +33,7 @@ export type { OfferDetails, Pickup, Reward } from './app/rewards.js';
 export { joinDays, newestRide } from './app/ride_days.js';
 export type { RideDay } from './app/ride_days.js';
 export type { Ride, RideDetail } from './app/rides.js';
+export type { AccountAction, AccountState, Standing } from './app/standing.js';
 export type { MonthCheck, Verification } from './app/total.js';
 export type { Bilingual, FooterLink } from './contract.js';
 
@@ -52,6 +54,8 @@ export function openApp(wallet: Wallet, gateway?: Gateway | null) {
     ...givingCalls(context),
     ...poolingCalls(context),
     ...unreadCalls(context),
+    /** The account's state as last read, and what it rules out. The overview has it too. */
+    standing: (): Standing => standingOf(wallet.last()),
     history: context.history,
     memberName: context.memberName,
     /** The ledger's time zone. China's until the first overview has stored it. */

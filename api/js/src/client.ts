@@ -54,12 +54,13 @@ interface Attempt {
   problem?: Partial<Problem>;
 }
 
-/** `readWithinMs` is the timeout of one read. */
+/** `readWithinMs` is the timeout of one read. Each pause of a call is `backoff` times as long as the one before. */
 export function connect(
   nodes: string[],
   request: Request,
   patienceMs: number,
   readWithinMs = answerWithinMs,
+  backoff = 1,
 ): Client {
   /** Where calls begin: at the node that answered last, or behind the one that failed last. */
   let preferred = 0;
@@ -121,7 +122,7 @@ export function connect(
     // A node is rightly silent while it waits for events.
     const [, waitS = 0] = (!body && /[?&]wait=(\d+)/.exec(path)) || [];
     const open = new Map<number, Promise<Attempt>>();
-    for (let node = preferred, mayAsk = true; isWanted;) {
+    for (let node = preferred, mayAsk = true, pauseS = 0.5; isWanted;) {
       if (mayAsk) open.set(node, ask(node, ended, path, headers, body));
       const first = Promise.race(open.values());
       const mayHedge: boolean = mayAsk && open.size < nodes.length;
@@ -138,7 +139,8 @@ export function connect(
           if (problem) throw refuse(problem);
           return reply as Reply;
         }
-        waitMs = (problem.retry_after_s || 0.5) * 1000;
+        waitMs = (problem.retry_after_s || pauseS) * 1000;
+        pauseS = Math.min(pauseS * backoff, 4);
         mayAsk &&= Date.now() + waitMs <= end;
       }
       if (!isWanted) break;

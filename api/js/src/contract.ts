@@ -910,7 +910,13 @@ export interface EventLine {
 }
 
 /** Events in the order of the log. `next` is the `after` of the next request */
-export interface EventPage { events: Event[]; next: EventId | null; caught_up: boolean }
+export interface EventPage {
+  events: Event[];
+  next: EventId | null;
+  caught_up: boolean;
+  /** Only there if the account's warnings changed during the wait */
+  changed?: boolean;
+}
 
 export interface Evidence { name: string; bytes: Index; sha256: Digest }
 
@@ -4127,6 +4133,8 @@ export interface Warning {
   kind: 'closed' | 'closing' | 'disputed' | 'frozen' | 'recovery' | 'removal';
   /** When it ends, or takes effect unless somebody objects. null if no time is set */
   until: Time | null;
+  /** Only there if a `frozen` account is suspended */
+  suspended?: boolean;
   text: Bilingual;
 }
 

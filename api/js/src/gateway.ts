@@ -142,6 +142,8 @@ export interface Me {
   closes_at: number | null;
   /** Show it on the page for linking: a service desk needs it. */
   wallet_number?: string;
+  /** For `wallet.retire`. */
+  name_secret?: string | null;
   /** Show `suspensionText`, and offer neither recovery nor linking. */
   suspension?: Suspension | null;
   /** Digests. `accepted` is null if this gateway has no record of the sign-up. */
@@ -194,15 +196,11 @@ const onlyAtHome = {
   detail_zh: '请到开通账户的应用中操作',
 };
 
-const silent = {
-  sentence: 'no_gateway',
-  detail: "The operator's service does not answer. Check your network, or try again later",
-  detail_zh: '运营方的服务没有响应，请检查网络或稍后再试',
-};
-
 /** Says which service is missing, because the nodes may well answer. */
 function nameGateway(refusal: Refusal): never {
-  throw refusal.code === 'unreachable' ? refuse({ ...refusal.problem, ...silent }) : refusal;
+  throw refusal.code === 'unreachable'
+    ? refuse({ ...refusal.problem, sentence: 'no_gateway' })
+    : refusal;
 }
 
 export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 }: GatewayOptions) {
@@ -217,7 +215,7 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
     to = url,
     unwanted?: Promise<unknown>,
   ): Promise<Reply> =>
-    connect([to], request, patienceMs)
+    connect([to], request, patienceMs, undefined, 1.5)
       .call<Reply>(
         path,
         {

@@ -137,8 +137,10 @@ export function phoneCalls(inside: Inside) {
 
     /** Removes this phone's own key, unless that is under way. Delete the store afterwards. */
     async leave(): Promise<void> {
-      const isLeaving = (await calls.phones()).some(({ isThis, until }) => isThis && until);
-      if (!isLeaving) await calls.removePhone(key.id);
+      // A recovery ends this key too, but its holder must stay able to object.
+      const { change } = await inside.mine<AccountView>('');
+      if (change?.kind !== 'removal' || !change.removes.includes(key.id))
+        await calls.removePhone(key.id);
     },
 
     /** Nothing can be spent until a recovery, a ruling or a thaw. Points still arrive. */

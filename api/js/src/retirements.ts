@@ -3,7 +3,7 @@ import type { Home } from './contract.js';
 import { commit } from './hash.js';
 import type { Inside } from './inside.js';
 import { refuseAgain } from './outbox.js';
-import { nameSalt } from './pickup.js';
+import { bytesOf, nameSalt } from './pickup.js';
 import type { Verdict } from './proof/verify.js';
 import { type Refusal, refuse } from './refusal.js';
 import { isLess } from './round.js';
@@ -14,21 +14,28 @@ export function retirementCalls(
   home: () => Promise<Home>,
   verify: (file: string) => Verdict,
 ) {
-  async function certificate(retirement: string, name?: string): Promise<string> {
+  const saltOf = (retirement: string, secret?: string | null): string =>
+    nameSalt(secret ? bytesOf(secret) : seed, retirement);
+
+  async function certificate(
+    retirement: string,
+    name?: string,
+    secret?: string | null,
+  ): Promise<string> {
     const path = `/v1/retirements/${retirement}/certificate`;
     // Only the holder's grant shows the statement. Without a valid grant, the certificate is still public.
     const file = await read<object>(path).catch((refusal: Refusal) => {
       if (refusal.problem.retryable) throw refusal;
       return call<object>(path);
     });
-    const opening = name && { opening: { name, salt: nameSalt(seed, retirement) } };
+    const opening = name && { opening: { name, salt: saltOf(retirement, secret) } };
     return JSON.stringify({ ...file, ...opening });
   }
 
   return {
     /** Retires grams for good, and returns the certificate: one file that proves itself. */
     async retire(grams: string, options: RetireOptions = {}): Promise<Certificate> {
-      const { name = '', organisation = null, statement = '' } = options;
+      const { name = '', organisation = null, statement = '', secret } = options;
       const { credits } = await home();
       const from = credits.find(
         (each) => !isLess(each.held, grams) && each.class === (options.class || each.class),
@@ -49,17 +56,17 @@ export function retirementCalls(
           purpose: 'voluntary' as const,
         },
         ...{ beneficiary: organisation, statement, inventory: null, instruction: null },
-        commitment: organisation && !name ? null : commit('beneficiary', nameSalt(seed, id), name),
+        commitment: organisation && !name ? null : commit('beneficiary', saltOf(id, secret), name),
       }));
       // The grams are retired already. So an error here must not lead to a second retirement.
-      const file = await certificate(command, name).catch(refuseAgain);
+      const file = await certificate(command, name, secret).catch(refuseAgain);
       return { retirement: command, file, verdict: verify(file) };
     },
 
     /** The certificate of an earlier retirement. With the name, if it was committed to. */
     certificate,
 
-    /** Together with the name, this salt shows whose certificate it is. */
-    nameSalt: (retirement: string): string => nameSalt(seed, retirement),
+    /** Together with the name, this salt shows whose certificate it is. `secret` is that of `retire`. */
+    nameSalt: saltOf,
   };
 }

@@ -31,7 +31,7 @@ export type { Pending } from './app/pending.js';
 export { refusalText } from './app/refusals.js';
 export { rideStatus, rideTexts, usedWh } from './app/ride_texts.js';
 export type { ReadsOfDay, StaffRead } from './app/staff_reads.js';
-export { suspensionText, whileSuspended } from './app/suspension.js';
+export { suspensionOf, suspensionText, whileSuspended } from './app/suspension.js';
 export { causeText, monthText, poolingStopPending, poolingTerms } from './app/texts.js';
 
 /** Shares the wallet's store with `openApp`. Without a gateway there are the ledger's messages and the download. */

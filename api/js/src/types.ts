@@ -133,6 +133,8 @@ export interface Reads extends Page<PersonRead & { node_member: string }> {
 }
 
 export interface RetireOptions {
+  /** Salts the name in place of this phone's key. With the profile's `name_secret`, all phones can show the name. */
+  secret?: string | null;
   /** The class of the grams. Otherwise the first one of which there are enough. */
   class?: string;
   /** A person's name: on the certificate, but not in the ledger. */

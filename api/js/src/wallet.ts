@@ -59,6 +59,7 @@ function followEvents(
   { eventsAfter }: Inside,
   listener: (event: Event) => void,
   checkpoints: boolean,
+  onChange?: () => void,
 ): () => void {
   let isOver = false;
   let unwanted: Promise<void>, cancel: () => void;
@@ -66,8 +67,9 @@ function followEvents(
     for (let after = 'now'; !isOver;) {
       [unwanted, cancel] = cancellation();
       try {
-        const { events, next } = await eventsAfter(after, checkpoints, unwanted);
+        const { events, next, changed } = await eventsAfter(after, checkpoints, unwanted);
         if (!isOver) events.forEach(listener);
+        if (!isOver && changed) onChange?.();
         after = next || after;
       } catch (thrown) {
         if ((thrown as Refusal).code === 'pruned') after = 'now';
@@ -168,10 +170,12 @@ function accountCalls(inside: Inside, around: Surroundings) {
 
     /**
      * Calls the listener for everything that happens to the account, and for each checkpoint unless `checkpoints` is
-     * false. Returns how to stop.
+     * false. `onChange` hears of a change of `home`'s warnings, such as a freeze. Returns how to stop.
      */
-    follow: (listener: (event: Event) => void, { checkpoints = true } = {}): (() => void) =>
-      followEvents(inside, listener, checkpoints),
+    follow: (
+      listener: (event: Event) => void,
+      { checkpoints = true, onChange }: { checkpoints?: boolean; onChange?: () => void } = {},
+    ): (() => void) => followEvents(inside, listener, checkpoints, onChange),
   };
 }
 

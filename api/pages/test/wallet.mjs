@@ -126,14 +126,13 @@ async function stop(young, old) {
   assert.equal(await young.page.locator('[data-stop]').count(), 0);
   await lookAt(young, 'a frozen account');
   await visit(old.page, 'rewards/shop.coffee');
-  await old.page.click('[data-redeem]');
-  await old.page.locator('.fault', { hasText: '账户已冻结' }).waitFor();
+  await shows(old.page, '[data-obstacle]', '账户已冻结');
+  assert.equal(await old.page.locator('[data-redeem]').count(), 0);
 }
 
-/** A phone with a key of its own. It keeps the key, because its owner wants that. */
+/** A phone with a key of its own. It keeps the key without being asked. */
 async function addPhone(browser, old) {
   const young = await openPhone(browser, `#/wallet/join/${account}`, { locale: 'en', colorScheme: 'light' });
-  await young.page.check('[data-open=join] [name=keep]');
   await young.page.click('[data-open=join] button');
   const buffer = await young.page.locator('[data-join] svg').screenshot();
   await lookAt(young, 'a new phone');

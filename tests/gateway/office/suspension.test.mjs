@@ -147,7 +147,7 @@ describe('a suspension', () => {
     test.after(wallets.close);
     const told = /账户已封禁至 \d{4}年.*原因：作弊或骗取积分.*照常计分.*拨打 12345/;
     for (const kind of ['web', 'mini']) {
-      const { page, does, fills, follow, goHome, signsUp, storedAccount } = await wallets[kind]();
+      const { page, does, follow, goHome, signsUp, storedAccount } = await wallets[kind]();
       const omits = (pattern) => async () => assert.doesNotMatch(await page.innerText('body'), pattern);
       await does('开通碳账户', '已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }, signsUp);
       await does({ web: () => page.waitForURL(/link$/), mini: '先逛逛，稍后再绑' });
@@ -157,8 +157,7 @@ describe('a suspension', () => {
       await does({ mini: [() => follow('link', { ticket: `metro.${'0'.repeat(32)}` }), told, omits(/去绑定|扫码绑定/)] });
       const refused = /账户已封禁，暂时无法进行此操作/;
       await does(goHome, '标准版', '我的', /我的小组/, omits(/添加绑定|我的绑定/), '删除我的行为数据', refused, omits(/永久删除/));
-      await does(goHome, '我的', '注销账号', refused, goHome, '我的', '我的小组', () => fills({ name: '我们家' }));
-      await does('我同意计入小组合计，组员可能由此推算出我的减排量', '创建小组', refused);
+      await does(goHome, '我的', '注销账号', refused, goHome, '我的', '我的小组', refused);
       await page.evaluate('localStorage.clear()');
       await does({ web: [() => page.goto(`${city.url}/#/wallet/signin`), () => page.reload(), '验证身份，找回账户'], mini: [() => page.reload(), '登录已有账户'] });
       await does(told, omits(/申请找回|冻结并找回/));

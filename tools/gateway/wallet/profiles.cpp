@@ -295,6 +295,9 @@ Json profile_of(Gateway& gateway, const Call& call, const User& user) {
     return json_object({
         {"account", user.account},
         {"wallet_number", wallet_number_of(user.account)},
+        // Salts the names on certificates, so that each of the holder's phones can show them.
+        {"name_secret",
+         call.key != nullptr ? Json(nullptr) : Json(gateway.mac({"name secret", user.account}))},
         {"joined", own.integer("joined")},
         {"logins", login_ways_of(gateway, user)},
         {"logins_wanted",

@@ -1,11 +1,11 @@
 // What all pages share. A page has `paint`, which shows stored data and works offline, and `load`, which asks the
 // servers. Both run when the page appears, after each action, and after each event of the account.
-const { refusalText, whileSuspended } = require('tanji-kit/service');
+const { refusalText } = require('tanji-kit/service');
 const { isSynthetic = false } = require('./config');
 const { displayData, switchMode } = require('./elder');
 const { openSession } = require('./session');
 const { showLook } = require('./look');
-const { say, timeOf, titleOf, zh } = require('./words');
+const { say, timeOf, titleOf, translate, zh } = require('./words');
 
 /**
  * @typedef {import('./session').Session} Session
@@ -24,7 +24,7 @@ const { say, timeOf, titleOf, zh } = require('./words');
  */
 
 const retryMs = 5000;
-/** Key changes and the gateway's data cause no account events. */
+/** The gateway's data cause no account events. */
 const pollMs = 60000;
 const debounceMs = 400;
 
@@ -52,6 +52,23 @@ function refreshLater(page, ms = retryMs) {
   timer = setTimeout(() => refresh(page), ms);
 }
 
+/** @param {Session['wallet']} wallet */
+function follow(wallet) {
+  const soon = () => void (visible && refreshLater(visible, 0));
+  // Not every page reads the account's state.
+  return wallet.follow(soon, { checkpoints: false, onChange: () => void wallet.home().then(soon, soon) });
+}
+
+/**
+ * A template shows the text in `obstacles` in place of an action.
+ * @param {Screen} page
+ * @param {Session} session
+ */
+function paint(page, session) {
+  page.setData({ obstacles: translate(session.app.standing().obstacles) });
+  if (page.paint) page.paint(session);
+}
+
 /** @param {Screen} page */
 async function refresh(page) {
   const welcome = () => page === visible && wx.reLaunch({ url: '/pages/welcome/welcome' });
@@ -65,15 +82,15 @@ async function refresh(page) {
     session.app.footer().then((footer) => page.setData({ footer }), () => {});
     if (!wallet.account() && !page.isPublic) return void welcome();
     // One long poll serves all pages, because WeChat allows ten concurrent requests.
-    if (wallet.account() && !unfollow) unfollow = wallet.follow(() => visible && refreshLater(visible, 0), { checkpoints: false });
+    if (wallet.account() && !unfollow) unfollow = follow(wallet);
     refreshLater(page, pollMs);
-    if (page.paint) page.paint(session);
+    paint(page, session);
     const loaded = page.load && page.load(session);
     // Only now, because the home page's request brings the answer.
     session.app.isEarning().then((isEarning) => page.setData({ isEarning }));
     await loaded;
     session.app.look().then((look) => showLook(page, look), () => {});
-    if (page.paint) page.paint(session);
+    paint(page, session);
     page.setData({ fault: '' });
     if (wallet.unanswered()) refreshLater(page);
   } catch (error) {
@@ -100,16 +117,12 @@ const ask = async (content) =>
 async function act(page, action) {
   if (page.data.busy) return;
   page.setData({ busy: true });
-  let session;
   try {
-    session = await openSession();
-    await action(session);
+    await action(await openSession());
   } catch (error) {
     const failure = /** @type {Failure} */ (error);
     const pending = say('正在提交，联网后自动完成，请勿重复操作', 'This completes once you are online. Do not repeat it');
-    const last = failure.code === 'account_frozen' && session && session.app.last();
-    if (last && last.me && last.me.suspension) await tell(titleOf(whileSuspended));
-    else if (!/cancel/.test(failure.errMsg || '')) await tell(failure.isPending ? pending : messageOf(failure));
+    if (!/cancel/.test(failure.errMsg || '')) await tell(failure.isPending ? pending : messageOf(failure));
   }
   setTimeout(() => page.setData({ busy: false }), debounceMs);
   await refresh(page);
@@ -159,7 +172,7 @@ async function readPages(read, pages) {
   return all;
 }
 
-const commonData = { ...displayData(), zh, isSynthetic, isEarning: true, busy: false, fault: '', sheet: '', pages: 1, footer: [] };
+const commonData = { ...displayData(), zh, isSynthetic, isEarning: true, busy: false, obstacles: {}, fault: '', sheet: '', pages: 1, footer: [] };
 
 const common = {
   /** @this {Screen} */

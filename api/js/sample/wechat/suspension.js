@@ -8,10 +8,9 @@ const { dateOf, translate } = require('./words');
 /**
  * @param {Screen} page
  * @param {Session['gateway']} gateway
- * @param {import('tanji-kit/app').Overview['me']} me
+ * @param {import('tanji-kit').Me['suspension']} suspension
  */
-function showSuspension(page, gateway, me) {
-  const suspension = me && me.suspension;
+function showSuspension(page, gateway, suspension) {
   page.setData({ suspension: suspension ? translate(suspensionText(suspension.reason, dateOf(suspension.until * 1000))) : null });
   if (gateway && suspension) gateway.about().then(({ hotline }) => page.setData({ hotline: hotline || '' }), () => {});
 }

@@ -6,7 +6,7 @@ import { refuseAgain } from '../outbox.js';
 import { refuse } from '../refusal.js';
 import { voteFirst } from '../rules.js';
 import { type Context, nullIf } from './context.js';
-import { whileSuspended } from './suspension.js';
+import { standingOf } from './standing.js';
 
 /** When the pending closure takes effect, in Unix milliseconds. */
 export const closesAt = (home?: Home): number | null =>
@@ -18,17 +18,14 @@ const rulesOf = async ({ wallet }: Context): Promise<number> =>
 export const rulesObstacle = async (context: Context): Promise<Bilingual | null> =>
   voteFirst('erasure', await rulesOf(context));
 
-/** The stored profile may predate a lifting, so the ledger has to agree. */
-export const suspensionObstacle = ({ stored }: Context, { warnings }: Home): Bilingual | null =>
-  stored().me?.suspension && warnings.some(({ kind }) => kind === 'frozen') ? whileSuspended : null;
-
 /** Why the ledger would refuse the last step. It is checked first, because the others cannot be undone. */
-export function obstacleOf({ warnings, credits }: Home): Bilingual | null {
-  if (!warnings.length && credits.every(({ locked, frozen }) => locked === '0' && frozen === '0'))
-    return null;
+export function obstacleOf(home: Home): Bilingual | null {
+  const { close = null } = standingOf(home).obstacles;
+  if (close || home.credits.every(({ locked, frozen }) => locked === '0' && frozen === '0'))
+    return close;
   return {
-    zh: '账户或减排量已冻结，或正在变更设备，暂时无法注销。如有疑问，请联系客服。',
-    en: 'You cannot close the account while it or its credits are frozen, or its devices are changing. Customer service can help.',
+    zh: '部分减排量已冻结，暂时无法注销。如有疑问，请联系客服。',
+    en: 'You cannot close the account while some of its credits are frozen. Customer service can help.',
   };
 }
 
@@ -50,8 +47,7 @@ export function closureCalls(context: Context, erase: Erase, finish: () => Promi
   const { wallet, save } = context;
 
   async function emptyAndClose(home: Home): Promise<void> {
-    const obstacle =
-      (await rulesObstacle(context)) || suspensionObstacle(context, home) || obstacleOf(home);
+    const obstacle = (await rulesObstacle(context)) || obstacleOf(home);
     if (obstacle) throw refuse({ code: 'forbidden', detail: obstacle.en, detail_zh: obstacle.zh });
     await save(() => ({ isLeaving: true }));
     for (const { redemption } of home.holds) {

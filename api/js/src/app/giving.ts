@@ -4,7 +4,7 @@
 import type { Home, Inventory } from '../contract.js';
 import { refuseAgain } from '../outbox.js';
 import { type Refusal, refuse } from '../refusal.js';
-import type { Certificate } from '../types.js';
+import type { Certificate, RetireOptions } from '../types.js';
 import { windowFor } from '../windows.js';
 import { type Context, sum } from './context.js';
 
@@ -131,7 +131,7 @@ function checkGift(grams: number, { state, uncovered }: Inventory, home: Home): 
   }
 }
 
-export function givingCalls({ wallet, list }: Context) {
+export function givingCalls({ wallet, list, stored }: Context) {
   const { call, send } = wallet.internal;
   let isGiving = false;
 
@@ -179,7 +179,18 @@ export function givingCalls({ wallet, list }: Context) {
     return { grams: given, isPending, name, cause, window, certificates };
   }
 
+  const secret = () => stored().me?.name_secret;
+
   return {
+    /** `wallet.retire`, with a name that each of the holder's phones can show. */
+    offset: (grams: string, options: RetireOptions = {}): Promise<Certificate> =>
+      wallet.retire(grams, { secret: secret(), ...options }),
+
+    /** One of these shows a certificate's name: the account's salt, or that of this phone's key. */
+    nameSalts: (retirement: string): string[] => [
+      ...new Set([wallet.nameSalt(retirement, secret()), wallet.nameSalt(retirement)]),
+    ],
+
     /** Open ones first, and among them the nearest to neutral. */
     async causes(): Promise<Cause[]> {
       const [all, home] = await Promise.all([

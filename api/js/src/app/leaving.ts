@@ -1,7 +1,9 @@
 // What an erasure and a closure do, in words, for a holder who has not decided yet.
 import type { Bilingual, Scheme } from '../contract.js';
-import { obstacleOf, rulesObstacle, suspensionObstacle } from './closure.js';
+import { obstacleOf, rulesObstacle } from './closure.js';
 import { type Context, sum } from './context.js';
+import { dayText } from './points.js';
+import { standingOf } from './standing.js';
 
 export interface Effect {
   kind: 'points' | 'credits' | 'deleted' | 'kept' | 'when';
@@ -13,7 +15,7 @@ export interface Consequences {
   /** Why it is not possible now. */
   obstacle: Bilingual | null;
   effects: Effect[];
-  /** Other apps or phones hold the account. Before a closure, offer `wallet.leave`. */
+  /** Other apps or phones hold the account, and this one can leave it. Before a closure, offer `wallet.leave`. */
   isShared: boolean;
 }
 
@@ -39,8 +41,8 @@ function effect(kind: Effect['kind'], ...all: (Sentence | false)[]): Effect {
 const grouped = (amount: number | string): string => `${amount}`.replace(/\B(?=(\d{3})+$)/g, ',');
 
 const history: Sentence = [
-  '出行、用电等记录，明细和已完成的订单。',
-  'Trips and other records, your activity list and finished orders.',
+  '出行、用电等记录，明细，已过退款期的订单，以及向客服提交的反馈（含未办结的）。',
+  'Trips and other records, your activity list, orders past their refund period, and your requests for help, also open ones.',
 ];
 
 function keptRecords(schemes: Scheme[]): Sentence {
@@ -51,16 +53,44 @@ function keptRecords(schemes: Scheme[]): Sentence {
   ];
 }
 
-const readFacts = (context: Context) =>
-  Promise.all([
+/** The ledger keeps an account's refundable orders until the last of them is final. */
+async function keptOrders({ wallet, dayOf, loadTimeZone }: Context): Promise<Sentence | false> {
+  const [{ data }] = await Promise.all([wallet.orders(), loadTimeZone()]);
+  const sold = data.filter(({ state }) => /^(confirmed|partly_refunded)$/.test(state)).reverse();
+  const newestByOffer = new Map(sold.map(({ offer, redemption }) => [offer, redemption]));
+  const ends = [...newestByOffer.values()].map(
+    async (id) => (await wallet.redemption(id)).refund_until ?? 0,
+  );
+  const end = Math.max(0, ...(await Promise.all(ends)));
+  const { zh, en } = dayText(dayOf(end));
+  return (
+    end > wallet.now() && [
+      `仍可退款的订单保留在「我的兑换」中，${zh}之后删除。`,
+      `Orders that can still be refunded stay under My orders, and go after ${en}.`,
+    ]
+  );
+}
+
+async function readFacts(context: Context) {
+  const [home, schemes, oldRules, phones, orders] = await Promise.all([
     context.wallet.home(),
     context.list<Scheme>('/v1/schemes'),
     rulesObstacle(context),
-    context.wallet.phones().then((phones) => phones.some(({ isThis, until }) => !isThis && !until)),
+    context.wallet.phones(),
+    keptOrders(context),
   ]);
+  const hasOthers = phones.some(({ isThis, until }) => !isThis && !until);
+  return {
+    home,
+    schemes,
+    oldRules,
+    orders,
+    isShared: hasOthers && !standingOf(home).obstacles.rekey,
+  };
+}
 
 async function explainErasure(context: Context): Promise<Consequences> {
-  const [home, schemes, oldRules, isShared] = await readFacts(context);
+  const { home, schemes, oldRules, orders, isShared } = await readFacts(context);
   const { me } = context.stored();
   const effects = [
     effect(
@@ -78,6 +108,7 @@ async function explainErasure(context: Context): Promise<Consequences> {
             'Your login and phone number stay until you close the account. Of your savings, the operator keeps one number: your total.',
           ]
         : ['累计减排将重新计算。', 'Your total starts again.'],
+      orders,
       keptRecords(schemes),
     ),
     effect(
@@ -96,12 +127,12 @@ async function explainErasure(context: Context): Promise<Consequences> {
   return {
     effects,
     isShared,
-    obstacle: oldRules || suspensionObstacle(context, home),
+    obstacle: oldRules || standingOf(home).obstacles.erase || null,
   };
 }
 
 async function explainClosure(context: Context): Promise<Consequences> {
-  const [home, schemes, oldRules, isShared] = await readFacts(context);
+  const { home, schemes, oldRules, orders, isShared } = await readFacts(context);
   const points = sum(
     home.points.map(({ available, pending, held }) => sum([available, pending, held].map(Number))),
   );
@@ -144,6 +175,8 @@ async function explainClosure(context: Context): Promise<Consequences> {
     ),
     effect(
       'kept',
+      orders,
+      hasGateway && ['累计减排保留到账号注销。', 'Your total stays until the account closes.'],
       keptRecords(schemes),
       hasGateway && [
         '授权记录（含卡号尾号）保存三年。同一手机号在一段时间内不能重新开户。',
@@ -155,7 +188,7 @@ async function explainClosure(context: Context): Promise<Consequences> {
       `The account closes after ${days === 1 ? 'one day' : `${days} days`}. Until then you can cancel, but points, savings, records and links do not return.`,
     ]),
   ];
-  const obstacle = oldRules || suspensionObstacle(context, home) || obstacleOf(home);
+  const obstacle = oldRules || obstacleOf(home);
   return { effects: effects.filter(({ text }) => text.en), isShared, obstacle };
 }
 

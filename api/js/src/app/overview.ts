@@ -17,6 +17,7 @@ import {
 import { type CheckIn, checkIn, placeText, storedCheckIn } from './daily.js';
 import { rereadMs } from './earning.js';
 import type { PartName } from './opening.js';
+import { type Standing, standingOf } from './standing.js';
 import { type MonthCheck, type Months, type Verification, openTotal, totalOf } from './total.js';
 
 export { windowGrams };
@@ -77,7 +78,7 @@ export interface Year {
   bestMonth: string;
 }
 
-export interface Overview {
+export interface Overview extends Standing {
   /** Everything issued, before the buffer. Only corrections lower it. */
   totalGrams: number;
   /** The part of the total that the gateway kept after an erasure. It has no house and no proof. */
@@ -102,7 +103,7 @@ export interface Overview {
   today: string;
   home: Home;
   me: Me | null;
-  /** `me` is null only because the gateway has not answered yet. Say so, and call `awaitGateway`. */
+  /** `me` is null or old, because the gateway has not answered yet. Say so, and call `awaitGateway`. */
   isGatewayLate: boolean;
   /** Null unless a campaign runs. */
   checkIn: CheckIn | null;
@@ -221,6 +222,9 @@ function lostCardsOf({ me, vanishedLinks = [], linksChecked = 0 }: Stored): stri
     .map(({ hint }) => hint);
 }
 
+const isFinal = ({ code, problem }: Refusal): boolean =>
+  code !== 'unreachable' && !problem.retryable;
+
 export function overviewCalls(context: Context) {
   const { wallet, stored, save, fromGateway } = context;
   const total = openTotal(context);
@@ -232,7 +236,6 @@ export function overviewCalls(context: Context) {
 
   /** A refusal is an answer, and asking again would count as another failed login. */
   async function readMe(ask: (gateway: Gateway) => Promise<Me>): Promise<Me | null> {
-    const isFinal = ({ code, problem }: Refusal) => code !== 'unreachable' && !problem.retryable;
     const me = await fromGateway((gateway) =>
       ask(gateway).catch((refusal: Refusal) => (isFinal(refusal) ? ('refused' as const) : null)),
     );
@@ -241,7 +244,12 @@ export function overviewCalls(context: Context) {
   }
 
   async function readLate(): Promise<void> {
-    const [me] = await Promise.all([context.gateway?.me(), context.askHasOffice()]);
+    const [me] = await Promise.all([context.gateway?.me(), context.askHasOffice()]).catch(
+      (refusal: Refusal) => {
+        wasLate &&= !isFinal(refusal);
+        throw refusal;
+      },
+    );
     wasLate = false;
     if (me?.account === wallet.account()) await total.refresh(me);
   }
@@ -256,6 +264,7 @@ export function overviewCalls(context: Context) {
     const rank = (monthGrams && me?.ahead_of_percent) || 0;
     return {
       ...{ keptGrams, undatedGrams, monthGrams, waiting, today, home, me },
+      ...standingOf(home),
       totalGrams: keptGrams + undatedGrams + totalOf(months),
       finishedYear: finishedYearOf(months, keptGrams + undatedGrams > 0, today),
       givableGrams: Number(home.grams),
@@ -265,7 +274,7 @@ export function overviewCalls(context: Context) {
       waitingGrams: sum(waiting.map(({ grams }) => grams)),
       verification: total.verification(),
       months: total.months(),
-      isGatewayLate: wasLate && !me,
+      isGatewayLate: wasLate,
       checkIn: closesAt(home) ? null : storedCheckIn(context, today),
       place: me?.has_board && !me.suspension && totalOf(months) ? placeText(me) : null,
       loginsWanted: me?.logins_wanted || [],

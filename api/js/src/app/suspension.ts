@@ -1,5 +1,6 @@
 // What the holder of a suspended account reads, so that all wallets say the same.
-import type { Bilingual } from '../contract.js';
+import type { Bilingual, Home } from '../contract.js';
+import type { Me, Suspension } from '../gateway.js';
 
 export const suspensionReasons: { [reason: string]: Bilingual } = {
   fraud: { zh: '作弊或骗取积分', en: 'Fraud' },
@@ -8,11 +9,15 @@ export const suspensionReasons: { [reason: string]: Bilingual } = {
   other: { zh: '其他', en: 'Other' },
 };
 
-/** It replaces the text of `account_frozen`, the code with which a suspended account is refused too. */
+/** In place of an action. */
 export const whileSuspended: Bilingual = {
   zh: '账户已封禁，暂时无法进行此操作。如有疑问，请联系客服。',
   en: 'You cannot do this while your account is suspended. Customer service can help.',
 };
+
+/** Of an account in the state `suspended`. Until the gateway has told the reason, it is `other`. */
+export const suspensionOf = ({ warnings }: Home, me: Me | null): Suspension =>
+  me?.suspension || { reason: 'other', until: (warnings[0]?.until || 0) / 1000 };
 
 /** It replaces the warning `frozen`. `until` is the day on which it ends, as the reader writes it. */
 export function suspensionText(reason: string, until: string): Record<'title' | 'text', Bilingual> {

@@ -2,6 +2,7 @@
 // it without a network.
 import { type CompactVerdict, verifyCompact, withName } from '../../../js/src/compact.js';
 import type { RetirementCertificate } from '../../../js/src/contract.js';
+import { commit } from '../../../js/src/hash.js';
 import { addressOfCode, publicPages } from '../code_address.js';
 import { ask, askJson, nodeAddress } from '../node.js';
 import { Code } from '../parts/code.js';
@@ -21,30 +22,36 @@ interface Printable {
   verdict: CompactVerdict;
   /** Null if only this machine can open the node. */
   pages: string | null;
+  /** A name was given that no salt of the address opens. */
+  isNameLeftOut: boolean;
 }
 
 /** The node never learns the name: it stands behind `#`, and is added here. */
-async function read(id: string, name: string, salt: string): Promise<Printable> {
+async function read(id: string, name: string, salts: string[]): Promise<Printable> {
   const { policy } = await trust();
   const path = `v1/retirements/${encodeURIComponent(id)}/certificate`;
-  const [answer, { verify }] = await Promise.all([
+  const [answer, { verify, commitment }] = await Promise.all([
     ask(path, 'text/plain'),
     askJson<RetirementCertificate>(path),
   ]);
   const plain = (await answer.text()).trim();
-  let text = plain;
-  try {
-    if (name) text = withName(plain, name, salt);
-  } catch {
-    fail('figure', 'the name needs its salt of 32 hexadecimal digits');
-  }
+  const salt = salts.find(
+    (each) => /^[0-9a-f]{32}$/.test(each) && commit('beneficiary', each, name) === commitment,
+  );
+  const text = name && salt ? withName(plain, name, salt) : plain;
   const verdict = await withSignatures((isSigned) => verifyCompact(text, policy, isSigned));
   mustHold(verdict);
   if (verdict.leaf?.id !== id) fail('leaf', 'the certificate is for another retirement');
-  return { text, verdict, pages: publicPages(verify, nodeAddress()) };
+  return {
+    text,
+    verdict,
+    pages: publicPages(verify, nodeAddress()),
+    isNameLeftOut: name !== '' && !salt,
+  };
 }
 
-function AddName({ id, salt }: { id: string; salt: string }): View {
+function AddName({ id, salts }: { id: string; salts: string[] }): View {
+  const [salt = '', ...others] = salts;
   const add = (event: SubmitEvent): void => {
     event.preventDefault();
     const given = new FormData(event.currentTarget as HTMLFormElement);
@@ -52,6 +59,7 @@ function AddName({ id, salt }: { id: string; salt: string }): View {
       name: `${given.get('name')}`,
       salt: `${given.get('salt')}`,
     });
+    for (const each of others) query.append('salt', each);
     location.hash = `${to('certificate', id)}?${query}`;
   };
   return html`<details class="opens noprint">
@@ -114,9 +122,9 @@ export default function Certificate({ rest: [given = ''], query }: Place): View 
   const names = useFounders();
   const isSynthetic = useSynthetic();
   const id = given.toLowerCase();
-  const [name, salt] = [query.get('name') ?? '', query.get('salt') ?? ''];
-  const { value, check, problem } = useAnswer(`print ${id} ${name} ${salt}`, () =>
-    read(id, name, salt),
+  const [name, salts] = [query.get('name') ?? '', query.getAll('salt')];
+  const { value, check, problem } = useAnswer(`print ${id} ${name} ${salts}`, () =>
+    read(id, name, salts),
   );
   if (!value && !check && !problem) return Waiting();
   if (problem?.code === 'withheld') return html`<${WithheldCertificate} id=${id} />`;
@@ -124,6 +132,12 @@ export default function Certificate({ rest: [given = ''], query }: Place): View 
   return html`<article>
     ${check && html`<${FailedCheck} check=${check} />`}
     ${problem && html`<${Problems} problem=${problem} />`}
+    ${value?.isNameLeftOut && html`<p class="note noprint" role="status" data-no-name>
+      ${say(
+        '无法显示这个姓名，证书本身有效。请核对写法，或在领取证书的手机上打开，或使用保存的证书文件。',
+        'This name cannot be shown, but the certificate is valid. Check its spelling, or use the phone that made it or the saved file.',
+      )}
+    </p>`}
     ${certified && html`<${Sheet} of=${certified} names=${names} isSynthetic=${isSynthetic} onPaper>
       <${Check} ...${value} />
     <//>`}
@@ -131,6 +145,6 @@ export default function Certificate({ rest: [given = ''], query }: Place): View 
       <button onClick=${() => print()}>${say('打印', 'Print')}</button>
     </p>`}
     ${value && !value.pages && html`<${Hint} />`}
-    <${AddName} id=${id} salt=${salt} />
+    <${AddName} id=${id} salts=${salts} />
   </article>`;
 }

@@ -12,7 +12,7 @@ import { Offline, Waiting, troubleOf } from '../parts/marks.js';
 import { told } from '../parts/work.js';
 import type { Place } from '../route.js';
 import { say } from '../text.js';
-import { type View, html, useAnswer, useEffect, useState } from '../view.js';
+import { type View, html, useAnswer, useEffect, useRef, useState } from '../view.js';
 import { AfterLoss } from '../wallet/after_loss.js';
 import { useElderStyle } from '../wallet/elder.js';
 import { Home } from '../wallet/home.js';
@@ -57,8 +57,10 @@ function Later({ pick, props }: { pick: (all: Screens) => unknown; props: Visit 
     : Waiting();
 }
 
-/** Key changes and the gateway's data cause no account events, so the wallet also polls. */
+/** The gateway's data cause no account events, so the wallet also polls. */
 const pollMs = 60_000;
+/** After a service has failed to answer. */
+const retryMs = 5000;
 
 /** The screen that replaces home until the holder has decided. */
 function questionOf({ isClosureUnfinished, needsPolicy }: Overview): string {
@@ -84,14 +86,31 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
   useLook(visit, value);
   const isLocked = /^(grant_invalid|account_unknown)$/.test(problem?.code ?? '');
   useEffect(
-    () => (isLocked ? undefined : wallet.follow(refresh, { checkpoints: false })),
+    () =>
+      isLocked ? undefined : wallet.follow(refresh, { checkpoints: false, onChange: refresh }),
     [isLocked],
   );
   useInterval(() => !isLocked && refresh(), pollMs);
-  useEffect(
-    () => void (value?.isGatewayLate && app.awaitGateway().then(refresh, () => null)),
-    [value],
-  );
+  useEffect(() => {
+    if (!problem || (problem.status > 0 && problem.status < 500)) return undefined;
+    const timer = setTimeout(() => document.hidden || refresh(), retryMs);
+    return () => clearTimeout(timer);
+  }, [problem]);
+  const latest = useRef(value);
+  latest.current = value;
+  const current = verified?.of === value ? verified.overview : value;
+  function showStored(): void {
+    const [of, overview] = [latest.current, app.last()];
+    if (of && overview) setVerified({ of, overview });
+  }
+  // With a stored profile, a refresh would be late again, and so on.
+  const awaitGateway = (): void =>
+    void (
+      current?.isGatewayLate &&
+      app.awaitGateway().then(current.me ? showStored : refresh, showStored)
+    );
+  useEffect(awaitGateway, [value]);
+  useInterval(awaitGateway, retryMs);
   useEffect(() => void (value && app.signPooling().catch(() => null)), [value?.home.grams]);
   useEffect(() => {
     if (!value || !isTrusted) return undefined;
@@ -115,10 +134,7 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
     />`;
   // What a return from the login does depends on whether this key still opens the account.
   if (screen === 'login' && !value && !troubleOf(answer)) return Waiting();
-  const overview =
-    (verified?.of === value ? verified.overview : value) ??
-    app.last() ??
-    (screen ? undefined : early);
+  const overview = current ?? app.last() ?? (screen ? undefined : early);
   if (!overview)
     return troubleOf(answer) ? html`<${Unavailable}>${troubleOf(answer)}<//>` : Waiting();
   const verifyMonth = async (month: string): Promise<Overview> => {
@@ -142,8 +158,8 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
       data-late
     >
       ${say(
-        '正在连接运营方，绑卡、签到等功能稍后显示',
-        'Still connecting to the operator. Your cards and more will follow',
+        '正在连接运营方，绑卡、签到等信息可能不是最新的',
+        'Still connecting to the operator. Your cards and check-in may be out of date',
       )}
     </p>`}
     ${!(later === 'close' && overview.closesAt) && html`<${Warnings} ...${shown} />`}

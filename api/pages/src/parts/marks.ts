@@ -95,7 +95,7 @@ const isMissing = ({ status }: Problem): boolean => status === 400 || status ===
 
 /** What to do about it. */
 function advice(problem: Problem): string {
-  if (problem.sentence === 'no_gateway') return problem.detail;
+  if (problem.sentence === 'no_gateway') return reasonText(problem);
   if (isMissing(problem))
     return say(
       '编号可能有误，或不属于本账本。',

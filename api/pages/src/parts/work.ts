@@ -4,9 +4,6 @@ import { Refused } from '../node.js';
 import { type View, html, useRef, useState } from '../view.js';
 import { reasonText } from './refusals.js';
 
-/** By code: what to say instead of the server's text, while the page knows the cause better. */
-export const rewordings = new Map<string, string>();
-
 /** Turns refusals of the kit into those that the pages show. */
 export async function told<T>(asked: Promise<T>): Promise<T> {
   try {
@@ -15,7 +12,7 @@ export async function told<T>(asked: Promise<T>): Promise<T> {
     if (!(fault instanceof Refusal)) throw fault;
     const { code, problem, isPending } = fault;
     const { status = 0, sentence } = problem;
-    const detail = rewordings.get(code) ?? reasonText(problem);
+    const detail = reasonText(problem);
     throw new Refused({ status, code, sentence, detail, isPending });
   }
 }

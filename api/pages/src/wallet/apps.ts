@@ -142,6 +142,13 @@ export function AddApp({ wallet, refresh }: Shown): View {
   <//>`;
 }
 
+export const keyIsKept = (): View => html`<small>
+  ${sayPlainly(
+    '密钥将保存在此浏览器中，请勿使用公用设备。',
+    'This browser will keep a key, so do not use a shared device.',
+  )}
+</small>`;
+
 /** In the new app. `children` is the way by camera. */
 export function JoinApp({ wallet, gateway, reopen, children }: Visit & { children: View }): View {
   async function join(text: string): Promise<void> {
@@ -159,12 +166,7 @@ export function JoinApp({ wallet, gateway, reopen, children }: Visit & { childre
       )}
     </p>
     <${PasteCode} title=${say('粘贴账户口令', 'Paste the account code')} take=${join} />
-    <small>
-      ${sayPlainly(
-        '密钥将保存在此浏览器中，请勿使用公用设备。',
-        'This browser will keep a key, so do not use a shared device.',
-      )}
-    </small>
+    ${keyIsKept()}
     ${keepCodes()}
     ${children}
   <//>`;

@@ -72,8 +72,8 @@ function Newest({
         )}
       ${rest &&
         say(
-          `更正和上限计数所需的数据，最迟在${day(rest)}删除。`,
-          `What corrections and caps still need goes by ${day(rest)}.`,
+          `仍可退款的订单，以及更正和上限计数所需的数据，最迟在${day(rest)}删除。`,
+          `Refundable orders, and what corrections and caps still need, go by ${day(rest)}.`,
         )}
     </p>
   </div>`;

@@ -12,6 +12,7 @@ import { type View, html, useAnswer, useLast, useRef, useState } from '../view.j
 import { causeName } from './demo.js';
 import { failedProof } from './home.js';
 import { Row, Screen, Sheet, disc, fact, head, meter, more } from './layout.js';
+import { obstacleTo } from './obstacle.js';
 import { Drawing, buildingOf } from './scenes.js';
 import type { Shown } from './session.js';
 import { ShareCard } from './share.js';
@@ -131,7 +132,9 @@ function Amounts(giving: Giving): View {
           ${say(`可捐 ${massText(givableGrams)}`, `${massText(givableGrams)} to give`)}
         </small>`,
       )}
-    ${missingGrams > 0 && (maxGrams ? choice : html`<p class="w-aside">${obstacle}</p>`)}
+    ${missingGrams > 0 &&
+      (obstacleTo('spend', giving) ??
+        (maxGrams ? choice : html`<p class="w-aside">${obstacle}</p>`))}
     ${asked !== null && html`<${Confirm}
       ...${giving}
       grams=${asked}
@@ -227,11 +230,11 @@ export function Give(shown: Shown): View {
           detail=${remainder(each)}
         />`,
     )}
-    <${Row}
+    ${!overview.obstacles.spend && html`<${Row}
       lead=${disc('list')}
       href=${to('wallet', 'offset')}
       title=${say('抵消排放，领取证书', 'Offset my own emissions')}
-    />
+    />`}
   `;
   const title = say('公益', 'Give');
   if (!cause) {

@@ -7,6 +7,7 @@ import { to } from '../route.js';
 import { count, massText, say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { Row, Screen, Sheet, disc, go, head } from './layout.js';
+import { obstacleTo } from './obstacle.js';
 import type { Shown } from './session.js';
 
 type Group = Me['groups'][0];
@@ -44,7 +45,8 @@ const NewGroupFields = (): View => html`
   </label>
 `;
 
-export function Groups({ gateway, overview: { me }, query, refresh }: Shown): View {
+export function Groups({ gateway, overview, query, refresh }: Shown): View {
+  const { me } = overview;
   const { isBusy, fault, run } = useWork();
   const [chosen, choose] = useState<Group | null>(null);
   const invitation = query.get('invitation');
@@ -98,7 +100,9 @@ export function Groups({ gateway, overview: { me }, query, refresh }: Shown): Vi
           'Add my savings to the sum. Members may infer them from it',
         )}
       </label>
-      <button disabled=${isBusy || !me}>${action}</button>
+      ${obstacleTo('join', { overview }) ?? html`<button disabled=${isBusy || !me}>
+        ${action}
+      </button>`}
       ${!chosen && fault}
     </form>
     ${chosen && html`<${Sheet} title=${chosen.name} close=${() => choose(null)}>

@@ -251,7 +251,7 @@ function HelpOfOffice(shown: Shown): View {
         say('请打开那笔兑换', 'Open its order'),
         'orders',
       )}
-      ${!shown.overview.me?.suspension && row(say('换了卡', 'I have a new card'), '', 'link')}
+      ${!shown.overview.obstacles.link && row(say('换了卡', 'I have a new card'), '', 'link')}
       ${row(say('换了或丢了手机', 'A new or lost phone'), '', 'devices')}
       <${Ask} ...${shown} kinds=${['other']} opener=${opener} />
       ${row(

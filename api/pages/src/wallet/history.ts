@@ -185,18 +185,13 @@ function RetirementTitle({ index, otherwise }: { index: number; otherwise: strin
   const inventory =
     value?.body.inventory ??
     (value?.leaf as { public?: { inventory?: string } } | undefined)?.public?.inventory;
+  if (!value) return say('捐赠或抵消', 'Gift or offset');
   return inventory ? html`<${CauseTitle} inventory=${inventory} />` : otherwise;
 }
 
-function Entries({
-  app,
-  wallet,
-  overview: { home },
-  version,
-  type,
-}: Shown & { type: string }): View {
+function Entries({ app, overview: { home }, version, type }: Shown & { type: string }): View {
   const row = (lines: [HistoryLine, ...HistoryLine[]]): View => {
-    const { title, detail, link } = originOf(lines[0], wallet);
+    const { title, detail, link } = originOf(lines[0], app);
     const retirement = lines[0].source?.retirement;
     return html`<${Row}
       title=${retirement
@@ -229,16 +224,17 @@ export function History(shown: Shown): View {
   const chip = (name: string, title: string): View => html`<a
     href=${to('wallet', 'history', name)}
     aria-current=${name === list ? 'page' : null}
+    data-advanced=${name === 'gifts' || null}
   >
     ${title}
   </a>`;
   return html`<${Screen} back="" heading=${say('明细', 'Activity')}>
-    <p class="w-chips" data-advanced>
+    <p class="w-chips">
       ${chip('', say('减排', 'Savings'))}
       ${chip('all', say('收支', 'Transactions'))}
       ${chip('gifts', say('捐赠与证书', 'Gifts'))}
     </p>
-    ${list === 'all' && html`<p class="w-aside">
+    ${list === 'all' && html`<p class="w-aside" data-advanced>
       ${say(
         '这里的克数是可捐减排量，已扣除缓冲储备。',
         'Grams here are savings to give, net of the buffer.',
@@ -248,6 +244,7 @@ export function History(shown: Shown): View {
       ? html`<${Entries} ...${shown} type=${list === 'gifts' ? 'credit.retire' : ''} />`
       : html`<${Rides} ...${shown} />`}
     ${list === 'gifts' &&
+      !shown.overview.obstacles.spend &&
       more(
         say('抵消排放，领取证书', 'Offset emissions and get a certificate'),
         to('wallet', 'offset'),

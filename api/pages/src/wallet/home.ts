@@ -193,14 +193,14 @@ const Balances = ({
 </div>`;
 
 /** In place of the balances and the lists. A newcomer's first task is to link a card. */
-function ElderTasks({ points: [points], me }: Overview): View {
+function ElderTasks({ points: [points], me, obstacles }: Overview): View {
   const tile = (screen: string, sign: IconName, title: string): View => html`<a
     href=${to('wallet', screen)}
   >
     ${icon(sign)}
     ${title}
   </a>`;
-  const needsCard = !me?.suspension && me?.links.every(({ ended }) => ended);
+  const needsCard = !obstacles.link && me?.links.every(({ ended }) => ended);
   return html`
     <p class="w-purse">
       ${say('我的积分', 'My points')} <b data-balance=${points?.programme}>
@@ -218,8 +218,8 @@ function ElderTasks({ points: [points], me }: Overview): View {
 const hasOnlyMeters = (me: Overview['me']): boolean =>
   Boolean(me?.links.length && me.links.every(({ kind }) => kind === 'meter'));
 
-function FirstSteps({ me, waiting }: Overview): View {
-  if (me?.suspension) return null;
+function FirstSteps({ me, waiting, obstacles }: Overview): View {
+  if (obstacles.link) return null;
   const isLinked = !me || me.links.some(({ ended }) => !ended);
   const done = waiting.length ? 2 : Number(isLinked);
   const isHousehold = hasOnlyMeters(me);
@@ -342,8 +342,8 @@ function LastRide({ app, overview, version }: Shown): View {
   />`;
 }
 
-function Unlinked({ me }: Overview): View {
-  if (!me?.links.length || me.suspension || me.links.some(({ ended }) => !ended)) return null;
+function Unlinked({ me, obstacles }: Overview): View {
+  if (!me?.links.length || obstacles.link || me.links.some(({ ended }) => !ended)) return null;
   return html`<${Row}
     data-unlinked
     lead=${disc('phone', true)}
@@ -403,7 +403,7 @@ function Featured({ app, overview, version, isNew }: Shown & { isNew: boolean })
     () => app.featured({ storedDetails: true }),
     version,
   );
-  if (!reward || overview.me?.suspension) return null;
+  if (!reward || overview.obstacles.spend) return null;
   const [title, missing] = [titleOf(reward.title), pointsText(reward.missingPoints)];
   const [href, image] = [
     to('wallet', 'rewards', reward.offer.offer),
@@ -455,6 +455,7 @@ function ElderHome(shown: Shown): View {
   const { me, totalGrams } = shown.overview;
   const awaitsRecord = isEarning && !totalGrams && me?.links.some(({ ended }) => !ended);
   return html`
+    <${Pickups} ...${shown} />
     ${awaitsRecord && html`<p class="w-aside">
       ${say(
         '已绑定。有了低碳记录，积分会自动到账。',
@@ -466,7 +467,6 @@ function ElderHome(shown: Shown): View {
     ${!isEarning && notEarning()}
     <${Daily} ...${shown} />
     <${BackupHint} ...${shown} />
-    <${Pickups} ...${shown} />
     <${DemoRide} ...${shown} />
   `;
 }

@@ -212,8 +212,6 @@ export function Link(shown: Shown): View {
     go('link'); // keeps the ticket out of the browser's history
     run(() => preview(returned));
   }, [returned]);
-  if (shown.overview.me?.suspension)
-    return html`<${Screen} back="" heading=${say('暂时无法绑定', 'Linking is unavailable')} />`;
   const link = say('去绑定', 'Link');
   const walletNumber = shown.overview.me?.wallet_number;
   const row = (provider: string, button: View): View => html`<${Row}
@@ -351,7 +349,7 @@ export function LinkedCards(shown: Shown): View {
       link.reason === 'replaced' ||
       isInterrupted(link),
   );
-  const mayLink = !shown.overview.me?.suspension;
+  const mayLink = !shown.overview.obstacles.link;
   if (!mayLink && !links.length) return null;
   const row = (link: Linked): View => {
     const target = isInterrupted(link)

@@ -16,7 +16,7 @@ import { windowsLit } from './words.js';
 
 export function Me(shown: Shown): View {
   const {
-    overview: { me, street },
+    overview: { me, street, obstacles },
     redraw,
   } = shown;
   const [isErasing, setErasing] = useState(false);
@@ -76,12 +76,12 @@ export function Me(shown: Shown): View {
             'Your key is not stored: closing the page signs you out',
           )}
     />
-    <${Row}
+    ${!obstacles.rekey && html`<${Row}
       lead=${icon('out')}
       data-advanced
       href=${to('wallet', 'apps')}
       title=${say('在其他应用中使用', 'Use in another app')}
-    />
+    />`}
     ${me && html`<div data-advanced><${PoolingRow} ...${shown} /></div>`}
     ${hasOffice && html`<${Row}
       lead=${icon('chat')}

@@ -4,11 +4,11 @@ import type { Refusal } from '../../../js/src/client.js';
 import { useWork } from '../parts/work.js';
 import { say } from '../text.js';
 import { type View, html } from '../view.js';
-import { JoinApp } from './apps.js';
+import { JoinApp, keyIsKept } from './apps.js';
 import { sayPlainly } from './elder.js';
 import { accountIn, seedIn } from './key_file.js';
 import { Screen } from './layout.js';
-import { type Site, type Visit, begin, close, keep, sessionAt } from './session.js';
+import { type Site, type Visit, begin, close, keep, keepNewKey, sessionAt } from './session.js';
 import { enter } from './welcome.js';
 
 const keyFileMax = 10_000;
@@ -41,10 +41,12 @@ async function openWithKey(site: Site, form: FormData): Promise<void> {
   }
 }
 
-/** Makes a key, which a phone of the account then has to accept. */
+/** Makes a key, which a phone of the account then has to accept. It is kept, because a lost one would block a place. */
 async function openAsSecond(form: FormData): Promise<void> {
   const seed = toHex(crypto.getRandomValues(new Uint8Array(32)));
+  keepNewKey();
   begin(String(form.get('account')), seed);
+  keep(true);
 }
 
 function AccountField({ account }: { account: string }): View {
@@ -146,12 +148,11 @@ export function AsSecond(visit: Visit): View {
     </p>
     <form class="fields" data-open="join" onSubmit=${submit}>
       <${AccountField} account=${account} />
-      <${KeepField} />
       <button disabled=${isBusy}>${say('显示连接码', 'Show the pairing code')}</button>
     </form>
     ${fault}
   `;
   return account
-    ? html`<${Screen} back=""><h1>${title}</h1>${byCamera}<//>`
+    ? html`<${Screen} back=""><h1>${title}</h1>${byCamera}${keyIsKept()}<//>`
     : html`<${JoinApp} ...${visit}><details><summary>${title}</summary>${byCamera}</details><//>`;
 }

@@ -61,7 +61,7 @@ function Cancel(shown: Shown & { id: string; isSending?: boolean }): View {
   const { isBusy, fault, run } = useWork();
   return html`
     ${fault}
-    ${!isAccountFrozen(shown) && html`<button
+    ${!shown.overview.obstacles.spend && html`<button
       class="quiet"
       data-cancel
       disabled=${isBusy || isSending}
@@ -161,7 +161,9 @@ function Outcome(shown: Shown & { pickup: Pickup | null; order: OrderState }): V
       <a class="button quiet" href=${to('wallet', 'rewards')}>${say('再逛逛', 'Browse more')}</a>
       <a class="button" data-done href=${to('wallet')}>${say('完成', 'Done')}</a>
     </div>
-    ${proof?.ok && html`<${AnchorNote} look="w-aside" entry=${proof.verdict.index} />`}
+    ${proof?.ok && html`<div data-advanced>
+      <${AnchorNote} look="w-aside" entry=${proof.verdict.index} />
+    </div>`}
   `;
   const total = massText(overview.totalGrams);
   return html`<${Screen} back="orders" foot=${foot}>

@@ -15,18 +15,21 @@ import { LeaveApp, approval, forgetKey } from './apps.js';
 import { sayPlainly } from './elder.js';
 import { keyFileOf } from './key_file.js';
 import { Row, Screen, disc } from './layout.js';
+import { obstacleTo } from './obstacle.js';
 import { ScanJoin } from './scan.js';
 import { type Shown, isAccountFrozen, isKept, keep, ownSeed } from './session.js';
 import { leaveForLogin, useAbout } from './sign_in.js';
 import { parts } from './words.js';
 
 function Device({ phone, ...shown }: Shown & { phone: Phone }): View {
-  const { wallet, refresh } = shown;
+  const { wallet, refresh, overview } = shown;
   const { ask, asked } = useQuestion();
   const { keyid, name, isThis, from, until } = phone;
-  const title =
-    name ||
-    (isThis ? say('这部手机', 'This phone') : say('其他应用或手机', 'Another app or phone'));
+  const isClaimant = !isThis && !until && /^(recovering|disputed)$/.test(overview.state);
+  const other = isClaimant
+    ? say('申请找回账户的手机', 'The phone that asks for the account')
+    : say('其他应用或手机', 'Another app or phone');
+  const title = name || (isThis ? say('这部手机', 'This phone') : other);
   const act = (work: () => Promise<unknown>) => async (): Promise<string> => {
     await told(work()).finally(refresh); // `stopPhone` can fail after its freeze
     return '';
@@ -62,9 +65,9 @@ function Device({ phone, ...shown }: Shown & { phone: Phone }): View {
       )}
       <code>${keyid}</code>
     </p>`}
-    ${!isThis && !isAccountFrozen(shown) && html`<p class="buttons">
+    ${!isThis && !isClaimant && !overview.obstacles.freeze && html`<p class="buttons">
       <button data-stop=${keyid} onClick=${stop}>${say('丢失或被盗', 'Lost or stolen')}</button>
-      ${until === null && html`<button class="quiet" onClick=${remove}>
+      ${!overview.obstacles.rekey && html`<button class="quiet" onClick=${remove}>
         ${say('移除', 'Remove')}
       </button>`}
     </p>`}
@@ -199,6 +202,7 @@ function NumberAndLogin(shown: Shown): View {
 
 export function Phones(shown: Shown): View {
   const { wallet, version, refresh, reopen } = shown;
+  const mayRekey = !shown.overview.obstacles.rekey;
   const { value: phones, problem } = useAnswer(
     'wallet phones',
     () => told(wallet.phones()),
@@ -210,18 +214,18 @@ export function Phones(shown: Shown): View {
     <ul class="w-entries">
       ${phones?.map((phone) => html`<${Device} key=${phone.keyid} ...${shown} phone=${phone} />`)}
     </ul>
-    ${isAccountFrozen(shown) && html`<p class="w-aside" data-frozen>
-      ${titleOf(appTexts.whileFrozen)}
-    </p>`}
-    <${Row}
+    ${isAccountFrozen(shown)
+      ? html`<p class="w-aside" data-frozen>${titleOf(appTexts.whileFrozen)}</p>`
+      : obstacleTo('rekey', shown)}
+    ${mayRekey && html`<${Row}
       lead=${disc('phone')}
       href=${to('wallet', 'apps')}
       title=${say('在其他应用中使用', 'Use in another app')}
       detail=${say('复制口令即可，无需相机', 'Copy a code; no camera needed')}
-    />
-    ${phones?.some(({ isThis, until }) => !isThis && !until) && html`<${LeaveApp} ...${shown} />`}
-    <${NumberAndLogin} ...${shown} />
-    <${AddPhone} wallet=${wallet} done=${refresh} />
+    />`}
+    ${mayRekey && phones?.some(({ isThis }) => !isThis) && html`<${LeaveApp} ...${shown} />`}
+    ${!isAccountFrozen(shown) && html`<${NumberAndLogin} ...${shown} />`}
+    ${mayRekey && html`<${AddPhone} wallet=${wallet} done=${refresh} />`}
     <${OwnKey} reopen=${reopen} />
   <//>`;
 }

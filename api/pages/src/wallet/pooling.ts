@@ -10,6 +10,7 @@ import { massText, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer } from '../view.js';
 import { termsText } from './demo.js';
 import { Row, Screen, fact, point } from './layout.js';
+import { obstacleTo } from './obstacle.js';
 import type { Shown } from './session.js';
 
 const heading = (): string => say('减排量归集', 'Pooling');
@@ -84,7 +85,8 @@ function Consent(shown: Shown & { pooling: Pooling }): View {
       ${fact(say('待归集', 'Signed, not yet pooled'), massText(waitingGrams))}
       ${fact(say('已归集', 'Pooled so far'), massText(pooledGrams))}
     </dl>`}
-    ${!signsHere && html`
+    ${!signsHere && obstacleTo('spend', shown)}
+    ${!signsHere && !overview.obstacles.spend && html`
       <div class="w-actions">
         <button
           data-start-pooling

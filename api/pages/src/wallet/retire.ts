@@ -1,6 +1,6 @@
 // Retires grams for good, and leads to the printed certificate.
+import type { App } from '../../../js/src/app.js';
 import type { Certificate } from '../../../js/src/types.js';
-import type { Wallet } from '../../../js/src/wallet.js';
 import { nodeAddress } from '../node.js';
 import { Mark } from '../parts/marks.js';
 import { useQuestion } from '../parts/question.js';
@@ -20,7 +20,7 @@ interface Made extends Certificate {
   name: string;
 }
 
-function Done({ wallet, made }: { wallet: Wallet; made: Made }): View {
+function Done({ app, made }: { app: App; made: Made }): View {
   const { retirement, file, verdict, grams, name } = made;
   const card = {
     greeting: name,
@@ -40,7 +40,7 @@ function Done({ wallet, made }: { wallet: Wallet; made: Made }): View {
       <${Mark} is=${verdict.ok ? 'checked' : 'wrong'} full />
     </p>
     <p class="buttons">
-      <a class="button" href=${certificatePage(wallet, retirement, name)}>
+      <a class="button" href=${certificatePage(app, retirement, name)}>
         ${say('打开证书', 'Open the certificate')}
       </a>
       <button class="quiet" onClick=${() => saveProof(`certificate-${retirement}`, file)}>
@@ -51,7 +51,7 @@ function Done({ wallet, made }: { wallet: Wallet; made: Made }): View {
   </div>`;
 }
 
-export function Retire({ wallet, overview: { home } }: Shown): View {
+export function Retire({ app, overview: { home } }: Shown): View {
   const [made, setMade] = useState<Made | null>(null);
   const { ask, asked } = useQuestion();
   const held = home.credits.filter((each) => each.held !== '0');
@@ -60,7 +60,7 @@ export function Retire({ wallet, overview: { home } }: Shown): View {
   const retire = (event: SubmitEvent): void => {
     const field = fieldsOf(event);
     const form = event.currentTarget as HTMLFormElement;
-    const [grams, name, from] = [field('grams'), field('name'), field('class')];
+    const [grams, name, from] = [`${Number(field('grams'))}`, field('name'), field('class')];
     ask({
       title: say(`用 ${count(grams)} 克抵消排放？`, `Offset ${count(grams)} g?`),
       text: say(
@@ -69,7 +69,7 @@ export function Retire({ wallet, overview: { home } }: Shown): View {
       ),
       button: say('确认抵消', 'Offset'),
       act: async () => {
-        const certificate = await told(wallet.retire(grams, { class: from, name }));
+        const certificate = await told(app.offset(grams, { class: from, name }));
         setMade({ ...certificate, grams, name });
         form.reset();
         return '';
@@ -84,7 +84,7 @@ export function Retire({ wallet, overview: { home } }: Shown): View {
         'Use your savings against your own emissions. Your total stays.',
       )}
     </p>
-    ${made && html`<${Done} wallet=${wallet} made=${made} />`}
+    ${made && html`<${Done} app=${app} made=${made} />`}
     ${!source && html`<p class="w-aside">
       ${say('暂无可用的减排量', 'You have no savings to use')}
     </p>`}
@@ -110,7 +110,9 @@ export function Retire({ wallet, overview: { home } }: Shown): View {
           name="grams"
           required
           inputmode="numeric"
-          pattern="[1-9][0-9]{0,17}"
+          type="number"
+          min="1"
+          max=${source.held}
           autocomplete="off"
           placeholder="500"
         />

@@ -10,6 +10,7 @@ import { type View, html, useAnswer, useLast, useState } from '../view.js';
 import { Pickups } from './home.js';
 import { Screen, Sheet, fact, figure, go, more, stacked } from './layout.js';
 import { withPhoto } from './look.js';
+import { obstacleTo } from './obstacle.js';
 import { ComingRate, Shortfalls } from './points.js';
 import type { Shown } from './session.js';
 import { dayName, parts, pointsText } from './words.js';
@@ -85,12 +86,14 @@ function Terms({
   app,
   wallet,
   refresh,
+  overview,
   reward,
   isLowCarbon,
 }: Shown & { reward: Reward; isLowCarbon: boolean }): View {
   const { isBusy, fault, run } = useWork();
   const [quantity, setQuantity] = useState(1);
-  const { offer, price, missingPoints, pointsAfter, stock } = reward;
+  const { offer, price, pointsAfter, stock } = reward;
+  const missingPoints = reward.missingPoints || Math.max(0, price * (quantity - 1) - pointsAfter);
   const redeem = (event: SubmitEvent): void => {
     event.preventDefault();
     run(async () => go('order', (await app.redeem(reward, quantity).finally(refresh)).redemption));
@@ -121,7 +124,7 @@ function Terms({
         <input
           type="number"
           min="1"
-          max=${offer.quantity_max}
+          max=${Math.min(offer.quantity_max, stock ?? Infinity)}
           defaultValue="1"
           required
           onInput=${(event: Event) => setQuantity(Number((event.target as HTMLInputElement).value))}
@@ -136,7 +139,7 @@ function Terms({
         )}
       </p>`}
       ${fault}
-      <div class="w-foot">
+      ${obstacleTo('spend', { overview }) ?? html`<div class="w-foot">
         <button data-redeem disabled=${isBusy || obstacle !== ''}>
           ${isBusy
             ? say('正在兑换…', 'Redeeming…')
@@ -145,7 +148,7 @@ function Terms({
         <small>
           ${say('兑换只扣积分，累计减排不变', 'This spends points only; your total stays')}
         </small>
-      </div>
+      </div>`}
     </form>
   <//>`;
 }

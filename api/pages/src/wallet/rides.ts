@@ -35,6 +35,10 @@ import { dayName, gramsText, isMeterDay, kwhText, modeName, parts, signedGrams }
 
 const clock = (ms: number): string => localTime(ms).slice(11, 16);
 
+/** A ride is listed under the day on which it ends. */
+const startOf = ({ start, day }: Ride): string =>
+  localTime(start).startsWith(day) ? clock(start) : time(start);
+
 const statusOf = (ride: Ride): string => plainly(titleOf(rideStatus(ride)));
 
 function usageOf(ride: Ride): string {
@@ -84,7 +88,7 @@ export function Rides(shown: Shown): View {
       ? ''
       : `${decimal(Math.round(ride.metres / 100), 1, 1)} ${say('公里', 'km')}`}"
     detail=${parts(
-      !ride.energy && !isMeterDay(ride) && clock(ride.start),
+      !ride.energy && !isMeterDay(ride) && startOf(ride),
       usageOf(ride),
       statusOf(ride),
     )}

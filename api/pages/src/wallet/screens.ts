@@ -14,6 +14,7 @@ import { Link } from './links.js';
 import { Me } from './me.js';
 import { Messages } from './messages.js';
 import { Months } from './months.js';
+import { needing } from './obstacle.js';
 import { AsSecond, WithKey } from './open.js';
 import { Order } from './order.js';
 import { Phones } from './phones.js';
@@ -40,7 +41,7 @@ export const ofVisitor = new Map<string, (visit: Visit) => View>([
 
 export const ofAccount = new Map<string, (shown: Shown) => View>([
   ['actions', Actions],
-  ['apps', AddApp],
+  ['apps', needing('rekey', AddApp)],
   ['backup', Backup],
   ['board', Boards],
   ['cases', Cases],
@@ -51,12 +52,12 @@ export const ofAccount = new Map<string, (shown: Shown) => View>([
   ['help', Help],
   ['history', History],
   ['join', OneAccount],
-  ['link', Link],
+  ['link', needing('link', Link)],
   ['login', Login],
   ['me', Me],
   ['messages', Messages],
   ['months', Months],
-  ['offset', Retire],
+  ['offset', needing('spend', Retire)],
   ['order', Order],
   ['orders', Orders],
   ['pending', PendingRide],

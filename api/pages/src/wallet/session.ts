@@ -149,6 +149,9 @@ function deviceName(): string {
   return device ? say(`${device} 浏览器`, `Browser on ${device}`) : '';
 }
 
+/** A button says after this time that the gateway is missing. */
+const gatewayPatienceMs = 10_000;
+
 async function start(site: Site): Promise<Session> {
   const { policy, ledger, gatewayUrl } = site;
   follow(ledger);
@@ -164,7 +167,9 @@ async function start(site: Site): Promise<Session> {
     vouchers,
     verifySignature,
   });
-  const gateway = gatewayUrl ? openGateway(wallet, { url: gatewayUrl, request }) : undefined;
+  const gateway = gatewayUrl
+    ? openGateway(wallet, { url: gatewayUrl, request, patienceMs: gatewayPatienceMs })
+    : undefined;
   return { site, wallet, gateway, app: openApp(wallet, gateway) };
 }
 

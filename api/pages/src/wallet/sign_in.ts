@@ -330,6 +330,29 @@ function LoginEnded({ reopen }: Visit): View {
   <//>`;
 }
 
+/** Somebody who has lost a phone must not open a second account by mistake. */
+function NoAccount({ signUp, ...visit }: Visit & { signUp: () => void }): View {
+  const { fault, run } = useWork();
+  return html`<${Screen} back="signin">
+    <h1>${say('这个登录账号没有碳账户', 'This login has no carbon account')}</h1>
+    <p>
+      ${say(
+        '如果您开过户，请改用开户时的登录账号，或联系运营方。两个账户无法合并。',
+        'If you have one, use the login that opened it, or contact the operator. Two accounts cannot be merged.',
+      )}
+    </p>
+    <div class="w-actions">
+      <button class="quiet" data-no-account onClick=${signUp}>
+        ${say('开通新账户', 'Open a new account')}
+      </button>
+      <button onClick=${() => run(() => leaveForLogin(visit))}>
+        ${say('换个账号登录', 'Use another login')}
+      </button>
+    </div>
+    ${fault}
+  <//>`;
+}
+
 function Recover(visit: Visit & { hasFailed: boolean }): View {
   const [version, setVersion] = useState(0);
   const { value: me } = useAnswer('me', async () => visit.gateway?.me(), version);
@@ -390,7 +413,9 @@ function Recover(visit: Visit & { hasFailed: boolean }): View {
 export function Login(visit: Visit | Shown): View {
   const { gateway, wallet, query } = visit;
   const { isBusy, fault, run } = useWork();
-  const [step, setStep] = useState<'signup' | 'reopen' | 'recover' | 'ended' | Taken | null>(null);
+  const [step, setStep] = useState<
+    'unknown' | 'signup' | 'reopen' | 'recover' | 'ended' | Taken | null
+  >(null);
   const [asked, setAsked] = useState<Rebinding>();
   const [hasFailed, setFailed] = useState(false);
   async function finish(): Promise<void> {
@@ -425,7 +450,7 @@ export function Login(visit: Visit | Shown): View {
     }
     if (!account && recall('recovery')) return setStep('ended');
     if (!account || account_lost)
-      return answers ? openAccount(visit, answers, setStep) : setStep('signup');
+      return answers ? openAccount(visit, answers, setStep) : setStep('unknown');
     if (rebinding?.state !== 'done') remember('rebinding', null);
     // A key that has opened the account before has ended, so no recovery can be for it.
     if (account !== wallet.account() || wallet.last()) return setStep('recover');
@@ -448,6 +473,8 @@ export function Login(visit: Visit | Shown): View {
       signUp=${() => setStep('signup')}
     />`;
   }
+  if (step === 'unknown')
+    return html`<${NoAccount} ...${visit} signUp=${() => setStep('signup')} />`;
   if (step === 'ended') return html`<${LoginEnded} ...${visit} />`;
   if (step === 'reopen') return html`<${SignUp} ...${visit} isLoggedIn isLost />`;
   if (step === 'recover' && wallet.last())

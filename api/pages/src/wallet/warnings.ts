@@ -1,12 +1,12 @@
 // What the holder has to know first: the account is frozen or suspended, or somebody changes its keys or its login.
-import { suspensionText, whileSuspended } from '../../../js/src/app/suspension.js';
+import { suspensionOf, suspensionText } from '../../../js/src/app/suspension.js';
 import type { Home } from '../../../js/src/contract.js';
 import type { Gateway, Me, Suspension } from '../../../js/src/gateway.js';
 import { useQuestion } from '../parts/question.js';
-import { rewordings, told } from '../parts/work.js';
+import { told } from '../parts/work.js';
 import { to } from '../route.js';
 import { day, say, time, titleOf } from '../text.js';
-import { type View, html, useAnswer, useEffect, useState } from '../view.js';
+import { type View, html, useAnswer, useState } from '../view.js';
 import type { Shown } from './session.js';
 
 type Warning = Home['warnings'][0];
@@ -34,10 +34,6 @@ export function SuspensionWarning({
 }: Suspension & { gateway?: Gateway; children?: View }): View {
   const hotline = useAnswer('about', async () => gateway && told(gateway.about())).value?.hotline;
   const { title, text } = suspensionText(reason, day(until * 1000));
-  useEffect(() => {
-    rewordings.set('account_frozen', titleOf(whileSuspended));
-    return () => void rewordings.delete('account_frozen');
-  });
   return html`<div class="alarm" role="alert" data-warning="suspended">
     <strong>${titleOf(title)}</strong>
     <p>${titleOf(text)}</p>
@@ -96,7 +92,7 @@ export function RebindingWarning({
   </div>`;
 }
 
-export function Warnings({ wallet, gateway, overview: { home, me }, refresh }: Shown): View {
+export function Warnings({ wallet, gateway, overview: { home, me, state }, refresh }: Shown): View {
   const { ask, asked } = useQuestion();
   const stop = (): void =>
     ask({
@@ -114,10 +110,13 @@ export function Warnings({ wallet, gateway, overview: { home, me }, refresh }: S
       },
     });
   // A suspension and a dispute say themselves how their freeze ends.
-  const isExplained = me?.suspension || home.warnings.some(({ kind }) => kind === 'disputed');
+  const isExplained = state === 'suspended' || state === 'disputed';
   const warnings = home.warnings.filter(({ kind }) => kind !== 'frozen' || !isExplained);
   return html`<div>
-    ${me?.suspension && html`<${SuspensionWarning} gateway=${gateway} ...${me.suspension}>
+    ${state === 'suspended' && html`<${SuspensionWarning}
+      gateway=${gateway}
+      ...${suspensionOf(home, me)}
+    >
       <p><a href=${to('wallet', 'help')}>${say('帮助与反馈', 'Help')}</a></p>
     <//>`}
     <${RebindingWarning} gateway=${gateway} me=${me} done=${refresh} />

@@ -1,8 +1,7 @@
 // What happened to an account, and where each line of its history came from, in words.
-import { type Ride, bonusText } from '../../../js/src/app.js';
+import { type App, type Ride, bonusText } from '../../../js/src/app.js';
 import { dayText } from '../../../js/src/app/points.js';
 import type { HistoryLine, Home, LineSource, Order } from '../../../js/src/contract.js';
-import type { Wallet } from '../../../js/src/wallet.js';
 import { countOf, wayOf } from '../activities.js';
 import { to } from '../route.js';
 import { count, decimal, languageNow, massText, say, titleOf } from '../text.js';
@@ -76,9 +75,10 @@ export function stateName({ state }: Pick<Order, 'state'>): string {
 }
 
 /** The page that prints a certificate. The node learns neither name nor salt: they stand behind `#`. */
-export function certificatePage(wallet: Wallet, retirement: string, name = ''): string {
-  const salt = wallet.nameSalt(retirement);
-  return `${to('certificate', retirement)}?${new URLSearchParams(name ? { name, salt } : { salt })}`;
+export function certificatePage(app: App, retirement: string, name = ''): string {
+  const query = new URLSearchParams(name ? { name } : {});
+  for (const salt of app.nameSalts(retirement)) query.append('salt', salt);
+  return `${to('certificate', retirement)}?${query}`;
 }
 
 export interface Origin {
@@ -140,7 +140,7 @@ function ofPurchase(source: LineSource, type: string): Origin {
   };
 }
 
-export function originOf({ source, type }: HistoryLine, wallet: Wallet): Origin {
+export function originOf({ source, type }: HistoryLine, app: App): Origin {
   const plain = (title: string): Origin => ({ title, detail: '' });
   if (source?.grant)
     return { title: titleOf(source.title), detail: titleOf(bonusText(source.grant)) };
@@ -159,7 +159,7 @@ export function originOf({ source, type }: HistoryLine, wallet: Wallet): Origin 
       return ofPurchase(source, type);
     case 'certificate': {
       const link = {
-        to: certificatePage(wallet, source.retirement ?? ''),
+        to: certificatePage(app, source.retirement ?? ''),
         words: say('打开证书', 'Open the certificate'),
       };
       return { ...plain(say('抵消排放', 'Emissions offset')), link };

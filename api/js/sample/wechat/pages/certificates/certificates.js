@@ -31,9 +31,9 @@ Page({
   /**
    * Shows only figures that the phone has verified.
    * @param {import('tanji-kit').Certificate} certificate
-   * @param {string} salt With it, the certificate's web page can show the name.
+   * @param {string[]} salts With one of them, the certificate's web page can show the name.
    */
-  showCertificate({ retirement, file, verdict }, salt) {
+  showCertificate({ retirement, file, verdict }, salts) {
     const failed = verdict.checks.find(({ ok }) => !ok);
     if (failed) throw new Error(failureText(failed.why));
     const { id, grams, beneficiary, opening, time, first, last } = JSON.parse(file);
@@ -45,7 +45,7 @@ Page({
       name: opening ? opening.name : beneficiary,
       day: dateOf(time),
       serials: `${first}–${last}`,
-      url: `${address}?salt=${salt}${opening ? `&name=${encodeURIComponent(opening.name)}` : ''}`,
+      url: `${address}?salt=${salts.join('&salt=')}${opening ? `&name=${encodeURIComponent(opening.name)}` : ''}`,
     };
     this.shown = { retirement, file };
     this.setData({ sheet: 'certificate', certificate }, () => showCode('certificate', address));
@@ -54,23 +54,25 @@ Page({
   /** @param {Tap} tap */
   open({ currentTarget }) {
     const { retirement } = currentTarget.dataset;
-    return act(this, async ({ wallet }) => {
+    return act(this, async ({ app, wallet }) => {
       const file = await wallet.certificate(retirement);
-      this.showCertificate({ retirement, file, verdict: wallet.verify(file) }, wallet.nameSalt(retirement));
+      this.showCertificate({ retirement, file, verdict: wallet.verify(file) }, app.nameSalts(retirement));
     });
   },
 
   retire() {
-    return act(this, async ({ wallet }) => {
+    return act(this, async ({ app, wallet }) => {
       const grams = gramsFrom(this.data.grams);
+      const { held = '0' } = { ...(await wallet.home()).credits.find((each) => each.class === this.data.source) };
+      if (grams > Number(held)) throw new Error(say(`只有 ${numberOf(held)} 克可用，请改小一些`, `Only ${numberOf(held)} g can be used. Enter less`));
       const question = say(
         `用 ${grams} 克抵消排放？积分和累计减排不变。这一步无法撤销。`,
         `Offset ${grams} g? Your points and total stay. This cannot be undone.`,
       );
       if (!(await ask(question))) return;
       this.setData({ sheet: '', grams: '' });
-      const certificate = await wallet.retire(`${grams}`, { class: this.data.source, name: this.data.name.trim() });
-      this.showCertificate(certificate, wallet.nameSalt(certificate.retirement));
+      const certificate = await app.offset(`${grams}`, { class: this.data.source, name: this.data.name.trim() });
+      this.showCertificate(certificate, app.nameSalts(certificate.retirement));
     });
   },
 

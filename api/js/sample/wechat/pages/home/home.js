@@ -1,5 +1,6 @@
 // Home: warnings, the lifetime total with its verification, the street, waiting rides and one reward.
 const { newestRide, shortfallText, windowGrams } = require('tanji-kit/app');
+const { suspensionOf } = require('tanji-kit/service');
 const { shareSavings } = require('../../canvas');
 const { act, ask, common, commonData, refreshLater } = require('../../page');
 const redeeming = require('../../redeeming');
@@ -86,8 +87,8 @@ Page({
       ? this.explained.texts
       : overview.points.filter(({ shortfall }) => shortfall).map((each) => shortfallText(each));
     const isGuest = Boolean(gateway && gateway.isGuest());
-    const isSuspended = Boolean(me && me.suspension);
-    showSuspension(this, gateway, me);
+    const isSuspended = overview.state === 'suspended';
+    showSuspension(this, gateway, isSuspended ? suspensionOf(overview.home, me) : null);
     const warnings = overview.home.warnings.filter(({ kind }) => kind !== 'frozen' || !isSuspended);
     const ownKey = say(
       `如果账户是您的，请向登记机构出示身份证明和本机的密钥编号：${wallet.keyId}`,
@@ -122,7 +123,7 @@ Page({
       needsPolicy: overview.needsPolicy,
       isClosureUnfinished: overview.isClosureUnfinished,
       isLinked: Boolean(me && me.links.some(({ ended }) => !ended)),
-      needsCard: Boolean(me && !isSuspended && !overview.closesAt && me.links.every(({ ended }) => ended)),
+      needsCard: Boolean(me && !overview.obstacles.link && me.links.every(({ ended }) => ended)),
     };
     // A scroll-view can scroll only to a child that has been rendered.
     this.setData(shown, () => this.setData({ newestHouse: `house-${overview.today.slice(0, 7)}` }));

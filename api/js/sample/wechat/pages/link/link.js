@@ -24,12 +24,12 @@ Page({
     // A ticket that arrives during the requests below belongs to the page that it opens.
     const { ticket } = session;
     const me = session.gateway ? await session.gateway.me() : null;
-    showSuspension(this, session.gateway, me);
+    showSuspension(this, session.gateway, me && me.suspension);
     this.setData({ walletNumber: ((me && me.wallet_number) || '').replace(/(....)(?=.)/g, '$1 ') });
     const named = providers.map(async (each) => ({ ...each, name: titleOf(await session.app.memberName(each.provider)) }));
     this.setData({ providers: await Promise.all(named) });
     if (session.ticket === ticket) session.ticket = '';
-    if (ticket && !(me && me.suspension)) await act(this, () => this.preview(session, ticket));
+    if (ticket && !session.app.standing().obstacles.link && !(me && me.suspension)) await act(this, () => this.preview(session, ticket));
   },
 
   /** @param {Tap} tap */

@@ -12,11 +12,11 @@ Page({
     if (!gateway) return;
     this.setData({ hasGateway: true });
     service.hasOffice().then((hasOffice) => this.setData({ hasOffice }));
-    const { links, suspension } = await gateway.me();
+    const { links } = await gateway.me();
     const cards = links
       .filter(({ ended, reason }) => !ended || !/^(user|renewed)$/.test(reason || ''))
       .map(async (link) => ({ ...link, name: titleOf(await app.memberName(link.provider)) }));
-    this.setData({ cards: await Promise.all(cards), mayLink: !suspension });
+    this.setData({ cards: await Promise.all(cards) });
     const { offer, since, waitingGrams } = await app.pooling();
     this.setData({ hasPooling: Boolean(offer || since || waitingGrams) });
   },

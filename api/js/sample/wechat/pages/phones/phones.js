@@ -5,22 +5,27 @@ const { showCode } = require('../../canvas');
 const { act, ask, common, commonData, phoneCodeOf, tell } = require('../../page');
 const { say, timeOf, titleOf } = require('../../words');
 
+const claimant = say('申请找回账户的手机', 'The phone that asks for the account');
+
 Page({
   ...common,
   leaveApp,
   data: { ...commonData },
 
   /** @param {import('../../page').Session} session */
-  async load({ wallet, gateway }) {
+  async load({ app, wallet, gateway }) {
+    await wallet.home();
+    const { state, obstacles } = app.standing();
+    const isClaimed = state === 'recovering' || state === 'disputed';
     const phones = (await wallet.phones()).map(({ keyid, name, isThis, from, until }) => ({
       keyid,
-      canStop: !isThis && !until,
-      name: isThis ? say('本应用', 'This app') : name || say('其他应用或手机', 'Another app or phone'),
+      canStop: !isThis && !(isClaimed && !until),
+      name: isThis ? say('本应用', 'This app') : name || (isClaimed && !until ? claimant : say('其他应用或手机', 'Another app or phone')),
       hint: until ? say(`${timeOf(until)} 停用`, `Ends ${timeOf(until)}`) : from ? say(`${timeOf(from)} 起`, `Since ${timeOf(from)}`) : '',
     }));
-    const isFrozen = (await wallet.home()).warnings.some(({ kind }) => kind === 'frozen');
-    this.setData({ whileFrozen: isFrozen ? titleOf(appTexts.whileFrozen) : '' });
-    this.setData({ phones, isShared: phones.some(({ canStop }) => canStop) }, () => showCode('account', wallet.account()));
+    const isShared = !obstacles.rekey && phones.some(({ canStop }) => canStop);
+    const obstacle = titleOf(obstacles.freeze ? appTexts.whileFrozen : obstacles.rekey);
+    this.setData({ phones, isShared, obstacle }, () => obstacle || showCode('account', wallet.account()));
     if (!gateway) return;
     const [about, { phone, rebinds_at, may_replace_login }] = await Promise.all([gateway.about(), gateway.me()]);
     this.setData({

@@ -58,8 +58,7 @@ Page({
       if (!pickup.isAnswered) return;
       this.tick(session, pickup.until);
     }
-    const { points = [], totalGrams = 0, home } = { ...app.last() };
-    this.setData({ isFrozen: Boolean(home && home.warnings.some(({ kind }) => kind === 'frozen')) });
+    const { points = [], totalGrams = 0 } = { ...app.last() };
     const balance = points.find(({ programme }) => programme === this.programme);
     this.setData({ points: numberOf(balance ? balance.available : 0), total: massOf(totalGrams) });
     if (this.unwatch) return;

@@ -203,7 +203,7 @@ Page({
       return true;
     }
     if (account && !(await isGranted(wallet.adopt(account)))) {
-      showSuspension(this, gateway, await gateway.me());
+      showSuspension(this, gateway, (await gateway.me()).suspension);
       this.setData({ step: 'recover', isRebound: Boolean(rebinding && rebinding.state === 'done' && wx.getStorageSync('rebinding')) });
     }
     return Boolean(account);

@@ -1,0 +1,56 @@
+// What the web wallet says when its gateway is slow or down, and after ordinary mistakes. wallet_tasks.test.mjs runs it.
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { city, wallet } from './city.mjs';
+import { grant, person } from './people.mjs';
+
+async function withSlowGateway(me, { page, does, follow }) {
+  await does(() => follow('me'), /尾号/);
+  await me.ask(`/links/${me.links.metro}/end`, {});
+  const profile = `${wallet.url}/v1/me`;
+  await page.route(profile, (route) => sleep(4500).then(() => route.fallback()).catch(() => null));
+  await page.evaluate("dispatchEvent(new Event('online'))");
+  await does(/正在连接运营方.*尾号/, /^(?!.*(正在连接运营方|尾号)).*我的绑定/);
+  await page.unroute(profile);
+}
+
+async function withoutGateway({ page, does, follow }) {
+  await page.route(`${wallet.url}/**`, (route) => route.abort());
+  await page.evaluate("dispatchEvent(new Event('online'))");
+  await does(() => follow('link'), /正在连接运营方/, /运营方的服务没有响应/);
+  assert.doesNotMatch(await page.innerText('body'), /其他成员单位/);
+  await page.unroute(`${wallet.url}/**`);
+  await does(/^(?!.*正在连接运营方)/);
+}
+
+async function withMistakes({ page, does, fills, follow }) {
+  await does(() => follow('groups'), () => fills({ name: '  ' }), () => page.check('[name=share]'), '创建小组', /填写的内容为空或有误/);
+  await does(() => follow('offset'), () => fills({ grams: '99999' }));
+  assert.ok(await page.$eval('[name=grams]', ({ validity }) => validity.rangeOverflow));
+  const offer = await city.get('/v1/offers/shop.coffee');
+  await does(() => follow('rewards/shop.coffee'), () => page.fill('.w-quantity input', '3'), new RegExp(`还差 ${3 * offer.price - 560} 积分`));
+  assert.ok(await page.isDisabled('[data-redeem]'));
+}
+
+async function withWrongLogin({ page, does, follow }) {
+  await does(() => follow('signin'), '验证身份，找回账户', /这个登录账号没有碳账户.*无法合并/);
+  let attempts = 0;
+  const busy = { status: 503, headers: { 'access-control-allow-origin': '*' }, json: { code: 'busy', detail: 'busy', retryable: true } };
+  await page.route(`${wallet.url}/v1/logins/begin`, (route) => route.fulfill(busy).then(() => attempts++));
+  await does('换个账号登录', /系统繁忙/);
+  assert.ok(attempts < 10, `${attempts} attempts`);
+  await does('开通新账户', /立即开通/);
+}
+
+export async function meetFaults(wallets) {
+  const me = await person();
+  await grant([me.account], 12_000);
+  const [holder, stranger] = [await wallets.web(me), await wallets.web()];
+  async function asHolder() {
+    await withSlowGateway(me, holder);
+    await withMistakes(holder);
+    await withoutGateway(holder);
+  }
+  await Promise.all([asHolder(), withWrongLogin(stranger)]);
+  await Promise.all([holder.page.close(), stranger.page.close()]);
+}
