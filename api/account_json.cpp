@@ -45,7 +45,7 @@ void write_keys(JsonWriter& out, const ledger::View& view, std::string_view acco
         write_time_or_null(out, "from", key.from);
         write_time_or_null(out, "until", key.until);
         if (row && row->needs_vouching) {
-            out.member("vouched", contains(row->vouched, key_id(key.key)));
+            out.member("vouched", std::ranges::contains(row->vouched, key_id(key.key)));
         }
         out.close_object();
     }

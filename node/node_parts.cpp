@@ -34,7 +34,7 @@ std::expected<std::unique_ptr<ForeignLogs>, StartError> open_foreign_logs(const 
     }
     WitnessIdentity who = *context.identity.witness;
     for (ledger::NoteKey& key : *followed) {
-        if (!contains(who.logs, key)) {
+        if (!std::ranges::contains(who.logs, key)) {
             who.logs.push_back(std::move(key));
         }
     }

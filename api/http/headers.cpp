@@ -26,12 +26,13 @@ bool is_for_everybody(const Route* route) {
 std::string_view allowed(
     const Request& request, std::span<const std::string> origins, bool has_public_routes
 ) {
-    if ((has_public_routes && is_for_everybody(request.route)) || contains(origins, "*")) {
+    if ((has_public_routes && is_for_everybody(request.route)) ||
+        std::ranges::contains(origins, "*")) {
         return "*";
     }
     const std::string* origin = request.field("origin");
-    return origin != nullptr && contains(origins, *origin) ? std::string_view(*origin)
-                                                           : std::string_view();
+    return origin != nullptr && std::ranges::contains(origins, *origin) ? std::string_view(*origin)
+                                                                        : std::string_view();
 }
 
 void vary_by_origin(Response& response) {
@@ -136,7 +137,8 @@ void allow_headers(
     if (origin == nullptr) {
         return;
     }
-    const bool listed = contains(origins, *origin) || contains(origins, "*");
+    const bool listed =
+        std::ranges::contains(origins, *origin) || std::ranges::contains(origins, "*");
     std::string fields =
         "Content-Type, Tanji-Signature, Tanji-Min-Index, Tanji-Purpose, Idempotency-Key, "
         "If-None-Match, Last-Event-ID, traceparent, tracestate, baggage";

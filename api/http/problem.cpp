@@ -130,7 +130,8 @@ constexpr std::string_view message_with_blocks = "block_is_past";
 std::optional<TimeMs> time_in(
     std::string_view message, std::string_view placeholder, std::string_view value
 ) {
-    const bool is_time = contains(time_placeholders, placeholder) && message != message_with_blocks;
+    const bool is_time =
+        std::ranges::contains(time_placeholders, placeholder) && message != message_with_blocks;
     const auto number = is_time ? parse_int<std::int64_t>(value) : std::nullopt;
     if (!number || *number < 0 || *number > time_ms_max) {
         return std::nullopt;
@@ -146,7 +147,7 @@ std::string local_time_text(TimeMs time, int utc_offset_minutes) {
 // values stay.
 std::string_view chinese_word(std::string_view placeholder, std::string_view value) {
     const auto* found = std::ranges::find(words, value, &Translation::first);
-    const bool is_word = contains(word_placeholders, placeholder);
+    const bool is_word = std::ranges::contains(word_placeholders, placeholder);
     return is_word && found != words.end() ? found->second : value;
 }
 

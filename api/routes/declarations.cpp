@@ -66,7 +66,7 @@ bool is_declaration_state(std::string_view word) {
     constexpr std::array<std::string_view, 6> states = {
         "current", "pending", "valid", "expired", "replaced", "withdrawn"
     };
-    return contains(states, word);
+    return std::ranges::contains(states, word);
 }
 
 Response list_declarations(Context& context, const Request& request, const ledger::View& view) {

@@ -137,7 +137,9 @@ Result<Principal> check_member_token(
         if (token.expires_ms <= now) {
             return refuse(ErrorCode::token_invalid, "the token has expired");
         }
-        const auto has = [&](std::string_view scope) { return contains(token.scopes, scope); };
+        const auto has = [&](std::string_view scope) {
+            return std::ranges::contains(token.scopes, scope);
+        };
         // The scopes `report` and `money` leave the caller anonymous to all routes but their own.
         return Principal{
             .member = has("read") || has("stream") ? token.member : std::string(),
@@ -173,7 +175,7 @@ bool is_grant(std::string_view bearer) {
 }
 
 bool Grant::covers(std::string_view scope) const {
-    return contains(scopes, scope);
+    return std::ranges::contains(scopes, scope);
 }
 
 Result<Grant> check_grant(

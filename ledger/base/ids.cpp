@@ -39,7 +39,8 @@ bool is_slug(std::string_view text) {
 }
 
 bool is_member_slug(std::string_view text) {
-    return is_slug(text) && !contains(reserved_slugs, text) && !UserId::from_hex(text).has_value();
+    return is_slug(text) && !std::ranges::contains(reserved_slugs, text) &&
+           !UserId::from_hex(text).has_value();
 }
 
 bool is_ref(std::string_view text) {

@@ -59,11 +59,6 @@ inline std::string csv_quoted(std::string_view text) {
     return quoted + '"';
 }
 
-// Stands in for std::ranges::contains, which g++ 12 lacks.
-constexpr bool contains(const auto& values, const auto& value) {
-    return std::ranges::find(values, value) != std::ranges::end(values);
-}
-
 // A text of at most 1,024 bytes that needs no allocation. Each record has two texts with dozens of
 // pieces, and appending them to a std::string takes as long as hashing them.
 class InlineString {

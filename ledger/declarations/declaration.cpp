@@ -59,7 +59,7 @@ std::vector<DeclaredSigner> read_declared_signers(JsonReader& body) {
         if (!in.is_null("role")) {
             signer.role = static_cast<Role>(in.word("role", role_words()));
         }
-        if (contains(signers, signer)) {
+        if (std::ranges::contains(signers, signer)) {
             in.error("member", "repeats an earlier element");
         }
         signers.push_back(std::move(signer));

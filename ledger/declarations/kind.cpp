@@ -41,7 +41,9 @@ void check_kind_words(
     const std::vector<std::string>& words,
     const std::vector<std::string_view>& known
 ) {
-    if (!std::ranges::all_of(words, [&](const auto& word) { return contains(known, word); })) {
+    if (!std::ranges::all_of(words, [&](const auto& word) {
+            return std::ranges::contains(known, word);
+        })) {
         in.error(name, "may contain only {}", fmt::format("{}", fmt::join(known, ", ")));
     }
 }

@@ -79,7 +79,7 @@ std::vector<KeyId> read_key_ids(JsonReader& body, std::string_view name, std::si
     body.describe(fmt::format("{}/0", name), FieldKind::id);
     for (const JsonValue& each : body.elements(name, min, account_keys_max)) {
         const auto key = each.string() != nullptr ? KeyId::from_hex(*each.string()) : std::nullopt;
-        if (!key || contains(keys, *key)) {
+        if (!key || std::ranges::contains(keys, *key)) {
             body.error(name, "is not a list of different key ids");
             return {};
         }
@@ -90,7 +90,7 @@ std::vector<KeyId> read_key_ids(JsonReader& body, std::string_view name, std::si
 
 Status require_own_keys(const AccountRow& row, const std::vector<KeyId>& keys) {
     for (const KeyId& key : keys) {
-        if (!contains(row.keys, key)) {
+        if (!std::ranges::contains(row.keys, key)) {
             return refuse(ErrorCode::key_not_found, "key {} is not known", key.hex());
         }
     }
@@ -121,7 +121,7 @@ constexpr std::size_t contested_keys_max = 3 * account_keys_max;
 
 bool vouched_key_signed(const Execution& execution, const AccountRow& row) {
     return std::ranges::any_of(execution.signers, [&](const Signer& each) {
-        return contains(row.vouched, each.id);
+        return std::ranges::contains(row.vouched, each.id);
     });
 }
 
@@ -338,9 +338,10 @@ Status AccountVouch::apply(Execution& execution) const {
     KeyEditor editor(execution, account);
     const AccountRow& row = editor.row();
     TRY(require_independent_registrar(execution, row));
-    const auto found = contains(row.keys, key) ? find_key(execution.state, key) : std::nullopt;
+    const auto found =
+        std::ranges::contains(row.keys, key) ? find_key(execution.state, key) : std::nullopt;
     if (!row.needs_vouching || !found || !found->valid_at(execution.now) ||
-        contains(row.vouched, key)) {
+        std::ranges::contains(row.vouched, key)) {
         return refuse(
             ErrorCode::key_not_found, "the account has no key {} that needs vouching", key.hex()
         );

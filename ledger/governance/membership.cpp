@@ -26,11 +26,11 @@ bool ascends(const Numbers& list) {
 }  // namespace
 
 bool Membership::has_voter(std::uint64_t node) const {
-    return contains(voters, node) || contains(old_voters, node);
+    return std::ranges::contains(voters, node) || std::ranges::contains(old_voters, node);
 }
 
 bool Membership::has(std::uint64_t node) const {
-    return has_voter(node) || contains(learners, node);
+    return has_voter(node) || std::ranges::contains(learners, node);
 }
 
 Bytes to_bytes(const Membership& membership) {

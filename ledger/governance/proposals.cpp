@@ -102,7 +102,7 @@ constexpr std::array<std::string_view, 6> state_names = {
 std::vector<std::string> signing_governors(const Execution& execution) {
     std::vector<std::string> found;
     for (const Signer& signer : execution.signers) {
-        if (signer.row.governor && !contains(found, signer.row.owner)) {
+        if (signer.row.governor && !std::ranges::contains(found, signer.row.owner)) {
             found.push_back(signer.row.owner);
         }
     }
@@ -125,7 +125,7 @@ std::vector<Vote> votes_of(const Execution& execution, const Action& action, boo
     }
     const std::vector<std::string> governors = governors_at(execution.state, execution.now);
     for (const std::string& member : action.also_needed()) {
-        if (!contains(governors, member) && !execution.assume_signed &&
+        if (!std::ranges::contains(governors, member) && !execution.assume_signed &&
             signed_by_member(execution, member)) {
             votes.push_back({.member = member, .approves = approves, .governs = false});
         }
@@ -273,7 +273,7 @@ Action action_of(const Proposal& proposal) {
 bool Tally::is_approved() const {
     return governors_for >= needed &&
            std::ranges::all_of(must_approve, [&](const std::string& member) {
-               return contains(approving, member);
+               return std::ranges::contains(approving, member);
            });
 }
 
@@ -287,10 +287,10 @@ Tally count_votes(
     tally.governors_left = governors.size();
     tally.missing = governors;
     std::ranges::copy_if(tally.must_approve, std::back_inserter(tally.missing), [&](const auto& m) {
-        return !contains(governors, m);
+        return !std::ranges::contains(governors, m);
     });
     for (const Vote& vote : proposal.votes) {
-        const bool governs = contains(governors, vote.member);
+        const bool governs = std::ranges::contains(governors, vote.member);
         const bool counts = governs ? vote.governs : !is_suspended(reader, vote.member);
         if (!counts || std::erase(tally.missing, vote.member) == 0) {
             continue;

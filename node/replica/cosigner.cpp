@@ -171,7 +171,9 @@ Cosigner::Step Cosigner::decide(const Asked& asked, const Question& question) {
         stop.tree_changed = true;
         return stop;
     }
-    const auto is_faulty = [&](const PublicKey& log) { return contains(condition.faulty, log); };
+    const auto is_faulty = [&](const PublicKey& log) {
+        return std::ranges::contains(condition.faulty, log);
+    };
     if (std::ranges::any_of(note->logs, is_faulty)) {
         return refuse("leader_fault");
     }

@@ -83,7 +83,8 @@ Status check_purpose(
 ) {
     const auto* revoke = std::get_if<ledger::KeyRevoke>(&command.body);
     const bool revokes_itself = revoke != nullptr && revoke->key == id;
-    if (key.is_limited() && !revokes_itself && !contains(key.types, command.head.type)) {
+    if (key.is_limited() && !revokes_itself &&
+        !std::ranges::contains(key.types, command.head.type)) {
         return refuse(ErrorCode::forbidden, "key {} may not sign {}", id.hex(), command.head.type);
     }
     return {};
@@ -122,7 +123,7 @@ Status check_revocation_reason(const ledger::Reader& state, const ledger::Envelo
     };
     TRY_ASSIGN(const JsonValue payload, parse_json(envelope.payload));
     const JsonValue* body = payload.find("body");
-    if ((body != nullptr && contains(reasons, body->text_in("reason"))) ||
+    if ((body != nullptr && std::ranges::contains(reasons, body->text_in("reason"))) ||
         std::ranges::any_of(envelope.signatures, is_governor)) {
         return {};
     }

@@ -161,7 +161,7 @@ Result<std::string> add_token(
     std::ranges::sort(scopes);
     scopes.erase(std::ranges::unique(scopes).begin(), scopes.end());
     for (const std::string& scope : scopes) {
-        if (!contains(token_scopes, scope)) {
+        if (!std::ranges::contains(token_scopes, scope)) {
             return refuse(
                 ErrorCode::bad_request,
                 "there is no scope {}; the scopes are: {}",

@@ -9,10 +9,6 @@ namespace {
 
 constexpr TimeMs week_ms = 7 * 86'400'000LL;
 
-bool contains(const std::vector<std::string>& list, const std::string& word) {
-    return std::ranges::find(list, word) != list.end();
-}
-
 // Commands with an amount of zero are malformed.
 bool malformed(const Body& body) {
     if (const auto* grams = std::get_if<Grams>(&body)) {
@@ -220,7 +216,7 @@ std::string Model::open(const Signers& signers, const Open& act) {
     if (!act.keyless && is_registered(act.account)) {
         return "key_exists";
     }
-    if (!act.keyless && !contains(signers, act.account)) {
+    if (!act.keyless && !std::ranges::contains(signers, act.account)) {
         return "key_not_proven";
     }
     const KeyHistory::Keys keys = act.keyless ? KeyHistory::Keys() : KeyHistory::Keys{act.account};

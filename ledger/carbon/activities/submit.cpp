@@ -359,7 +359,7 @@ Status BatchSubmission::check_programme() {
     if (!programme_) {
         return refuse(ErrorCode::programme_unknown, "no programme {}", *header_.programme);
     }
-    if (is_grant_ && contains(programme_->schemes, header_.scheme)) {
+    if (is_grant_ && std::ranges::contains(programme_->schemes, header_.scheme)) {
         return check_has_budget(*programme_, header_.provider);
     }
     if (!may_earn(*programme_, header_.scheme, header_.provider)) {

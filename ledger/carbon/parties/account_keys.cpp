@@ -130,7 +130,7 @@ void KeyEditor::bring(const std::vector<PublicKey>& keys, TimeMs from) {
 }
 
 void KeyEditor::vouch(const KeyId& key) {
-    if (row_.needs_vouching && !contains(row_.vouched, key)) {
+    if (row_.needs_vouching && !std::ranges::contains(row_.vouched, key)) {
         row_.vouched.push_back(key);
     }
 }
@@ -242,7 +242,7 @@ void KeyEditor::contest(const std::vector<PublicKey>& keys) {
 }
 
 void KeyEditor::settle(const std::vector<KeyId>& staying) {
-    const auto stays = [&](const KeyId& key) { return contains(staying, key); };
+    const auto stays = [&](const KeyId& key) { return std::ranges::contains(staying, key); };
     std::erase_if(guard_.leaving, stays);
     for (const KeyId& key : guard_.leaving) {
         end(key, execution_.now);
@@ -304,7 +304,7 @@ void dispute_recoveries(Execution& execution) {
 void cancel_recoveries_by(Execution& execution, const KeyId& revoked) {
     for (const Account& account : recovering_accounts(execution)) {
         KeyEditor editor(execution, account);
-        if (contains(editor.guard().begun_by, revoked)) {
+        if (std::ranges::contains(editor.guard().begun_by, revoked)) {
             editor.stop();
             editor.save();
         }

@@ -25,7 +25,9 @@ TimeMs opened_at(const Reader& reader, const AccountRow& row) {
 bool is_in_custody(const Execution& execution, const AccountRow& row) {
     const Reader& reader = execution.state;
     if (row.needs_vouching) {
-        const auto is_vouched = [&](const Signer& each) { return contains(row.vouched, each.id); };
+        const auto is_vouched = [&](const Signer& each) {
+            return std::ranges::contains(row.vouched, each.id);
+        };
         return execution.assume_signed ? row.vouched.empty()
                                        : std::ranges::none_of(execution.signers, is_vouched);
     }

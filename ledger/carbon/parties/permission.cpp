@@ -66,7 +66,7 @@ Status check_signers(const Execution& execution) {
 
 bool signed_by_member(const Execution& execution, std::string_view member) {
     if (execution.assume_signed || command_key_signed(execution, member) ||
-        contains(execution.approved_by, member)) {
+        std::ranges::contains(execution.approved_by, member)) {
         return true;
     }
     return acquirer_signed(execution, member) &&
@@ -147,7 +147,8 @@ Status require_governors(const Execution& execution, Threshold threshold) {
     }
     const std::vector<std::string> governors = governors_at(execution.state, execution.now);
     const auto agreed = std::ranges::count_if(governors, [&](const std::string& governor) {
-        return signed_by_governor(execution, governor) || contains(execution.approved_by, governor);
+        return signed_by_governor(execution, governor) ||
+               std::ranges::contains(execution.approved_by, governor);
     });
     const std::size_t min = older_rules::can_lose_governors(execution.rules) ? 0 : 1;
     const std::size_t needed = std::max(min, signatures_needed(threshold, governors.size()));
@@ -209,7 +210,7 @@ Status require_holder(const Execution& execution, const Account& account, bool i
 
 bool signed_by_account(const Execution& execution, const AccountRow& row) {
     return std::ranges::any_of(execution.signers, [&](const Signer& signer) {
-        return contains(row.keys, signer.id);
+        return std::ranges::contains(row.keys, signer.id);
     });
 }
 

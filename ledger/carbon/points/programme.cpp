@@ -169,8 +169,8 @@ Result<TimeMs> start_of_terms(
 }  // namespace
 
 bool may_earn(const Programme& programme, std::string_view scheme, std::string_view provider) {
-    return contains(programme.schemes, scheme) &&
-           (programme.earners.empty() || contains(programme.earners, provider));
+    return std::ranges::contains(programme.schemes, scheme) &&
+           (programme.earners.empty() || std::ranges::contains(programme.earners, provider));
 }
 
 const GrantBudget* budget_of(const Programme& programme, std::string_view member) {
@@ -179,7 +179,7 @@ const GrantBudget* budget_of(const Programme& programme, std::string_view member
 }
 
 bool accepts_merchant(const Programme& programme, std::string_view merchant) {
-    return programme.merchants.empty() || contains(programme.merchants, merchant);
+    return programme.merchants.empty() || std::ranges::contains(programme.merchants, merchant);
 }
 
 Day day_of(const Programme& programme, TimeMs time) {

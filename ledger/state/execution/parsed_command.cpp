@@ -270,7 +270,8 @@ bool service_key_may_sign(const KeyId& id, const KeyRow& key, const ParsedComman
         return revoke->key == id;
     }
     const auto* attest = std::get_if<ActivityAttest>(&command.body);
-    return contains(key.types, command.head.type) && (attest == nullptr || attest->is_by_program());
+    return std::ranges::contains(key.types, command.head.type) &&
+           (attest == nullptr || attest->is_by_program());
 }
 
 Status attach_records(ParsedCommand& parsed) {

@@ -46,7 +46,7 @@ bool may_sign(const Signer& service, const Leaf& leaf) {
     if (leaf.type == "key.revoke") {
         return says("key", service.id.hex());
     }
-    return contains(service.row.types, leaf.type) &&
+    return std::ranges::contains(service.row.types, leaf.type) &&
            (leaf.type != "activity.attest" || says("method", "program"));
 }
 

@@ -21,7 +21,7 @@ Status as_grant_rule(const Status& checked) {
 Status check_grant_submission(const Reader& alliance, const BatchHeader& header) {
     TRY(as_grant_rule(check_grant_header(header)));
     const auto programme = find_programme(alliance, *header.programme);
-    if (!programme || !contains(programme->schemes, header.scheme)) {
+    if (!programme || !std::ranges::contains(programme->schemes, header.scheme)) {
         return inconsistent("{} takes no grants of {}", *header.programme, header.scheme);
     }
     return as_grant_rule(check_has_budget(*programme, header.provider));

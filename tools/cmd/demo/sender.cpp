@@ -4,6 +4,7 @@
 #include "ledger/log/envelope.h"
 #include "tools/cmd/demo/waiting.h"
 
+#include <algorithm>
 #include <array>
 #include <future>
 #include <memory>
@@ -27,7 +28,7 @@ Result<ledger::CommandOutcome> RunningLedger::execute(ledger::Envelope command, 
             answer->set_value(std::move(submitted));
         });
         result = replied.get();
-        return result || !contains(transient, result.error().code);
+        return result || !std::ranges::contains(transient, result.error().code);
     };
     poll_demo(is_final);
     TRY_ASSIGN(auto submitted, std::move(result));

@@ -20,6 +20,7 @@
 #include "tools/lib/client/suggested_limits.h"
 #include "tools/lib/rides/carrier.h"
 
+#include <algorithm>
 #include <csignal>
 #include <ostream>
 #include <thread>
@@ -63,7 +64,7 @@ struct InitOptions {
 bool suits_member(const Part& part, const JsonValue& member) {
     const auto suits = [&](const JsonValue& role) {
         const std::vector<std::string> scope = words_of(role, "scope");
-        const bool has_grants = contains(scope, "grant");
+        const bool has_grants = std::ranges::contains(scope, "grant");
         return role.text_in("role") == part.role &&
                (part.name == "grants" ? has_grants
                                       : part.name != "rides" || !has_grants || scope.size() > 1);
@@ -78,9 +79,10 @@ std::vector<Part> parts_for(
     std::vector<Part> parts = options.known_parts;
     std::erase_if(parts, [&](const Part& part) {
         const bool has_section = present.find(part.name) != nullptr;
-        const bool is_wanted = !options.parts.empty() ? contains(options.parts, part.name)
-                               : present.is_null()    ? suits_member(part, member)
-                                                      : has_section;
+        const bool is_wanted = !options.parts.empty()
+                                   ? std::ranges::contains(options.parts, part.name)
+                               : present.is_null() ? suits_member(part, member)
+                                                   : has_section;
         // A founder has the section of grants before the launch gives it the role.
         return !is_wanted || !(has_role(member, part.role) || (has_section && part.checks_itself) ||
                                part.name == "office");

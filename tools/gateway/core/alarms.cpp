@@ -1,5 +1,7 @@
 #include "tools/gateway/core/alarms.h"
 
+#include <algorithm>
+
 namespace tanji::gateway {
 namespace {
 
@@ -117,7 +119,7 @@ void recheck_alarms(
     const auto before = db.all("SELECT * FROM alarm_causes WHERE times > 0 AND cause <> 'past'");
     check();
     for (const Row& row : before) {
-        if (contains(kinds, row.text("kind")) && !gateway.is_stopping()) {
+        if (std::ranges::contains(kinds, row.text("kind")) && !gateway.is_stopping()) {
             db.run(
                 "UPDATE alarm_causes SET times = 0 WHERE kind = $1 AND cause = $2 AND times = $3",
                 {row.text("kind"), row.text("cause"), row.integer("times")}

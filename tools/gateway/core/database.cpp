@@ -7,6 +7,7 @@
 #include "tools/lib/base/failure.h"
 #include "tools/lib/postgres/postgres.h"
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
@@ -270,10 +271,10 @@ private:
         constexpr unsigned boolean = 16;
         constexpr unsigned bytea = 17;
         constexpr std::array integers{20U, 21U, 23U, 1700U};  // bigint, smallint, int, numeric
-        return contains(integers, type) ? SqlValue(parse_int<std::int64_t>(text))
-               : type == boolean        ? SqlValue(text == "t")
-               : type == bytea          ? SqlValue(from_hex(text.substr(2)))
-                                        : SqlValue(std::move(text));
+        return std::ranges::contains(integers, type) ? SqlValue(parse_int<std::int64_t>(text))
+               : type == boolean                     ? SqlValue(text == "t")
+               : type == bytea                       ? SqlValue(from_hex(text.substr(2)))
+                                                     : SqlValue(std::move(text));
     }
 
     std::atomic<int>& switchovers_;

@@ -6,6 +6,8 @@
 #include "tools/lib/client/custodian_limit.h"
 #include "tools/lib/client/decisions.h"
 
+#include <algorithm>
+
 namespace tanji::gateway {
 namespace {
 
@@ -26,7 +28,7 @@ void check_rules_vote(Gateway& gateway) {
 void check_custodian_limit(Gateway& gateway) {
     const std::string& member = gateway.member();
     tools::Remote remote = gateway.node().anonymous();
-    if (contains(tools::limited_custodians(remote), member)) {
+    if (std::ranges::contains(tools::limited_custodians(remote), member)) {
         return;
     }
     const auto users = gateway.db().one("SELECT COUNT(*) AS n FROM users").value().integer("n");

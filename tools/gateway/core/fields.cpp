@@ -180,7 +180,7 @@ std::string FieldReader::word(
     std::string_view name, const std::vector<std::string>& words, std::string_view usual
 ) {
     if (find(name, usual.empty()) != nullptr) {
-        if (std::string given = object_->text_in(name); contains(words, given)) {
+        if (std::string given = object_->text_in(name); std::ranges::contains(words, given)) {
             return given;
         }
         error(name, tr("must be one of: {}", fmt::format("{}", fmt::join(words, ", "))));
@@ -222,7 +222,7 @@ std::vector<std::string> FieldReader::texts(
         return !each.empty() && is_plain_text(each);
     };
     const auto is_known = [&](const std::string& each) {
-        return words.empty() || contains(words, each);
+        return words.empty() || std::ranges::contains(words, each);
     };
     if ((found != nullptr && found->array() == nullptr) || !std::ranges::all_of(given, is_text)) {
         error(name, tr("must be a list of strings"));

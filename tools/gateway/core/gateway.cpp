@@ -11,6 +11,7 @@
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/present_members.h"
 
+#include <algorithm>
 #include <cstdio>
 
 namespace tanji::gateway {
@@ -113,7 +114,7 @@ std::vector<Message> Gateway::start() {
         );
     }
     for (const auto& [digest, key] : core_->api_keys) {
-        if (has("wallet") && contains(key.scopes, "reserve") &&
+        if (has("wallet") && std::ranges::contains(key.scopes, "reserve") &&
             !node_->may_sign("redemption.reserve")) {
             tools::fail(
                 tools::Cause::usage,
@@ -252,7 +253,7 @@ const std::map<std::string, ApiKey>& Gateway::api_keys() const {
 
 bool Gateway::has_api_key(std::string_view name, std::string_view scope) const {
     return std::ranges::any_of(core_->api_keys, [&](const auto& each) {
-        return each.second.name == name && contains(each.second.scopes, scope);
+        return each.second.name == name && std::ranges::contains(each.second.scopes, scope);
     });
 }
 

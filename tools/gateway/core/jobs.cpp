@@ -19,6 +19,7 @@
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/present_members.h"
 
+#include <algorithm>
 #include <condition_variable>
 #include <thread>
 
@@ -285,7 +286,7 @@ std::vector<std::string> Gateway::run_jobs(const std::vector<std::string>& names
     outbox_->send_due("ledger", true);  // jobs build on the outcomes
     std::vector<std::string> failed;
     for (Job& job : core_->jobs) {
-        if (names.empty() || contains(names, job.name)) {
+        if (names.empty() || std::ranges::contains(names, job.name)) {
             db_->exclusively("jobs " + job.part, true, [&] {
                 if (is_stopping_ || nodes_->is_clock_wrong() || !run_job(job, true)) {
                     failed.push_back(job.name);

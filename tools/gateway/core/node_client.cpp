@@ -10,6 +10,7 @@
 #include "tools/lib/client/present_members.h"
 #include "tools/lib/verify/proven_batch.h"
 
+#include <algorithm>
 #include <ranges>
 
 #include <fmt/ranges.h>
@@ -81,7 +82,7 @@ void NodeClient::connect() {
     }
     const JsonValue row = tools::unwrap(found);
     member_ = row.text_in("owner");
-    is_till_ = contains(words_of(row, "purposes"), "till");
+    is_till_ = std::ranges::contains(words_of(row, "purposes"), "till");
     types_ = words_of(row, "types");
     if (!is_till_ && types_.empty()) {
         tools::fail(
@@ -106,7 +107,7 @@ std::uint64_t NodeClient::refresh_rules() {
 }
 
 bool NodeClient::may_sign(std::string_view type) const {
-    return contains(types_, type);
+    return std::ranges::contains(types_, type);
 }
 
 tools::Fields NodeClient::credential() {
@@ -185,7 +186,7 @@ Answer NodeClient::get_public(std::string_view target) {
 Answer NodeClient::get_with_token(std::string_view target, const std::string& token) {
     const tools::Fields fields{{"Authorization", "Bearer " + token}, {"Tanji-Purpose", "gateway"}};
     const std::string url = pool_.first_trusted();
-    if (!contains(pool_.trusted_urls(), url)) {
+    if (!std::ranges::contains(pool_.trusted_urls(), url)) {
         return {.text = "the node of the token is not in use"};
     }
     return pool_.ask(url, [&](tools::Remote& remote) { return remote.get(target, fields); });

@@ -41,7 +41,7 @@ std::string node_url(const std::string& url) {
 
 NodePool::NodePool(const Urls& urls, const Urls& trusted) {
     for (const std::string& listed : urls) {
-        if (const std::string url = node_url(listed); !contains(urls_, url)) {
+        if (const std::string url = node_url(listed); !std::ranges::contains(urls_, url)) {
             urls_.push_back(url);
             Node& node = nodes_.emplace_back();
             node.url = url;
@@ -232,7 +232,7 @@ bool NodePool::is_clock_wrong() {
 void NodePool::use(const Hash& ledger, const Urls& urls) {
     const std::scoped_lock guard(mutex_);
     for (Node& node : nodes_) {
-        if (const bool is_used = contains(urls, node.url);
+        if (const bool is_used = std::ranges::contains(urls, node.url);
             ledger != ledger_ || is_used != node.has_known_history) {
             node.has_known_history = is_used;
             node.certified = 0;

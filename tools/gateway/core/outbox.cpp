@@ -4,6 +4,7 @@
 #include "tools/gateway/core/registry.h"
 #include "tools/lib/base/format.h"
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <future>
@@ -168,7 +169,7 @@ Outbox::Outbox(Gateway& gateway, FieldReader& settings) : gateway_(gateway) {
         };
         webhook_types_ = hook.texts("types");
         for (const std::string& type : webhook_types_) {
-            if (!contains(known, type) && !type.starts_with("notice.")) {
+            if (!std::ranges::contains(known, type) && !type.starts_with("notice.")) {
                 hook.texts("types", known);  // names them
             }
         }
@@ -353,8 +354,8 @@ bool Outbox::queue_for_peer(
 }
 
 bool Outbox::wants(std::string_view type) const {
-    return contains(webhook_types_, type) ||
-           (type.starts_with("notice.") && contains(webhook_types_, "notice.*"));
+    return std::ranges::contains(webhook_types_, type) ||
+           (type.starts_with("notice.") && std::ranges::contains(webhook_types_, "notice.*"));
 }
 
 void Outbox::webhook(std::string_view type, std::string_view id, const Json& data) {

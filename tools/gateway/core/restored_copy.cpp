@@ -4,6 +4,7 @@
 #include "tools/gateway/core/recovery.h"
 #include "tools/lib/base/files.h"
 
+#include <algorithm>
 #include <atomic>
 
 namespace tanji::gateway {
@@ -57,7 +58,7 @@ void note_own_place(Gateway& gateway) {
     Database& db = gateway.db();
     db.transaction([&] {
         db.lock(places_mark.name());
-        if (WordList all = places_mark.read_or_default(db); !contains(all, own)) {
+        if (WordList all = places_mark.read_or_default(db); !std::ranges::contains(all, own)) {
             all.insert(all.begin(), own);
             all.resize(db.is_postgresql() ? std::min(all.size(), places_max) : 1);
             places_mark.write(db, all);
@@ -67,7 +68,7 @@ void note_own_place(Gateway& gateway) {
 
 void hold_copy_if_moved(Gateway& gateway) {
     const auto places = places_mark.read(gateway.db());
-    if (places && !contains(*places, own_place(gateway))) {
+    if (places && !std::ranges::contains(*places, own_place(gateway))) {
         unconfirmed_copy_mark.set(gateway.db());
     }
 }

@@ -18,6 +18,7 @@
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/present_members.h"
 
+#include <algorithm>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -170,7 +171,7 @@ bool is_signed_by_peer(
     const ledger::EnvelopeSignature& signature = envelope.signatures.front();
     const auto has_signed = [&](const JsonValue& each) {
         if (each.text_in("keyid") != signature.keyid.hex() ||
-            !contains(words_of(each, "purposes"), "service")) {
+            !std::ranges::contains(words_of(each, "purposes"), "service")) {
             return false;
         }
         const ledger::KeyRow key = tools::read_key(each, peer);
@@ -316,7 +317,7 @@ void Gateway::add_routes() {
 
 void Gateway::authorise(Call& call, const api::Request& request, const Endpoint& endpoint) const {
     const std::string& scope = endpoint.scope;
-    if (request.field("origin") != nullptr && !contains(core_->origins, call.origin)) {
+    if (request.field("origin") != nullptr && !std::ranges::contains(core_->origins, call.origin)) {
         throw origin_forbidden();
     }
     for (const auto& [prefix, check] : core_->token_checks) {
@@ -335,7 +336,7 @@ void Gateway::authorise(Call& call, const api::Request& request, const Endpoint&
         );
     }
     call.key = &found->second;
-    if (!contains(call.key->scopes, scope)) {
+    if (!std::ranges::contains(call.key->scopes, scope)) {
         throw Problem(
             403,
             "scope_missing",

@@ -16,6 +16,7 @@
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
 
+#include <algorithm>
 #include <sstream>
 
 #include <fmt/ranges.h>
@@ -106,10 +107,11 @@ std::map<std::string, ApiKey> read_api_keys(FieldReader& settings, DefaultPointL
             in.error("scopes", tr("is required"));
         }
         // A blank separates the name from the subject, so "a b" could log in as a user of "a".
-        if (contains(key.scopes, "logins") && key.name.contains(' ')) {
+        if (std::ranges::contains(key.scopes, "logins") && key.name.contains(' ')) {
             in.error("name", tr("must not contain a blank if the key has the scope logins"));
         }
-        const bool moves_points = contains(key.scopes, "refund") || contains(key.scopes, "reserve");
+        const bool moves_points = std::ranges::contains(key.scopes, "refund") ||
+                                  std::ranges::contains(key.scopes, "reserve");
         if (in.has("points_a_day")) {
             key.limits["points"] = in.integer("points_a_day", 0, FieldReader::integer_max);
         } else if (moves_points) {

@@ -44,7 +44,7 @@ void load_grant_pack(NodeClient& node, const std::vector<std::string>& listed, G
     node.each("/v1/schemes", [&](const JsonValue& scheme) {
         if (const std::string slug = text_of(scheme, "scheme"); flag_of(scheme, "grants")) {
             terms.schemes.insert(slug);
-            if (contains(listed, slug)) {
+            if (std::ranges::contains(listed, slug)) {
                 schemes[slug] = scheme;
             }
         }

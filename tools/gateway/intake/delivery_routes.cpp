@@ -54,7 +54,7 @@ Json list_deliveries(Gateway& gateway, const Call& call) {
     const std::string state = call.parameter("state");
     const std::string after = call.parameter("after");
     const auto below = after.empty() ? std::optional(INT64_MAX) : parse_int<std::int64_t>(after);
-    need_parameter(contains(states, state), "state");
+    need_parameter(std::ranges::contains(states, state), "state");
     need_parameter(below.has_value(), "after");
     const std::size_t limit = call.staff ? listed_for_staff_max : listed_max;
     const std::vector<DeliveryRow> found = find_deliveries(

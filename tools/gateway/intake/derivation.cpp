@@ -296,7 +296,7 @@ void count_result(Gateway& gateway, std::string_view result, std::int64_t rides)
     };
     const std::string counter = fmt::format("rides_{}", result);
     if (rides > 0) {
-        gateway.count(contains(counters, counter) ? counter : "rides_known", rides);
+        gateway.count(std::ranges::contains(counters, counter) ? counter : "rides_known", rides);
     }
 }
 

@@ -185,7 +185,7 @@ private:
     void add_sender() {
         const Mark<WordList> mark = senders_mark(delivery_.id);
         WordList senders = is_repeated_ ? mark.read(db_).value_or(WordList{"unknown"}) : WordList();
-        if (!contains(senders, file_.sender)) {
+        if (!std::ranges::contains(senders, file_.sender)) {
             senders.push_back(file_.sender);
             mark.write(db_, senders);
         }

@@ -145,7 +145,7 @@ bool FileIntake::store(const DeliveryRow& delivery, bool is_repeated, facts::Del
 void FileIntake::add_fault(const tools::RejectedRow& row, bool is_of_unlinked_gate) {
     // Every file has single tickets, or trips that went nowhere.
     constexpr std::array usual{"placeholder", "same_station", "too_short"};
-    const bool is_usual = contains(usual, row.reason);
+    const bool is_usual = std::ranges::contains(usual, row.reason);
     totals_.skipped += is_usual || is_of_unlinked_gate ? 1 : 0;
     totals_.unlinked_faults += !is_usual && is_of_unlinked_gate ? 1 : 0;
     if (!is_usual && !is_of_unlinked_gate) {

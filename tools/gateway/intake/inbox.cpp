@@ -131,7 +131,7 @@ bool is_folder_of_past_day(const InboxEntry& entry) {
 // such files routinely, so they are no fault.
 bool is_empty_part(const InboxEntry& entry, const std::vector<InboxEntry>& ready) {
     const auto is_part = [&](const InboxEntry& each) {
-        return contains(each.evidence, entry.path.parent_path() / "_SUCCESS") &&
+        return std::ranges::contains(each.evidence, entry.path.parent_path() / "_SUCCESS") &&
                matches_any({"part-*"}, each.path.filename());
     };
     const auto is_full = [&](const auto& each) { return each.version.second > 0 && is_part(each); };

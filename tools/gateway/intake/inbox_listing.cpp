@@ -121,8 +121,8 @@ void attach_evidence(
         }
     }
     for (const SceneSettings& scene : settings.scenes) {
-        if (!scene.marker.empty() && !contains(markers, scene.marker) && !entry.kept_at &&
-            match_name(scene, entry.name)) {
+        if (!scene.marker.empty() && !std::ranges::contains(markers, scene.marker) &&
+            !entry.kept_at && match_name(scene, entry.name)) {
             entry.obstacle = tr("its marker {} has not arrived", scene.marker);
         }
     }

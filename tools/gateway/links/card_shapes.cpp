@@ -51,7 +51,7 @@ std::vector<CardShape> shapes_in_files(Database& db, const std::string& scenes) 
                 " AS seen WHERE cards >= 3 OR cards = most ORDER BY total DESC, shape")) {
         const std::string scene = ',' + row.text("scene");
         const bool is_covered = scenes.contains(scene + ',') || scenes.contains(scene + '=');
-        if (is_covered && !contains(shapes, row.integer("shape"))) {
+        if (is_covered && !std::ranges::contains(shapes, row.integer("shape"))) {
             shapes.push_back(row.integer("shape"));
         }
     }
@@ -115,7 +115,7 @@ Message note_card_shape(
     Database& db, const std::string& digest, CardShape shape, const std::string& scenes
 ) {
     const std::vector<CardShape> known = shapes_in_files(db, scenes);
-    if (contains(known, shape)) {
+    if (std::ranges::contains(known, shape)) {
         return {};
     }
     db.run(
@@ -137,7 +137,7 @@ void check_card_shapes(Gateway& gateway, const std::string& digest) {
     for (const Row& group : db.all(sql, {digest})) {
         const CardShape shape = group.integer("shape");
         const std::vector<CardShape> known = shapes_in_files(db, group.text("scenes"));
-        if (contains(known, shape)) {
+        if (std::ranges::contains(known, shape)) {
             db.run(
                 "DELETE FROM unmatched_cards WHERE shape = $1 AND EXISTS (SELECT 1 FROM links"
                 " WHERE card = unmatched_cards.card AND ended IS NULL AND scenes = $2)",

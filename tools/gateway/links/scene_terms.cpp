@@ -74,7 +74,8 @@ std::string SceneTerms::read_scenes(FieldReader& in, const std::string& kind) co
     }
     std::string scenes = ",";
     for (const Scene& scene : fitting) {
-        if (named.empty() ? scene.text == fitting.front().text : contains(named, scene.name)) {
+        if (named.empty() ? scene.text == fitting.front().text
+                          : std::ranges::contains(named, scene.name)) {
             scenes += scene.key + ',';
         }
     }

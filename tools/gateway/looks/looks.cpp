@@ -4,6 +4,7 @@
 #include "tools/gateway/looks/image.h"
 #include "tools/lib/base/files.h"
 
+#include <algorithm>
 #include <cmath>
 
 namespace tanji::gateway {
@@ -73,7 +74,8 @@ void add_looks(Gateway& gateway, FieldReader& wallet) {
     auto& all = gateway.state<WalletLooks>();
     for (FieldReader& in : wallet.objects("look")) {
         const std::string origin = in.text_or("origin", "");
-        if (!origin.empty() && !contains(wallet.object("login").texts("origins"), origin)) {
+        if (!origin.empty() &&
+            !std::ranges::contains(wallet.object("login").texts("origins"), origin)) {
             in.error("origin", tr("is not one of wallet.login.origins"));
         }
         const Json look = json_object({

@@ -4,6 +4,8 @@
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/office/staff.h"
 
+#include <algorithm>
+
 #include <fmt/ranges.h>
 
 namespace tanji::gateway {
@@ -101,7 +103,7 @@ std::string details_of_request(const JsonValue& body) {
     }
     std::vector<std::string> roles = staff_role_names();
     std::erase_if(roles, [&](const auto& role) {
-        return !contains(words_of(body, "roles"), role);
+        return !std::ranges::contains(words_of(body, "roles"), role);
     });
     if (!roles.empty()) {
         details.push_back(fmt::format("roles={}", fmt::join(roles, ",")));

@@ -188,7 +188,7 @@ std::string word_parameter(
     const Call& call, std::string_view name, const std::vector<std::string>& words
 ) {
     const std::string word = call.parameter(name);
-    need_valid_parameter(word.empty() || contains(words, word), name);
+    need_valid_parameter(word.empty() || std::ranges::contains(words, word), name);
     return word.empty() ? words.front() : word;
 }
 

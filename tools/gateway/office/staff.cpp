@@ -9,6 +9,7 @@
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/office/sessions.h"
 
+#include <algorithm>
 #include <ranges>
 
 #include <fmt/ranges.h>
@@ -369,7 +370,7 @@ const std::vector<std::string>& staff_role_names() {
 StaffRoles roles_named(const std::vector<std::string>& names) {
     StaffRoles roles = 0;
     for (StaffRoles bit = 1; const std::string& name : staff_role_names()) {
-        roles |= contains(names, name) ? bit : 0;
+        roles |= std::ranges::contains(names, name) ? bit : 0;
         bit *= 2;
     }
     return roles;

@@ -66,7 +66,7 @@ void connect_versions(std::span<Fact* const> facts) {
     std::unordered_map<std::string_view, std::vector<AccountDay>> places;
     for (const Fact* const fact : facts) {
         const AccountDay place{fact->account, day_of(fact->end)};
-        if (!fact->tag.empty() && !contains(places[fact->tag], place)) {
+        if (!fact->tag.empty() && !std::ranges::contains(places[fact->tag], place)) {
             places[fact->tag].push_back(place);
         }
     }

@@ -95,7 +95,7 @@ Attention attention_of(std::string_view outcome) {
         "readings_missing",
         "meter_silent"
     };
-    return contains(final, outcome)                                  ? Attention::none
+    return std::ranges::contains(final, outcome)                     ? Attention::none
            : outcome == "entry_missing" || outcome == "exit_missing" ? Attention::lone_tap
                                                                      : Attention::rejected;
 }

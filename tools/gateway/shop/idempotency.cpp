@@ -58,7 +58,7 @@ bool is_same_request(
         const bool is_stated = given != nullptr && (!given->is_null() || member.value.is_null());
         return applied != nullptr &&
                to_canonical_text(*applied) != to_canonical_text(member.value) &&
-               (contains(identifying, member.name) || is_stated);
+               (std::ranges::contains(identifying, member.name) || is_stated);
     };
     return !terms.is_null() && std::ranges::none_of(*body.object(), differs);
 }

@@ -123,8 +123,9 @@ bool is_signed_by_merchant(
         const ledger::KeyRow key = tools::read_key(each, merchant);
         // A key that was revoked a moment ago has an end that this clock may not have reached.
         const TimeMs time = clock_ms() + ms_per_s;
-        return (key.command || contains(key.types, "offer.revise")) && key.from <= time &&
-               time < key.until && is_signed_with(envelope, each.text_in("public"));
+        return (key.command || std::ranges::contains(key.types, "offer.revise")) &&
+               key.from <= time && time < key.until &&
+               is_signed_with(envelope, each.text_in("public"));
     };
     return member.ok() && has_role(member.json, "merchant") &&
            std::ranges::any_of(list_of(member.json, "keys"), has_signed);

@@ -172,8 +172,9 @@ public:
 
 private:
     void add(JsonValue item, bool is_allowed = true) {
-        const bool is_for_you = is_allowed && staff_.has(roles_for_item(item)) &&
-                                contains(words_of(item, "waits_for"), gateway_.member());
+        const bool is_for_you =
+            is_allowed && staff_.has(roles_for_item(item)) &&
+            std::ranges::contains(words_of(item, "waits_for"), gateway_.member());
         std::erase_if(std::get<JsonValue::Object>(item.value), [&](const JsonMember& member) {
             return member.name == "unpaid" && !staff_.has(roles_that_act("month"));
         });
@@ -223,7 +224,8 @@ private:
             TodayItem item{is_request ? "requests" : "cases_open", gateway_.member()};
             if (!is_request && !row.is_null("due") && row.integer("due") < now()) {
                 item.kind = "cases_overdue";
-            } else if (!row.is_null("holder") && !contains(removed_, row.text("holder"))) {
+            } else if (!row.is_null("holder") &&
+                       !std::ranges::contains(removed_, row.text("holder"))) {
                 item = {"cases_forwarded", item.member, {row.text("holder")}};
             }
             const bool is_own = is_request && row.integer("author") == staff_.number;
@@ -241,7 +243,7 @@ private:
         const Json own = json_object({{"state", "answers"}, {"body", own_summary(gateway_)}});
         add_member(self, json_of(own));
         for (const std::string& peer : gateway_.outbox().peers()) {
-            if (peer != self && !contains(removed_, peer)) {
+            if (peer != self && !std::ranges::contains(removed_, peer)) {
                 add_member(peer, source_mark.of(peer).read_or_default(gateway_.db()));
             }
         }
@@ -256,7 +258,7 @@ private:
 
     // Only the ledger's providers of rides can report them, or fail to.
     void add_member(const std::string& member, const JsonValue& source) {
-        const bool is_provider = contains(providers_, member);
+        const bool is_provider = std::ranges::contains(providers_, member);
         const JsonValue& rides = member_of(member_of(source, "body"), "rides");
         if (is_provider && rides.text_in("day") == yesterday_) {
             const JsonValue& outcomes = member_of(rides, "outcomes");
@@ -310,7 +312,7 @@ void add_today(Gateway& gateway, FieldReader&) {
     gateway.state<ExpectedAnchors>().kinds = in.texts("anchors", {"chain", "timestamp", "witness"});
     gateway.on_peer("summary", "", [&gateway, &parts, readers](const PeerCall& call) {
         const Message refusal = tr("this gateway does not share its summary with you");
-        need(contains(readers, call.from), 403, "summary_not_shared", refusal);
+        need(std::ranges::contains(readers, call.from), 403, "summary_not_shared", refusal);
         return own_summary(gateway).add("stops", parts.stops());
     });
     std::set<std::string>& watched = gateway.state<WatchedAddresses>().urls;

@@ -73,12 +73,14 @@ IdToken read_id_token(std::string_view token, const IdTokenTerms& terms) {
                                                    ? std::vector{text_of(claims, "aud")}
                                                    : words_of(claims, "aud");
     const auto is_trusted = [&](const std::string& audience) {
-        return audience == terms.client || contains(terms.audiences, audience);
+        return audience == terms.client || std::ranges::contains(terms.audiences, audience);
     };
     const TimeS authenticated = numeric_date(claims, "auth_time");
     const std::array<std::pair<std::string_view, bool>, 7> checks{{
         {"iss", text_of(claims, "iss") == terms.issuer},
-        {"aud", contains(audiences, terms.client) && std::ranges::all_of(audiences, is_trusted)},
+        {"aud",
+         std::ranges::contains(audiences, terms.client) &&
+             std::ranges::all_of(audiences, is_trusted)},
         {"azp", claims.find("azp") == nullptr || text_of(claims, "azp") == terms.client},
         {"sub", !subject.empty() && subject.size() <= 255 && is_plain_text(subject)},
         {"exp", numeric_date(claims, "exp") > terms.now},

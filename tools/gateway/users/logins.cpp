@@ -15,6 +15,7 @@
 #include "tools/gateway/users/users.h"
 #include "tools/gateway/users/wechat.h"
 
+#include <algorithm>
 #include <atomic>
 #include <expected>
 #include <mutex>
@@ -135,7 +136,7 @@ std::string login_failure(const Answer& answer, std::string_view field) {
 std::string read_way(Gateway& gateway, FieldReader& in) {
     std::string way = in.word("login", {"key", "wechat", "oidc", "app", "demo"});
     need(
-        in.has_errors() || contains(gateway.state<LoginWays>().names, way),
+        in.has_errors() || std::ranges::contains(gateway.state<LoginWays>().names, way),
         400,
         "login_unknown",
         tr("This gateway does not offer that login")

@@ -14,7 +14,7 @@ namespace {
 bool signs_people_up(const JsonValue& member) {
     // A new key's start is in ledger time, which can be ahead of this clock.
     const auto opens_accounts = [](const ledger::KeyRow& key) {
-        return clock_ms() < key.until && contains(key.types, "account.open");
+        return clock_ms() < key.until && std::ranges::contains(key.types, "account.open");
     };
     return has_role(member, "operator") &&
            std::ranges::any_of(tools::read_member(member).keys, opens_accounts);

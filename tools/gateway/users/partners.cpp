@@ -55,7 +55,7 @@ Json issue_login_ticket(Gateway& gateway, const Call& call) {
 
 bool has_partners(const Gateway& gateway) {
     return std::ranges::any_of(gateway.api_keys(), [](const auto& each) {
-        return contains(each.second.scopes, partner_scope);
+        return std::ranges::contains(each.second.scopes, partner_scope);
     });
 }
 
@@ -71,7 +71,8 @@ const ApiKey* vouching_key(const Gateway& gateway, const Session& session) {
     const std::string partner = partner_of(session.login);
     for (const auto& [digest, key] : gateway.api_keys()) {
         if (key.name == partner && api_key_id(gateway, digest) == session.api_key &&
-            contains(key.scopes, partner_scope) && day_of(credential_time()) <= key.last_day) {
+            std::ranges::contains(key.scopes, partner_scope) &&
+            day_of(credential_time()) <= key.last_day) {
             return &key;
         }
     }

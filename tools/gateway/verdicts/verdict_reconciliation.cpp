@@ -15,8 +15,8 @@ const Mark<TimeS> verdicts_reconciled_mark{"verdicts followed"};
 constexpr std::string_view verdict_row_query = "SELECT * FROM verdict_batches WHERE id = $1";
 
 bool is_of_providers(const JsonValue& batch, const std::vector<std::string>& providers) {
-    return !is_grant(batch) &&
-           (providers.empty() || contains(providers, required_text(batch, "provider")));
+    return !is_grant(batch) && (providers.empty() ||
+                                std::ranges::contains(providers, required_text(batch, "provider")));
 }
 
 bool is_issued_row(const std::optional<Row>& row) {

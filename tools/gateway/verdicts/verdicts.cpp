@@ -144,7 +144,7 @@ private:
             return VerdictStop{"other_verifier", tr("only another verifier may attest them")};
         }
         if (settings_.providers.empty() ? !has_role(provider, "provider")
-                                        : !contains(settings_.providers, provider_)) {
+                                        : !std::ranges::contains(settings_.providers, provider_)) {
             return VerdictStop{
                 "provider",
                 tr("the member is not in verdicts.providers, or no longer an active provider")

@@ -38,12 +38,13 @@ inline std::vector<AnchorGap> find_anchor_gaps(
         const auto since = static_cast<TimeMs>(number_of(newest, "time"));
         if (number_of(newest, "size") >= number_of(ledger, "size") || now - since <= patience) {
             has_current = true;
-        } else if (since > 0 || contains(planned, kind)) {
+        } else if (since > 0 || std::ranges::contains(planned, kind)) {
             gaps.push_back({.kind = kind, .since = since});
         }
     }
     std::erase_if(gaps, [&](const AnchorGap& gap) {
-        return has_current && !contains(planned, gap.kind) && now - gap.since > anchor_given_up_ms;
+        return has_current && !std::ranges::contains(planned, gap.kind) &&
+               now - gap.since > anchor_given_up_ms;
     });
     return gaps.empty() && !has_current ? std::vector<AnchorGap>(1) : gaps;
 }

@@ -168,7 +168,7 @@ private:
             for (const JsonValue& grant : list_of(member, "roles")) {
                 if (text_of(grant, "role") == role && time_in(grant, "from", 0) <= time &&
                     time < time_in(grant, "until") &&
-                    (scope.empty() || contains(words_of(grant, "scope"), scope))) {
+                    (scope.empty() || std::ranges::contains(words_of(grant, "scope"), scope))) {
                     names.insert(name);
                 }
             }

@@ -64,7 +64,7 @@ void limit_new_operator(
 ) {
     Remote remote(tool);
     if (older_rules::lacks_service_keys(fetch_ledger_info(remote).rules) ||
-        contains(limited_custodians(remote), member)) {
+        std::ranges::contains(limited_custodians(remote), member)) {
         return;
     }
     const CustodianLimit limit = suggested_custodian_limit(remote, users);

@@ -58,7 +58,7 @@ PlannedContract::PlannedContract(const CliContext& tool, const JsonValue& docume
         const auto address =
             ledger::parse_chain_address(value_at(value_at(document, "keys"), slug).text_in("chain")
             );
-        if (!address || contains(signers_.signers, *address)) {
+        if (!address || std::ranges::contains(signers_.signers, *address)) {
             fail("{0} needs a chain key: run tanji found invite, and let {0} join again", slug);
         }
         signers_.signers.push_back(*address);

@@ -28,7 +28,7 @@ constexpr auto incidental_fields = std::to_array<std::string_view>({
 std::string essence_of(std::string_view type, JsonValue body) {
     if (auto* fields = std::get_if<JsonValue::Object>(&body.value)) {
         std::erase_if(*fields, [&](const JsonMember& field) {
-            return contains(incidental_fields, fmt::format("{} {}", type, field.name));
+            return std::ranges::contains(incidental_fields, fmt::format("{} {}", type, field.name));
         });
     }
     return to_canonical_text(body);

@@ -5,6 +5,8 @@
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/present_members.h"
 
+#include <algorithm>
+
 #include <fmt/ranges.h>
 
 namespace tanji::tools {
@@ -120,7 +122,7 @@ void warn_of_excluded(
         const auto loses = [&](ledger::Role role, const char* list) {
             const auto admits = [&](const JsonValue& terms) {
                 return text_of(terms, list) == "any" ||
-                       contains(words_of(terms, list), member.member);
+                       std::ranges::contains(words_of(terms, list), member.member);
             };
             return member.grant(role, "", ledger_now_ms()) != nullptr && admits(before) &&
                    !admits(after);

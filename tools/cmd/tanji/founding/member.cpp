@@ -20,6 +20,7 @@
 #include "tools/lib/rides/distance.h"
 #include "tools/lib/rides/table_map.h"
 
+#include <algorithm>
 #include <ostream>
 
 #include <fcntl.h>
@@ -221,7 +222,8 @@ struct Machine {
         for (const std::string& file : files) {
             const fs::path name = fs::path(file).filename();
             const bool is_table = name.extension() == ".csv";
-            if (!self.has_gateway() || (!is_table && !contains(known, name.string()))) {
+            if (!self.has_gateway() ||
+                (!is_table && !std::ranges::contains(known, name.string()))) {
                 fail(
                     "{} would not be used: --file is for a gateway's .csv tables and {}",
                     file,

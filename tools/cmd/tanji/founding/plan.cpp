@@ -13,6 +13,7 @@
 #include "tools/lib/table/encoding.h"
 #include "tools/lib/table/number_column.h"
 
+#include <algorithm>
 #include <set>
 #include <sstream>
 
@@ -179,7 +180,7 @@ PlannedMember read_member(JsonReader& in, const JsonMember& json) {
 void check_member(const PlannedMember& member, bool is_on_one_machine) {
     const std::string& slug = member.slug;
     for (const std::string& role : member.roles) {
-        if (!contains(plan_roles, role)) {
+        if (!std::ranges::contains(plan_roles, role)) {
             fail("{}: {} is not a role; the plan's comments list them", slug, role);
         }
     }
@@ -224,7 +225,7 @@ void check_carrier(const Plan& plan, const PlannedMember& member) {
                             !title.operator_name.empty() &&
                             !region_covers(title.region, plan.json.text_in("city"));
     if (!has_carrier) {
-        if (is_foreign || contains(title.open, "operator")) {
+        if (is_foreign || std::ranges::contains(title.open, "operator")) {
             fail("{} needs a carrier, because the map {} names none here", member.slug, name);
         }
     } else if (const auto fixed = conflicting_operator(map->text, member.settings.at("carrier"));
@@ -266,7 +267,7 @@ void complete_provider(const Plan& plan, PlannedMember& member) {
             member.slug
         );
     }
-    if (!contains(used->reporters, settings["rank"])) {
+    if (!std::ranges::contains(used->reporters, settings["rank"])) {
         fail("{}: {} does not accept the rank {}", member.slug, used->ref, settings["rank"]);
     }
     check_carrier(plan, member);

@@ -17,6 +17,7 @@
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/price.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -42,7 +43,7 @@ struct PlannedMember {
     Amount grant_yuan_month = 0;
 
     bool grants() const { return grant_yuan_day > 0; }
-    bool is(std::string_view role) const { return contains(roles, role); }
+    bool is(std::string_view role) const { return std::ranges::contains(roles, role); }
     // Merchants do not vote, or absent shops could block every decision.
     bool governs() const { return !node.empty() || roles.size() > 1 || !is("merchant"); }
     bool has_gateway() const {

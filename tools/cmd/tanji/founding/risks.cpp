@@ -4,6 +4,7 @@
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/retention.h"
 
+#include <algorithm>
 #include <set>
 
 namespace tanji::tools::founding {
@@ -110,7 +111,8 @@ std::set<std::string> shared_carriers(const Plan& plan) {
 // A signed plan that states no rules was approved without these risks, so there they only warn.
 void check_newer_risks(Plan& plan) {
     const auto add = [&](const char* name, const Message& risk) {
-        if (plan.states_rules() || contains(words_of(plan.json, "accept_risks"), name)) {
+        if (plan.states_rules() ||
+            std::ranges::contains(words_of(plan.json, "accept_risks"), name)) {
             plan.risks.emplace(name, risk);
         } else {
             plan.warnings.push_back(with_subject(name, risk));
@@ -188,7 +190,7 @@ void warn_of_duties(Plan& plan) {
 void require_accepted_risks(const Plan& plan) {
     Message refused;
     for (const auto& [name, risk] : plan.risks) {
-        if (!contains(words_of(plan.json, "accept_risks"), name)) {
+        if (!std::ranges::contains(words_of(plan.json, "accept_risks"), name)) {
             refused += Message("\n  ") + with_subject(name, risk);
         }
     }

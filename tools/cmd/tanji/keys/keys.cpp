@@ -51,12 +51,12 @@ ledger::KeyRow read_terms(
     terms.reader = is_for("reader");
     const auto allowed = ledger::service_key_types();
     for (const std::string_view type : allowed) {
-        if (contains(options.types, type)) {
+        if (std::ranges::contains(options.types, type)) {
             terms.types.emplace_back(type);
         }
     }
     for (const std::string& type : options.types) {
-        if (!contains(allowed, type)) {
+        if (!std::ranges::contains(allowed, type)) {
             const std::string all = fmt::format("{}", fmt::join(allowed, ", "));
             errors.add("{}", tr("a service key may not sign {}, only: {}", type, all).in(language));
         }

@@ -153,7 +153,7 @@ void MirrorFolder::add(std::string name, std::string_view bytes) {
     if (const auto there = try_call([&] { return read(name); }); !there || *there != bytes) {
         save_file(waiting() / name, bytes);
     }
-    if (is_waiting(name) && !contains(added_, name)) {
+    if (is_waiting(name) && !std::ranges::contains(added_, name)) {
         added_.push_back(std::move(name));
     }
 }

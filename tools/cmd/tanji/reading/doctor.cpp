@@ -135,7 +135,8 @@ private:
     }
     // A programme's `earners` and `merchants` are lists, or "any".
     static bool allows(const JsonValue& programme, const char* field, const std::string& name) {
-        return text_of(programme, field) == "any" || contains(words_of(programme, field), name);
+        return text_of(programme, field) == "any" ||
+               std::ranges::contains(words_of(programme, field), name);
     }
     Names holders(Role role, std::string_view scope = {}) const {
         Names names;
@@ -148,7 +149,7 @@ private:
     }
     bool has_service_key(const std::string& name, const char* type) const {
         return std::ranges::any_of(members_.at(name).keys, [&](const ledger::KeyRow& key) {
-            return key.valid_at(now_) && contains(key.types, type);
+            return key.valid_at(now_) && std::ranges::contains(key.types, type);
         });
     }
     // Founders often grant roles for documents that they publish later.
@@ -406,7 +407,7 @@ private:
             if (programme != earning_.end() && allows(programme->second, "merchants", name) &&
                 text_of(part(offer, "stock"), "remaining") != "0" &&
                 (members_.contains(name)
-                     ? contains(merchants, name)
+                     ? std::ranges::contains(merchants, name)
                      : text_of(fetch_member(remote_, name), "status") == "active")) {
                 return;
             }
@@ -527,7 +528,7 @@ private:
         const Names limited = limited_custodians(remote_);
         const auto users = number_of(part(founding_, "plan"), "expected_users");
         for (const std::string& name : holders(Role::operator_)) {
-            if (!contains(limited, name)) {
+            if (!std::ranges::contains(limited, name)) {
                 note("custodian_limit", unlimited_custodian_warning(name), false);
                 ask_governors(suggested_custodian_limit(remote_, users).command(name));
             }
@@ -763,7 +764,7 @@ private:
             note(gap.since == 0 ? "anchor_missing" : "anchor_late", problem, false);
             ask("tanjid status", who);
         }
-        if (contains(planned, "chain")) {
+        if (std::ranges::contains(planned, "chain")) {
             const auto checked = try_call([&] {
                 PlannedContract contract(tool_, founding_);
                 contract.compare();

@@ -48,7 +48,7 @@ public:
         if (!redemption) {
             return unknown(accepted, redemption.error());
         }
-        if (contains(redemption->commands, accepted.command)) {
+        if (std::ranges::contains(redemption->commands, accepted.command)) {
             const auto command = CommandId::from_hex(accepted.command).value_or(CommandId{});
             check_applied(tool_, counter_.remote, command);
             return confirmed(accepted);
