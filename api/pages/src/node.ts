@@ -34,6 +34,10 @@ export class Refused extends Error {
   }
 }
 
+/** The node is away, busy, or waits for the others. So the same question may get an answer later. */
+export const isOutage = (problem?: Problem | null): boolean =>
+  [0, 429, 502, 503, 504].includes(problem?.status ?? -1);
+
 export const isWithheld = (fault: unknown): boolean =>
   fault instanceof Refused && fault.problem.status === 451;
 

@@ -9,7 +9,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { encodeQR } from 'qr';
 import { violationsOf } from './accessibility.mjs';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
-import { openBrowser, settled } from './browser.mjs';
+import { openBrowser, settled, show } from './browser.mjs';
 import { scanAtRandom } from './scanners.mjs';
 import { Shop, must, next, openTill, outcomeAt, scan, type } from './tills.mjs';
 
@@ -100,14 +100,17 @@ async function onTrust(till) {
   const { page } = till;
   const [good, late] = [await shop.reserve(), await shop.reserve(1)];
   await page.getByText('离线模式').click();
+  must(!(await page.innerText('form:has([name=trust])')).includes('店主'), 'a cashier sets what the label calls the owner’s');
   await page.fill('input[name=trust]', '30');
   await page.getByRole('button', { name: '保存', exact: true }).click();
   const before = (await shop.sales()).length;
   await page.route('**/v1/**', (route) => route.abort());
-  const take = async (code, points) => {
+  const take = async (code, points, quantity = '1') => {
     await page.fill('input[name=code]', code);
     await page.press('input[name=code]', 'Enter');
-    await page.fill('[data-trust] input', points);
+    await page.fill('[data-trust] [name=points]', points);
+    await page.fill('[data-trust] [name=quantity]', quantity);
+    if (quantity !== '1') await look(till, 'offline-form');
     await page.click('[data-trust] .key');
     return page.innerText('[data-screen=good], [data-screen=bad]');
   };
@@ -115,7 +118,7 @@ async function onTrust(till) {
   await look(till, 'on-trust');
   must((await type(till, good)) === 'bad', 'the same code gets a second one');
   await next(till);
-  must((await take(late, '20')).includes('最多 30'), 'more is handed over than the shop allows');
+  must((await take(late, '10', '2')).includes('最多 30'), 'more is handed over than the shop allows');
   await next(till);
   must((await take(late, '10')).includes('联网后自动补传'), 'nothing more is handed over on trust');
   await next(till);
@@ -164,11 +167,11 @@ async function sellBehindTheScreen(till) {
   must(sent === 1 && kinds.length === before.length + 1, `one customer gave ${sent} commands, and the sales ${kinds}`);
   await page.unroute('**/v1/commands?until*', spoil);
   await next(till);
-  // The phone loads the page again before the line is back.
+  // The phone loads the page again before the line is back, and can go on selling.
   await trustOne(till, await shop.reserve());
   await page.reload();
-  await page.locator('[data-unsold]').waitFor();
-  await look(till, 'unsold');
+  await page.locator('#scan').waitFor();
+  await page.locator('[data-trusted=waits]').waitFor();
   const warning = page.locator('main > .note[role=status]');
   await warning.waitFor();
   await page.unroute('**/v1/**');
@@ -282,7 +285,9 @@ async function twoProgrammes({ page }) {
 
 async function refund(till) {
   const { page } = till;
-  await sell(till, await shop.reserve(1));
+  const code = await shop.reserve(1);
+  await sell(till, code);
+  await refundWithoutLine(till, code);
   // The till may refund 20 points a day.
   for (const [row, points, outcome] of [[0, '15', 'good'], [1, '20', 'bad']]) {
     await page.locator('[data-sale=sale]').nth(row).getByRole('button').click();
@@ -295,6 +300,32 @@ async function refund(till) {
     await next(till);
     await page.locator('[data-sale=refund]').waitFor();
   }
+}
+
+/** The line breaks as the refund opens. The cashier can leave, or try again. */
+async function refundWithoutLine(till, code) {
+  const { page } = till;
+  await scan(till, code);
+  await page.route('**/v1/redemptions/*', (route) => route.abort());
+  await page.click('[data-refund]');
+  await page.locator('[data-screen]').getByRole('button', { name: '取消' }).waitFor();
+  await page.locator('[data-again]').waitFor();
+  await look(till, 'refund-no-line');
+  await page.unroute('**/v1/redemptions/*');
+  await page.click('[data-again]');
+  await page.fill('.refund [name=points]', '６０');
+  await page.click('.refund .key.primary');
+  const text = await answered(till, 'bad');
+  must(text.includes('60 积分') && !text.includes('×'), `a refund of too many points: ${text}`);
+  await next(till);
+}
+
+/** The owner's list of one till's sales tells an unpaid handover from a sale. */
+async function salesOfTill({ page }) {
+  await page.click('nav a[href="#/shop/tills"]');
+  const row = page.locator('[data-key]', { hasText: 'till 1' });
+  await row.getByRole('button', { name: 'View sales' }).click();
+  await row.getByText('NOT PAID').waitFor();
 }
 
 /** The answer is lost, and somebody wants to give the points back again: one refund was signed. */
@@ -345,6 +376,28 @@ async function readOnly(browser, key) {
   return reader;
 }
 
+/** A name without spaces fits a small till. A refund is of points, so its line names no quantity. */
+async function longName(owner) {
+  const { page } = owner;
+  const name = 'W'.repeat(100);
+  await shop.tanji(shop.keyFile('shop'), 'offer', 'publish', 'shop.long', '--title', name, '--price', '1', '--programme', 'green-points');
+  await page.setViewportSize({ width: 320, height: 568 });
+  const code = await shop.reserve(1, 'shop.long', '--quantity', '2');
+  await show(owner, `#/shop?code=${code}`);
+  await page.click('[data-sell]');
+  await answered(owner, 'good');
+  await settled(owner);
+  must((await page.locator('.screen .said').boundingBox()).y >= 0, 'the top of the result is cut off');
+  await shop.tanji(shop.keyFile('shop'), 'refund', code, '--points', '1');
+  await next(owner);
+  must(!(await page.locator('[data-sale=refund]', { hasText: name }).innerText()).includes('×'), 'a refund has a quantity');
+  for (const room of ['offers', 'sales']) {
+    await page.click(`nav a[href="#/shop/${room}"]`);
+    await page.getByText(name).first().waitFor();
+    await look(owner, `long-name-${room}`);
+  }
+}
+
 let browsers = [];
 try {
   await shop.publish(title);
@@ -367,10 +420,12 @@ try {
   const owner = await openTill(browsers[1], url, shop.keyFile('shop'), { locale: 'en' });
   await saveMonth(owner);
   await twoProgrammes(owner);
+  await salesOfTill(owner);
   const reader = await readOnly(browsers[1], keys[2]);
   await endTill(tills[0], keys[1]);
   const scanning = await openTill(browsers[1], url, shop.keyFile('shop'), { keep: true, locale: 'en', width: 1000 });
   await scanAtRandom(shop, scanning);
+  await longName(scanning);
   const faults = [...tills, owner, reader, scanning].flatMap((window) => window.faults);
   must(!faults.length, faults.join('\n'));
   console.log('desk: two tills sold one code once, a reload sold once, refunds stayed within the limit');

@@ -76,6 +76,34 @@ async function sellOnce(browsers, keys, shop, round) {
   return looks.indexOf('good');
 }
 
+/**
+ * The form for an offline sale outlasts the node's refusal, and a reload. The cashier overlooks the order's second
+ * item, and learns that once the ledger has resumed.
+ */
+async function prepareOfflineSale(browser, shop, key) {
+  const { page, context } = await openTill(browser, shop.url, key, { keep: true, locale: 'en' });
+  await page.getByText('Offline mode').click();
+  await page.fill('[name=trust]', '1,000');
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  const code = await shop.reserve(1, 'shop.latte', '--quantity', '2');
+  return {
+    async duringHalt() {
+      await page.reload();
+      await page.fill('input[name=code]', code);
+      await page.press('input[name=code]', 'Enter');
+      await page.fill('[data-trust] [name=points]', '20');
+      await page.getByText('The ledger cannot serve now').waitFor();
+      await page.click('[data-trust] .key');
+      await page.getByText('Offline sale of 20 points').waitFor();
+      await page.click('[data-next]');
+    },
+    async afterwards() {
+      await page.locator('[data-trusted=amiss]').getByText(/order was for 2 at 40 points.* 1 at 20 points/).waitFor();
+      await context.close();
+    },
+  };
+}
+
 let browsers = [];
 try {
   await Promise.all(nodes.map(start));
@@ -103,13 +131,15 @@ try {
   const dying = await leader();
   const staying = nodes.find((node) => node !== dying);
   shop.url = staying.api;
+  const sale = await prepareOfflineSale(browsers[1], shop, keys[0]);
   await watchOutage(browsers[0], staying.api, {
     write: () => shop.reserve(),
     killOther: () => kill(dying).then(leader),
     async halt() {
       const second = nodes.find((node) => node.process && node !== staying);
       await kill(second);
-      return () => start(second);
+      await sale.duringHalt();
+      return () => start(second).then(sale.afterwards);
     },
     killOwn: () => kill(staying),
   });

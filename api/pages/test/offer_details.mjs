@@ -21,7 +21,7 @@ async function cameraFile(page) {
 
 export async function editOfferDetails(browser, url) {
   const get = async (path) => (await fetch(url + path)).json();
-  const stored = async () => (await get('/gateways/wallet/v1/offer-details?offers=shop.coffee')).data[0];
+  const stored = async (id = 'shop.coffee') => (await get(`/gateways/wallet/v1/offer-details?offers=${id}`)).data[0];
   const before = await stored();
   const window = await openPages(browser, url, { width: 360, locale: 'zh-CN' });
   const { page } = window;
@@ -33,24 +33,45 @@ export async function editOfferDetails(browser, url) {
   await page.fill('[name=terms_zh]', '请自带杯。\n<b>限堂食</b>');
   await page.fill('[name=terms_en]', '');
   await page.fill('[name=address_zh]', '路'.repeat(86));
-  await page.click('[data-details] button');
+  const review = () => page.getByRole('button', { name: /^预览/ }).click();
+  await review();
   await page.getByText('门店地址过长').waitFor();
   await page.fill('[name=address_zh]', '示例路 8 号');
   const choose = (buffer, mimeType = 'image/jpeg') => page.setInputFiles('.photo-field [type=file]', { name: 'photo', mimeType, buffer });
   await choose(Buffer.from('<svg xmlns="http://www.w3.org/2000/svg" onload="alert(1)"/>'), 'image/svg+xml');
   await page.getByText('无法识别这张照片').waitFor();
-  await choose(await cameraFile(page));
+  const photo = await cameraFile(page);
+  await choose(photo);
   await page.getByAltText('照片预览').waitFor();
   await look(window, 'offer-details');
-  const [sent] = await Promise.all([page.waitForRequest(/offer-details$/), page.click('[data-details] button')]);
+  // One signature saves the ledger's part and the gateway's. If the gateway refuses, the page says which is missing.
+  await page.fill('[name=price]', '1,550');
+  await review();
+  assert.match(await page.innerText('.preview'), /1,550 积分[^]*示例路 8 号[^]*照片：更新/);
+  await page.route(/offer-details$/, (route) => route.fulfill({ status: 409, json: { status: 409, code: 'details_outdated' } }), { times: 1 });
+  await page.click('[data-sign]');
+  await page.getByText('价格等已保存，但照片').waitFor();
+  const [sent] = await Promise.all([page.waitForRequest(/offer-details$/), page.click('[data-sign]')]);
   assert.ok(!Buffer.from(sent.postDataJSON().image, 'base64').includes('GPS 22.5'));
   await page.getByText('✓ 已保存').waitFor();
   const { icon, address, hours, terms } = await stored();
   assert.deepEqual([icon, address.zh, hours, terms], ['gift', '示例路 8 号', before.hours, { zh: '请自带杯。\n<b>限堂食</b>' }]);
-  assert.equal((await get('/v1/offers/shop.coffee')).terms, createHash('sha256').update(terms.zh).digest('hex'));
+  const offer = await get('/v1/offers/shop.coffee');
+  assert.deepEqual([offer.price, offer.terms], ['1550', createHash('sha256').update(terms.zh).digest('hex')]);
   await page.click('[data-offer="shop.coffee"] button');
   await page.click('[data-details] summary');
   await page.getByAltText('照片预览').evaluate((image) => image.decode()); // the gateway's copy
+  await page.click('[data-offer="shop.coffee"] button');
+  await page.click('[data-add]');
+  await page.fill('[name=title]', 'Tea');
+  await page.fill('[name=price]', '900');
+  await page.click('[data-details] summary');
+  await choose(photo);
+  await page.getByAltText('照片预览').waitFor();
+  await review();
+  await page.click('[data-sign]');
+  await page.locator('[data-add]').waitFor();
+  assert.equal((await stored('shop.tea')).photo, (await stored()).photo);
   assert.deepEqual(window.faults, []);
   await window.context.close();
 }

@@ -11,7 +11,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { violationsOf } from './accessibility.mjs';
 import { Alliance, startProgram, stopProgram } from '../../../tests/contract/alliance.mjs';
-import { keepPictures, openBrowser, openPages, settled } from './browser.mjs';
+import { keepPictures, openBrowser, openPages, settled, show } from './browser.mjs';
 import { loadParts } from './parts.mjs';
 import { Shop, must, outcomeAt, type } from './tills.mjs';
 
@@ -75,14 +75,15 @@ async function publish(owner) {
   const { page } = owner;
   await go(owner, 'offers');
   await page.click('[data-add]');
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await page.click('[data-add]');
   await page.fill('[data-new] [name=title]', '茶'.repeat(60));
-  await page.fill('[data-new] [name=price]', '20');
+  await page.fill('[data-new] [name=price]', '２０');
   await page.getByText('Each unit sold earns ¥0.20').waitFor();
   await page.click('[data-new] > button');
   await page.getByText('from 60 to 42 characters').waitFor();
   await page.fill('[data-new] [name=title]', '拿铁');
   await page.fill('[data-new] [name=stock]', '5');
-  await page.click('[data-new] summary');
   await page.fill('[data-new] [name=title_en]', 'Latte');
   await look(owner, 'new-offer');
   await page.click('[data-new] > button');
@@ -93,20 +94,26 @@ async function publish(owner) {
     await row.getByRole('button', { name: 'Edit' }).click();
     await act();
   };
-  await change(() => row.getByRole('button', { name: 'Add' }).click());
+  await change(async () => {
+    assert.equal(await row.getByLabel('Name in Chinese').inputValue(), '拿铁');
+    assert.ok(await row.getByLabel('Name in English').isVisible());
+    await row.locator('[name=price]').fill('25');
+    await row.getByText('Each unit sold earns ¥0.25').waitFor();
+    await row.getByRole('button', { name: 'Add' }).click();
+  });
   await loseAnswer(owner);
   await sign(owner, ['10 more of Latte', 'stock will be 15']);
   await row.getByText('15 left').waitFor();
-  await change(async () => {
-    await row.locator('[name=price]').fill('25');
-    await row.getByText('Each unit sold earns ¥0.25').waitFor();
-    await row.getByRole('button', { name: 'Review changes' }).click();
-  });
+  await row.getByText('Saved, but not your other entries').waitFor();
+  await row.getByRole('button', { name: 'Review changes' }).click();
   await sign(owner, ['Price: 20 points → 25 points', 'keep the old terms'], 'change-offer');
   await row.getByText('25 points').waitFor();
   await change(() => row.getByRole('button', { name: 'Pause' }).click());
   await sign(owner, ['Latte is paused']);
   await row.getByText('paused').waitFor();
+  await show(owner, '#/offers/shop.latte');
+  assert.match(await page.innerText('main'), /Demo shop, paused[^]*Available\s+paused, ends/);
+  await show(owner, '#/shop/offers');
   await change(() => row.getByRole('button', { name: 'Resume' }).click());
   await sign(owner, ['is available again']);
   await row.getByText('15 left').waitFor();
@@ -118,12 +125,21 @@ async function publish(owner) {
     await page.waitForSelector('.preview');
   };
   await change(review);
-  await revise('--price', '30');
+  const colleague = await open(page.context().browser(), 'offers', 'shop');
+  const toggle = async (name) => {
+    await colleague.page.click('[data-offer="shop.latte"] button');
+    await colleague.page.getByRole('button', { name }).click();
+    await sign(colleague, ['Latte']);
+  };
+  await toggle('Pause');
   await page.click('[data-sign]');
   await page.getByText('has just been changed elsewhere').waitFor();
+  assert.match(await page.innerText('.preview'), /End date[^]*stays paused/);
   await row.getByRole('button', { name: 'Back' }).click();
-  await revise('--price', '25', '--refund-days', '9');
-  await review();
+  await toggle('Resume');
+  await colleague.context.close();
+  await revise('--refund-days', '9');
+  await row.getByRole('button', { name: 'Review changes' }).click(); // the date is still there
   await sign(owner, ['End date']);
   const revised = await (await fetch(`${shop.url}/v1/offers/shop.latte`)).json();
   assert.deepEqual([revised.price, revised.refund_days], ['25', 9]);
@@ -152,6 +168,13 @@ async function addTill(browser, owner) {
   await sign(owner, ['becomes till 1', '50 points a day at most'], 'add-till-signed');
   await phone.page.waitForSelector('#scan');
   await look(phone, 'till');
+  await page.click('[data-add]');
+  await page.fill('[name=request]', request);
+  await page.press('[name=request]', 'Enter');
+  await page.press('[name=limit]', 'Enter');
+  await page.click('[data-sign]');
+  assert.doesNotMatch(await page.innerText('.preview .fault:not(:empty)'), /[0-9a-f]{8}/);
+  await page.getByRole('button', { name: 'Back' }).click();
   return phone;
 }
 
@@ -167,15 +190,18 @@ async function sellAndSteal(phone, owner) {
   await shop.tanji(shop.keyFile('shop'), 'refund', codes[0], '--points', '10');
   const { page } = owner;
   await look(owner, 'tills');
+  await type(phone, codes[1]);
   const row = page.locator('[data-key]').filter({ hasText: 'till 1' });
   await row.getByRole('button', { name: 'View sales' }).click();
-  await row.getByText('Latte').waitFor();
+  await row.getByText('Latte').first().waitFor();
   assert.doesNotMatch(await row.innerText(), /not used any more/);
   await row.locator('[data-ask-end]').click();
   await row.locator('select').selectOption('stolen or lost');
   await row.locator('[data-end]').click();
   await sign(owner, ['Deactivate till 1', 'remain valid'], 'end-till');
   await row.getByText('deactivated').waitFor();
+  await phone.page.click('[data-sell]');
+  assert.doesNotMatch((await outcomeAt(phone)).text, /[0-9a-f]{8}|网络/);
   await type(phone, codes[1]);
   await phone.page.getByText(/本收银台自 \d\d:\d\d 起停用/).first().waitFor();
   await phone.page.reload();

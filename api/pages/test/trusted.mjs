@@ -21,7 +21,7 @@ globalThis.localStorage = Object.defineProperties({}, {
 globalThis.document = { baseURI: 'http://node.example/' };
 globalThis.navigator ??= { language: 'en' }; // Node.js 20 has none
 
-const { accept, commit, forget, nodeAddress, setLimit, settleAll, trusted, wasTrusted } = await loadParts(
+const { accept: acceptHanded, commit, forget, nodeAddress, setLimit, settleAll, trusted, wasTrusted } = await loadParts(
   `export * from './src/shop/trusted.ts'; export { commit } from '../js/src/hash.ts';
    export { nodeAddress } from './src/node.ts';`,
   resolve(join(process.argv[2], 'trusted.mjs')),
@@ -93,10 +93,11 @@ function reserve() {
   last += 1;
   const shown = { redemption: `${last}`.padStart(32, '0'), secret: `${last}`.padStart(20, '0') };
   const commitment = commit('pickup', shown.redemption, Buffer.from(shown.secret, 'hex'));
-  purchases.set(shown.redemption, { state: 'reserved', points: '20', confirmed: '0', pickup: { demanded: true, commitment }, steps: [] });
+  purchases.set(shown.redemption, { state: 'reserved', points: '20', quantity: 1, confirmed: '0', pickup: { demanded: true, commitment }, steps: [] });
   return shown;
 }
 
+const accept = (at, shown, points, quantity = 1) => acceptHanded(at, shown, { points, quantity });
 const till = tillWith('till-1');
 const fates = () => trusted(till).map(({ fate, points }) => `${fate} ${points}`).join();
 const see = () => trusted(till).forEach((each) => forget(till, each));
@@ -177,6 +178,16 @@ purchases.set(late.redemption, known);
 await settleAll(till);
 assert.equal(fates(), 'short 10', 'the customer had reserved less');
 see();
+
+// The cashier enters too few points, or another quantity. The customer pays what was entered.
+for (const [points, quantity] of [['15', 1], ['20', 2]]) {
+  const shown = reserve();
+  accept(till, shown, points, quantity);
+  await settleAll(till);
+  assert.deepEqual([fates(), purchases.get(shown.redemption).confirmed], [`amiss ${points}`, points]);
+  see();
+  assert.notEqual(accept(till, shown, points), '', 'a code that this till has sold gets a second one');
+}
 
 // The owner ends the till. Another one sells what it has handed over, also if the browser has no room left.
 accept(till, reserve(), '20');

@@ -13,7 +13,7 @@ import { AwayFromCounter, Counter } from '../shop/counter.js';
 import { Join } from '../shop/join.js';
 import { Months } from '../shop/months.js';
 import { EndingOffers, Offers } from '../shop/offers.js';
-import { OnTrust, Unsold, useSettling } from '../shop/on_trust.js';
+import { OfflineLimit, OnTrust, Unsold, useSettling } from '../shop/on_trust.js';
 import { AskForKey } from '../shop/open.js';
 import { type Sent, answersSoFar, useKept } from '../shop/outbox.js';
 import { Sums, Today } from '../shop/sales.js';
@@ -99,11 +99,12 @@ function Desk({ till, kept, room, close }: Open): View {
     ${room === '' && till.voteFirst && html`${voteFirstNote(till.voteFirst)}${signOut}`}
     ${room === '' && !till.voteFirst && html`<${Counter} till=${till} kept=${kept}>
       ${(sent: (id: string) => void) => html`<div>
+        <${OnTrust} till=${till} />
         <${Pinning} />
         ${till.mayManage && html`<${EndingOffers} till=${till} version=${acts} />`}
         <${Sums} till=${till} version=${version} />
         <${Today} till=${till} version=${version} sent=${sent} />
-        <${OnTrust} till=${till} />
+        <${OfflineLimit} till=${till} />
         <${SecondNode} />
         ${!till.mayManage && html`<${Offers} till=${till} version=${version} done=${null} />`}
         ${signOut}

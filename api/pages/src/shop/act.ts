@@ -1,7 +1,8 @@
 // What the owner of a shop signs. It stands there in words first, and is sent only after that.
 import type { BodyOf, CommandType } from '../../../js/src/contract.js';
-import { type Command, compose, envelopeOf } from '../command.js';
+import { compose, envelopeOf } from '../command.js';
 import { Signing, sendProven } from '../parts/signing.js';
+import { say } from '../text.js';
 import { type View, html, useRef, useState } from '../view.js';
 import type { Till } from './till.js';
 
@@ -10,8 +11,10 @@ export interface Act<T extends CommandType = CommandType> {
   body: BodyOf<T>;
   /** What it does: the first sentence says it, the others say what follows. */
   says: string[];
-  /** Throws if what the body was made from has changed since. */
-  checkIsCurrent?: () => Promise<void>;
+  /** The same wish as a new act, if what the body was made from has changed since. */
+  renewed?: () => Promise<Act | null>;
+  /** Stores what the ledger does not hold, once the command is applied. It can be repeated. */
+  finish?: () => Promise<void>;
 }
 
 const hourMs = 3_600_000;
@@ -24,14 +27,28 @@ interface Acting {
 }
 
 /** Shows the act and signs it with the key that is open. */
-export function Sign({ till, act, done, back }: Acting): View {
+export function Sign({ till, act: first, done, back }: Acting): View {
   // Composed once: a second attempt after a lost answer sends the same command.
-  const [command] = useState<Command>(() => compose(till.ledger, act.type, act.body, hourMs));
+  const composed = (act: Act) => ({
+    act,
+    command: compose(till.ledger, act.type, act.body, hourMs),
+  });
+  const [{ act, command }, show] = useState(() => composed(first));
   const wasSent = useRef(false); // then the change may be its own
   const sign = async (): Promise<void> => {
-    if (!wasSent.current) await act.checkIsCurrent?.();
+    const renewed = !wasSent.current && (await act.renewed?.());
+    if (renewed) {
+      show(composed(renewed));
+      throw new Error(
+        say(
+          '该内容刚刚在别处被修改，尚未签署。请核对更新后的预览，再次签署。',
+          'This has just been changed elsewhere, so nothing was signed. Check the new preview, and sign again.',
+        ),
+      );
+    }
     wasSent.current = true;
     await sendProven(envelopeOf(command, till.signer));
+    await act.finish?.();
   };
   return html`<${Signing}
     says=${act.says}

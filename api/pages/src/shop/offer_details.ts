@@ -1,19 +1,17 @@
 // What a wallet shows beside an offer: photograph, icon, address, hours and terms. The owner signs them, and the
 // wallet operator's gateway stores them. The ledger holds the digest of the terms, so new terms also revise the offer.
 import { fromBase64, toBase64, utf8 } from '../../../js/src/bytes.js';
-import type { Ledger, Offer } from '../../../js/src/contract.js';
+import type { Ledger } from '../../../js/src/contract.js';
 import { sha256Hex } from '../../../js/src/hash.js';
-import { compose, envelopeOf } from '../command.js';
 import { nodeAddress } from '../node.js';
-import { client, clientOf, read } from '../parts/client.js';
+import { client, clientOf } from '../parts/client.js';
 import { withEdits } from '../parts/edits.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { PhotoField } from '../parts/photo_field.js';
-import { sendProven } from '../parts/signing.js';
-import { fieldsOf, told, useWork } from '../parts/work.js';
+import { told } from '../parts/work.js';
 import { type Bilingual, say } from '../text.js';
-import { type View, html, useAnswer, useJson, useState } from '../view.js';
-import { checkLength, termsOf } from './offer_form.js';
+import { type View, html, useAnswer, useJson } from '../view.js';
+import { checkLength } from './offer_form.js';
 import type { Till } from './till.js';
 
 type TextName = 'address' | 'hours' | 'terms';
@@ -25,7 +23,6 @@ type Details = {
 } & { [name in TextName]?: Partial<Bilingual> | null };
 
 const payloadType = 'application/vnd.tanji.offer-details+json';
-const validMs = 120_000;
 const languages = ['zh', 'en'] as const;
 
 const texts = (): [name: TextName, label: string, bytesMax: number][] => [
@@ -73,19 +70,6 @@ function detailsIn(field: (name: string) => string): Details {
   return details;
 }
 
-/** Can be repeated: it signs nothing if the ledger has these terms. */
-async function reviseTerms(till: Till, offer: string, { terms: text }: Details): Promise<void> {
-  const current = await read<Offer>(`/v1/offers/${offer}`);
-  const terms = sha256Hex([text?.zh, text?.en].filter(Boolean).join('\n\n'));
-  if (terms === current.terms) return;
-  await sendProven(
-    envelopeOf(
-      compose(till.ledger, 'offer.revise', { offer, ...termsOf(current), terms }, validMs),
-      till.signer,
-    ),
-  );
-}
-
 function signed({ ledger, signer }: Till, offer: string, details: Details, image: string): string {
   const text = JSON.stringify({ ledger, offer, time: client.now(), ...details });
   const signatures = [{ keyid: signer.id, sig: toBase64(signer.sign(payloadType, text)) }];
@@ -93,38 +77,41 @@ function signed({ ledger, signer }: Till, offer: string, details: Details, image
   return JSON.stringify({ envelope, ...(image && { image }) });
 }
 
-interface Editing {
-  till: Till;
-  offer: string;
-  done: () => void;
+/** The details that a form has changed. */
+export interface DetailsEdit {
+  says: string[];
+  /** The digest for the ledger. Untouched terms leave its own in force, such as those of `tanji offer publish --terms`. */
+  terms?: string;
+  save: (offer: string) => Promise<void>;
 }
 
-function Form({ till, offer, done, address }: Editing & { address: string }): View {
-  const [gateway] = useState(() => clientOf(new URL(address, nodeAddress()).href));
-  const { isBusy, run, fault } = useWork();
-  const readStored = async (): Promise<Details> =>
-    (await gateway.call<{ data: Details[] }>(`/v1/offer-details?offers=${offer}`, {})).data[0] ??
-    {};
-  const { value: stored, problem } = useAnswer(offer, () => told(readStored()));
-  if (!stored) return problem ? html`<${Problems} problem=${problem} />` : Waiting();
-  const submit = (event: SubmitEvent): void => {
-    const field = fieldsOf(event);
-    run(async () => {
-      const [shown, typed] = [fieldsFor(stored), fieldsFor(detailsIn(field))];
-      const merged = withEdits(fieldsFor(await readStored()), shown, typed);
-      const details = detailsIn((name) => merged[name] ?? field(name));
-      // Untouched terms leave the ledger's in force, such as those of `tanji offer publish --terms`.
-      if (languages.some((each) => typed[`terms_${each}`] !== shown[`terms_${each}`]))
-        await reviseTerms(till, offer, details);
-      await gateway.call(
-        '/v1/offer-details',
-        { 'Content-Type': 'application/json' },
-        signed(till, offer, details, field('image')),
-      );
-      done();
-    });
-  };
-  return html`<form class="fields" onSubmit=${submit}>
+function changesText(shown: Fields, typed: Fields, { photo, remove_photo }: Details): string[] {
+  const row = (label: string, value: string): string => `${label}${say('：', ': ')}${value}`;
+  const removed = say('删除', 'removed');
+  const rows = texts().flatMap(([name, label]) =>
+    languages
+      .map((language) => `${name}_${language}`)
+      .filter((field) => typed[field] !== shown[field])
+      .map((field) => row(label, typed[field] || removed)),
+  );
+  if (typed.icon !== shown.icon)
+    rows.push(row(say('图标', 'Icon'), icons()[typed.icon ?? ''] ?? ''));
+  if (photo || remove_photo)
+    rows.push(row(say('照片', 'Photograph'), photo ? say('更新', 'new') : removed));
+  return rows;
+}
+
+const notSaved = ({ message }: Error): never => {
+  throw new Error(
+    say(
+      `名称、价格等已保存，但照片、门店信息与使用须知尚未保存（${message}）。请再次点击“签署并提交”。`,
+      `Name, price and limits are saved, but photograph, address, hours and terms are not (${message}). Choose “Sign and submit” again.`,
+    ),
+  );
+};
+
+function DetailFields({ stored, address }: { stored: Details; address: string }): View {
+  return html`<div>
     ${stored.photo_taken_down && html`<p class="note">
       ${say('原照片已被运营方撤下，请更换。', 'The operator has taken your photograph down.')}
     </p>`}
@@ -157,17 +144,50 @@ function Form({ till, offer, done, address }: Editing & { address: string }): Vi
         'All fields are optional. Customers see them before they redeem.',
       )}
     </p>
-    <button class="primary" disabled=${isBusy}>${say('签署并提交', 'Sign and submit')}</button>
-    ${fault}
-  </form>`;
+  </div>`;
 }
 
-/** Shows nothing if the node names no wallet gateway. */
-export function OfferDetails(editing: Editing): View {
-  const address = useJson<Ledger>('v1/ledger').value?.gateways?.wallet;
-  if (!address) return null;
-  return html`<details data-details>
-    <summary>${say('照片、门店信息与使用须知', 'Photograph, address, hours and terms')}</summary>
-    <${Form} ...${editing} address=${address} />
-  </details>`;
+/** The part of an offer's form that the wallet gateway stores, if the node names one. A new offer has no ID yet. */
+export function useDetails(
+  till: Till,
+  offer = '',
+): { fields: View; editIn: (field: (name: string) => string) => Promise<DetailsEdit | null> } {
+  const address = useJson<Ledger>('v1/ledger').value?.gateways?.wallet ?? '';
+  const gateway = () => clientOf(new URL(address, nodeAddress()).href);
+  const readStored = async (): Promise<Details> => {
+    if (!address || !offer) return {};
+    return (
+      (await gateway().call<{ data: Details[] }>(`/v1/offer-details?offers=${offer}`)).data[0] ?? {}
+    );
+  };
+  const { value: stored, problem } = useAnswer(`${address} ${offer}`, () => told(readStored()));
+  async function editIn(field: (name: string) => string): Promise<DetailsEdit | null> {
+    if (!address || !stored) return null;
+    const [shown, typed] = [fieldsFor(stored), fieldsFor(detailsIn(field))];
+    const says = changesText(shown, typed, detailsIn(field));
+    if (!says.length) return null;
+    const current = async (): Promise<Details> => {
+      const merged = withEdits(fieldsFor(await readStored()), shown, typed);
+      return detailsIn((name) => merged[name] ?? field(name));
+    };
+    const store = async (id: string): Promise<void> => {
+      const body = signed(till, id, await current(), field('image'));
+      await gateway().call('/v1/offer-details', { 'Content-Type': 'application/json' }, body);
+    };
+    const { terms } = await current();
+    const hasTerms = languages.some((each) => typed[`terms_${each}`] !== shown[`terms_${each}`]);
+    return {
+      says,
+      ...(hasTerms && { terms: sha256Hex([terms?.zh, terms?.en].filter(Boolean).join('\n\n')) }),
+      save: (id) => told(store(id)).catch(notSaved),
+    };
+  }
+  const instead = problem ? html`<${Problems} problem=${problem} />` : Waiting();
+  const fields =
+    address &&
+    html`<details data-details>
+      <summary>${say('照片、门店信息与使用须知', 'Photograph, address, hours and terms')}</summary>
+      ${stored ? html`<${DetailFields} stored=${stored} address=${address} />` : instead}
+    </details>`;
+  return { fields, editIn };
 }

@@ -7,6 +7,7 @@ import { say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { dayMs, localTime, startOfDay } from '../zone.js';
 import type { Terms } from './offer_words.js';
+import { WholeNumber } from './whole_number.js';
 import { pointsText } from './words.js';
 
 const titleBytesMax = 128;
@@ -117,11 +118,9 @@ function proceedsText(price: string, { clearing, sponsor }: ProgrammeView, shop:
   );
 }
 
-const whole = '[1-9][0-9]{0,9}';
-
 /** The terms that most shops leave as they are. */
 function MoreTerms({ terms }: { terms: Terms }): View {
-  const { title, limit, refund_days, pickup } = terms;
+  const { limit, refund_days, pickup } = terms;
   const windows = [
     ['day', say('每天', 'a day')],
     ['month', say('每月', 'a month')],
@@ -129,21 +128,10 @@ function MoreTerms({ terms }: { terms: Terms }): View {
   ];
   return html`<details>
     <summary>${say('更多', 'More')}</summary>
-    <label>
-      ${say('英文名称', 'Name in English')} <input
-        name="title_en"
-        defaultValue=${title.en === title.zh ? '' : title.en}
-      />
-    </label>
     <label class="pair">
       ${say('每人限兑（份），不填则不限', 'Limit per customer (blank for none)')}
       <span>
-        <input
-          name="limit"
-          inputmode="numeric"
-          pattern="[1-9][0-9]{0,6}"
-          defaultValue=${limit?.units ?? ''}
-        />
+        <${WholeNumber} name="limit" digits=${7} defaultValue=${limit?.units ?? ''} />
         <select name="window" aria-label=${say('限兑周期', 'Limit period')}>
           ${windows.map(
             ([value, name]) => html`<option
@@ -190,10 +178,11 @@ export function OfferFields({ terms, shop, programmes, isNew }: Fields): View {
   const [typed, setTyped] = useState(price);
   const [chosen, setChosen] = useState('');
   const programme = programmes.find(({ slug }) => slug === chosen) ?? programmes[0];
+  const isBilingual = title.en !== title.zh;
   const valueOf = (event: Event): string => (event.currentTarget as HTMLInputElement).value;
   return html`<div>
     <label>
-      ${say('名称', 'Name')} <input
+      ${isBilingual ? say('中文名称', 'Name in Chinese') : say('名称', 'Name')} <input
         name="title"
         required
         defaultValue=${title.zh}
@@ -201,23 +190,27 @@ export function OfferFields({ terms, shop, programmes, isNew }: Fields): View {
       />
     </label>
     <label>
-      ${say('价格（积分）', 'Price in points')} <input
+      ${say('英文名称（选填）', 'Name in English (optional)')} <input
+        name="title_en"
+        defaultValue=${isBilingual ? title.en : ''}
+      />
+    </label>
+    <label>
+      ${say('价格（积分）', 'Price in points')} <${WholeNumber}
         name="price"
         required
-        inputmode="numeric"
-        pattern=${whole}
+        digits=${10}
         defaultValue=${price}
-        onInput=${(event: Event) => setTyped(valueOf(event))}
+        take=${setTyped}
       />
     </label>
     <p class="soft" role="status" data-proceeds>
       ${programme && proceedsText(typed, programme, shop)}
     </p>
     ${isNew && html`<label>
-      ${say('库存（份），不填则不限', 'Stock (blank for unlimited)')} <input
+      ${say('库存（份），不填则不限', 'Stock (blank for unlimited)')} <${WholeNumber}
         name="stock"
-        inputmode="numeric"
-        pattern=${whole}
+        digits=${10}
       />
     </label>`}
     ${programmes.length > 1 && html`<label>

@@ -6,20 +6,21 @@ import { Problems } from '../parts/marks.js';
 import { isPausedForCodes, openingFor, pauseOf, pausedOpening } from '../parts/offer_pause.js';
 import { fieldsOf, useWork } from '../parts/work.js';
 import { count, say, time, titleOf } from '../text.js';
-import { type View, html, useAll, useJson, useLast, useState } from '../view.js';
+import { type View, html, useAll, useJson, useLast, useRef, useState } from '../view.js';
 import { dayMs } from '../zone.js';
 import { type Act, Sign } from './act.js';
-import { OfferDetails } from './offer_details.js';
+import { type DetailsEdit, useDetails } from './offer_details.js';
 import { OfferFields, newTerms, offerId, termsIn, termsOf } from './offer_form.js';
 import { type Terms, bothTitles, changesText, lastDay, nameOf, termsText } from './offer_words.js';
 import type { Till } from './till.js';
+import { WholeNumber } from './whole_number.js';
 import { pointsText } from './words.js';
 
 interface Offered {
   till: Till;
   offer: Offer;
-  /** Something was signed. */
-  done: () => void;
+  /** Something was signed. `isAll`: the panel has no other entries. */
+  done: (isAll: boolean) => void;
 }
 
 const reservedStay = (): string =>
@@ -28,28 +29,29 @@ const reservedStay = (): string =>
 const readAgain = ({ offer }: Offer): Promise<Offer> => read(`/v1/offers/${offer}`);
 
 /** A revision states all terms, so it would undo any other that came after `current`. */
-const revising = (current: Offer, terms: Terms, says: string[]): Act => ({
+const revising = (
+  current: Offer,
+  terms: Terms,
+  says: string[],
+  again: () => Promise<Act>,
+): Act => ({
   type: 'offer.revise',
   body: { offer: current.offer, ...terms },
   says,
-  async checkIsCurrent() {
-    if ((await readAgain(current)).revision === current.revision) return;
-    throw new Error(
-      say(
-        '该权益刚刚被修改过。请返回，重新修改。',
-        'This offer has just been changed elsewhere. Go back, and make your change again.',
-      ),
-    );
-  },
+  renewed: async () => ((await readAgain(current)).revision === current.revision ? null : again()),
 });
 
-async function revision(shown: Offer, typed: Terms): Promise<Act> {
+async function revision(shown: Offer, typed: Terms, details: DetailsEdit | null): Promise<Act> {
   const current = await readAgain(shown);
   const terms = withEdits(termsOf(current), termsOf(shown), typed);
   terms.opens_at = openingFor(terms.closes_at, current, client.now());
-  const says = changesText(termsOf(current), terms);
-  if (!says.length) throw new Error(say('没有任何改动。', 'Nothing has changed.'));
-  return revising(current, terms, [nameOf(current), ...says, reservedStay()]);
+  terms.terms = details?.terms ?? terms.terms;
+  const changes = [...changesText(termsOf(current), terms), ...(details?.says ?? [])];
+  if (!changes.length) throw new Error(say('没有任何改动。', 'Nothing has changed.'));
+  const says = [nameOf(current), ...changes, reservedStay()];
+  if (isPausedByShop(current)) says.push(say('该权益仍为暂停状态。', 'The offer stays paused.'));
+  const act = revising(current, terms, says, () => revision(shown, typed, details));
+  return { ...act, finish: async () => details?.save(current.offer) };
 }
 
 const isPausedByShop = (offer: Offer): boolean => pauseOf(offer, client.now()) === 'by_shop';
@@ -67,7 +69,7 @@ async function pause(shown: Offer): Promise<Act> {
           'You can resume it at any time. Existing orders can still be collected.',
         ),
       ];
-  return revising(offer, { ...termsOf(offer), opens_at }, says);
+  return revising(offer, { ...termsOf(offer), opens_at }, says, () => pause(shown));
 }
 
 const closing = (offer: Offer): Act => ({
@@ -110,68 +112,85 @@ function stateOf(offer: Offer): string {
 /** What can be done with one offer. Each is shown in words before it is signed. */
 function Change({ till, offer, done }: Offered): View {
   const { value: programme } = useJson<ProgrammeView>(`v1/programmes/${offer.programme}`);
-  const [act, setAct] = useState<Act | null>(null);
+  const details = useDetails(till, offer.offer);
+  const [shown, show] = useState<{ act: Act; form?: EventTarget | null } | null>(null);
+  const unsaved = useRef(new Set<unknown>()); // the forms in which somebody has typed
   const { run, fault } = useWork();
-  const isPaused = isPausedByShop(offer);
-  const more = (event: SubmitEvent): void => setAct(restock(offer, fieldsOf(event)('units')));
+  const more = (event: SubmitEvent): void =>
+    show({ act: restock(offer, fieldsOf(event)('units')), form: event.target });
   const revise = (event: SubmitEvent): void => {
     const field = fieldsOf(event);
-    run(async () => setAct(await revision(offer, termsIn(field, termsOf(offer)))));
+    run(async () => {
+      const act = await revision(
+        offer,
+        termsIn(field, termsOf(offer)),
+        await details.editIn(field),
+      );
+      show({ act, form: event.target });
+    });
   };
-  if (act) {
-    return html`<${Sign}
+  const signed = (): void => {
+    unsaved.current.delete(shown?.form);
+    show(null);
+    done(unsaved.current.size === 0);
+  };
+  // The forms stay, so that their fields keep what was typed.
+  return html`
+    ${shown && html`<${Sign}
       till=${till}
-      act=${act}
-      back=${() => setAct(null)}
-      done=${() => {
-        setAct(null);
-        done();
-      }}
-    />`;
-  }
-  return html`<div class="change">
-    <${OfferDetails} till=${till} offer=${offer.offer} done=${done} />
-    ${offer.stock && html`<form class="line" onSubmit=${more}>
-      <label>
-        ${say('补货', 'Add')} <input
-          name="units"
-          required
-          inputmode="numeric"
-          pattern="[1-9][0-9]{0,9}"
-          defaultValue="10"
-        /> ${say('份', 'units')}
-      </label>
-      <button>${say('补货', 'Add')}</button>
-    </form>`}
-    <form class="fields" onSubmit=${revise}>
-      <${OfferFields}
-        terms=${termsOf(offer)}
-        shop=${till.shop}
-        programmes=${programme ? [programme] : []}
-      />
-      <button class="primary">${say('预览修改', 'Review changes')}</button>
-      ${fault}
-    </form>
-    <p class="buttons">
-      <button onClick=${() => run(async () => setAct(await pause(offer)))}>
-        ${isPaused ? say('恢复兑换', 'Resume') : say('暂停', 'Pause')}
-      </button>
-      <button onClick=${() => setAct(closing(offer))}>
-        ${say('永久下架', 'Close permanently')}
-      </button>
-    </p>
-  </div>`;
+      act=${shown.act}
+      back=${() => show(null)}
+      done=${signed}
+    />`}
+    <div
+      class="change"
+      hidden=${shown !== null}
+      onInput=${(event: Event) => unsaved.current.add((event.target as HTMLInputElement).form)}
+    >
+      ${offer.stock && html`<form class="line" onSubmit=${more}>
+        <label>
+          ${say('补货', 'Add')} <${WholeNumber}
+            name="units"
+            required
+            digits=${10}
+            defaultValue="10"
+          /> ${say('份', 'units')}
+        </label>
+        <button>${say('补货', 'Add')}</button>
+      </form>`}
+      <form class="fields" onSubmit=${revise}>
+        <${OfferFields}
+          terms=${termsOf(offer)}
+          shop=${till.shop}
+          programmes=${programme ? [programme] : []}
+        />
+        ${details.fields}
+        <button class="primary">${say('预览修改', 'Review changes')}</button>
+        ${fault}
+      </form>
+      <p class="buttons">
+        <button onClick=${() => run(async () => show({ act: await pause(offer) }))}>
+          ${isPausedByShop(offer) ? say('恢复兑换', 'Resume') : say('暂停', 'Pause')}
+        </button>
+        <button onClick=${() => show({ act: closing(offer) })}>
+          ${say('永久下架', 'Close permanently')}
+        </button>
+      </p>
+    </div>
+  `;
 }
 
 interface Making {
   till: Till;
   offers: Offer[];
+  /** It was published or cancelled. */
   done: () => void;
 }
 
 function New({ till, offers, done }: Making): View {
   const { value } = useAll<ProgrammeView>('v1/programmes');
-  const [act, setAct] = useState<Act | null>(null);
+  const [act, setAct] = useState<Act<'offer.publish'> | null>(null);
+  const details = useDetails(till);
   const [{ terms }] = useState(() => ({ terms: newTerms() }));
   const { run, fault } = useWork();
   const programmes =
@@ -179,7 +198,8 @@ function New({ till, offers, done }: Making): View {
   const look = (event: SubmitEvent): void => {
     const field = fieldsOf(event);
     run(async () => {
-      const chosen = termsIn(field, terms);
+      const edit = await details.editIn(field);
+      const chosen = { ...termsIn(field, terms), terms: edit?.terms ?? terms.terms };
       const stock = field('stock') || null;
       const programme = field('programme') || (programmes[0]?.slug ?? '');
       const offer = offerId(till.shop, chosen, offers);
@@ -192,9 +212,11 @@ function New({ till, offers, done }: Making): View {
         ),
         ...(programmes.length > 1 ? [say(`使用${which}兑换。`, `Paid with ${which}.`)] : []),
         `${termsText(chosen, stock).join(say('，', ', '))}${say('。', '.')}`,
+        ...(edit?.says ?? []),
         say('签署后立即上架，所有用户可见。', 'It goes on sale to everyone as soon as you sign.'),
       ];
-      setAct({ type: 'offer.publish', body: { offer, programme, stock, ...chosen }, says });
+      const body = { offer, programme, stock, ...chosen };
+      setAct({ type: 'offer.publish', body, says, finish: async () => edit?.save(offer) });
     });
   };
   if (value && !programmes.length) {
@@ -205,12 +227,18 @@ function New({ till, offers, done }: Making): View {
       )}
     </p>`;
   }
+  // After a lost answer or photograph it can exist already, and another preview would publish it twice.
+  const exists = offers.some(({ offer }) => offer === act?.body.offer);
+  const back = exists ? done : () => setAct(null);
   // The form stays, so that its fields keep what was chosen.
   return html`<div>
-    ${act && html`<${Sign} till=${till} act=${act} back=${() => setAct(null)} done=${done} />`}
+    ${act && html`<${Sign} till=${till} act=${act} back=${back} done=${done} />`}
     <form class="fields" data-new hidden=${act !== null} onSubmit=${look}>
       <${OfferFields} terms=${terms} shop=${till.shop} programmes=${programmes} isNew />
+      ${details.fields}
       <button class="primary" disabled=${!value}>${say('预览', 'Preview')}</button>
+      ${' '}
+      <button type="button" onClick=${done}>${say('取消', 'Cancel')}</button>
       ${fault}
     </form>
   </div>`;
@@ -252,10 +280,13 @@ export function Offers({ till, version, done }: Stocked): View {
   const [saved, setSaved] = useState('');
   const all = value ?? [];
   const offers = all.filter(({ state }) => state === 'open');
+  const changed = (isAll: boolean): void => {
+    setSaved(open);
+    if (isAll) setOpen('');
+    done?.();
+  };
   const made = (): void => {
     setNew(false);
-    setSaved(isNew ? '' : open);
-    setOpen('');
     done?.();
   };
   const toggle = ({ offer }: Offer): void => {
@@ -284,13 +315,17 @@ export function Offers({ till, version, done }: Stocked): View {
                 </button>`
               : html`<b>${nameOf(offer)}</b>`}
             <small>${stateOf(offer)}</small>
-            ${saved === offer.offer && html`<b role="status">${say('✓ 已保存', '✓ Saved')}</b>`}
+            ${saved === offer.offer && html`<b role="status">
+              ${say('✓ 已保存', '✓ Saved')}
+              ${open === saved &&
+                say('，但下方填写的其他内容尚未保存', ', but not your other entries below')}
+            </b>`}
           </span>
           <span class="amount">${pointsText(offer.price)}</span>
           ${done && open === offer.offer && html`<${Change}
             till=${till}
             offer=${offer}
-            done=${made}
+            done=${changed}
           />`}
         </li>`,
       )}

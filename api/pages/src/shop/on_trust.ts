@@ -1,27 +1,39 @@
 // Selling without a line: the shop decides how much, the cashier takes a code on trust, and the list says what became
 // of it.
+import { fieldsOf } from '../parts/work.js';
 import { clock, say } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
 import { Screen, stopWord } from './screen.js';
 import type { Till } from './till.js';
-import { type Fate, forget, limitOf, setLimit, settleAll, trusted } from './trusted.js';
+import {
+  type Handed,
+  type Trusted,
+  forget,
+  limitOf,
+  setLimit,
+  settleAll,
+  trusted,
+} from './trusted.js';
+import { WholeNumber } from './whole_number.js';
 import { pointsText } from './words.js';
 
-/** Below the words that there is no line. `take` gets the points. */
-export function AskForTrust({ take }: { take: (points: string) => void }): View {
+/** Below the words that there is no line. The code does not say what was ordered, so the cashier does. */
+export function AskForTrust({ take }: { take: (handed: Handed) => void }): View {
   const send = (event: SubmitEvent): void => {
-    event.preventDefault();
-    take(String(new FormData(event.currentTarget as HTMLFormElement).get('points')));
+    const field = fieldsOf(event);
+    const quantity = Number(field('quantity'));
+    take({ quantity, points: `${BigInt(field('points')) * BigInt(quantity)}` });
   };
   return html`<form data-trust onSubmit=${send}>
     <label>
-      ${say('如需离线核销，请输入所需积分', 'To sell offline, enter the price in points')}
-      <input
-        name="points"
+      ${say('单价（积分）', 'Points per item')} <${WholeNumber} name="points" required />
+    </label>
+    <label>
+      ${say('数量', 'Quantity')} <${WholeNumber}
+        name="quantity"
         required
-        inputmode="numeric"
-        pattern="[1-9][0-9]{0,8}"
-        autocomplete="off"
+        digits=${3}
+        defaultValue="1"
       />
     </label>
     <button class="key primary">${say('离线核销', 'Sell offline')}</button>
@@ -51,13 +63,14 @@ export const TakenOnTrust = ({
   <button class="key primary" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
 <//>`;
 
-function Limit({ till }: { till: Till }): View {
+export function OfflineLimit({ till }: { till: Till }): View {
   const [limit, change] = useState(limitOf(till));
   const save = (event: SubmitEvent): void => {
     event.preventDefault();
     setLimit(till, Number(new FormData(event.currentTarget as HTMLFormElement).get('trust')));
     change(limitOf(till)); // some browsers store nothing
   };
+  if (!till.maySell) return null;
   return html`<details class="opens">
     <summary>
       ${say('离线模式', 'Offline mode')}
@@ -66,25 +79,17 @@ function Limit({ till }: { till: Till }): View {
     <form onSubmit=${save}>
       <label>
         ${say(
-          '离线额度（积分），由店主决定，0 表示关闭',
-          'Offline limit in points, set by the owner (0 turns it off)',
+          '本机离线额度（积分），0 表示关闭',
+          'Offline limit of this device in points (0 turns it off)',
         )}
-        <input
-          name="trust"
-          required
-          inputmode="numeric"
-          pattern="[0-9]{1,9}"
-          title="0–999999999"
-          autocomplete="off"
-          defaultValue=${limit}
-        />
+        <${WholeNumber} name="trust" required mayBeZero defaultValue=${limit} />
       </label>
       <p><button>${say('保存', 'Save')}</button></p>
     </form>
     <p class="soft">
       ${say(
-        '离线时无法验证取货码，订单将在联网后自动补传。取货码系伪造、已核销或补传时已过期的，损失由本店承担。取货时限默认为 15 分钟。',
-        'The till cannot verify codes offline, and uploads the sales when it reconnects. The shop is not paid for codes that are forged, used or expired by then. The default pickup window is 15 minutes.',
+        '使用本机的人都可以修改此额度。离线时无法验证取货码，订单将在联网后自动补传。取货码系伪造、已核销或补传时已过期的，损失由本店承担。取货时限默认为 15 分钟。',
+        'Anyone at this till can change the limit. The till cannot verify codes offline, and uploads the sales when it reconnects. The shop is not paid for codes that are forged, used or expired by then. The default pickup window is 15 minutes.',
       )}
     </p>
   </details>`;
@@ -116,8 +121,17 @@ export function Unsold(): View {
   </p>`;
 }
 
-const fateText = (fate: Fate): string =>
+function mismatchText({ points, quantity = 1, order }: Trusted): string {
+  const [ordered, entered] = [pointsText(order?.points ?? 0), pointsText(points)];
+  return say(
+    `订单为 ${order?.quantity} 份、${ordered}，离线时输入的是 ${quantity} 份、${entered}，已按输入的积分扣款。请核对库存。`,
+    `The order was for ${order?.quantity} at ${ordered} in all. The till had ${quantity} at ${entered}, and charged that. Check the stock.`,
+  );
+}
+
+const fateText = (each: Trusted): string =>
   ({
+    amiss: mismatchText(each),
     waits: say('待补传', 'awaiting upload'),
     other: say('本店查无此订单', 'Order not found at this shop'),
     doubt: say(
@@ -127,34 +141,33 @@ const fateText = (fate: Fate): string =>
     wrong: say('取货码与订单不符', 'The pickup code does not match the order'),
     spent: say('取货码已核销或已过期', 'The code was used or had expired'),
     short: say('订单积分少于输入的积分', 'The order is for fewer points'),
-  })[fate];
+  })[each.fate];
 
-/** What waits for the line, what the shop gets nothing for, and how much may wait. */
+/** What waits for the line, and what did not end as the cashier entered it. */
 export function OnTrust({ till }: { till: Till }): View {
   const [, setLooks] = useState(0);
-  if (!till.maySell) return null;
   const all = trusted(till);
+  if (!till.maySell || !all.length) return null;
   return html`<section>
-    ${all.length > 0 && html`
-      <h2>${say('离线订单', 'Offline sales')}</h2>
-      <ul class="rows">
-        ${all.map((each) => {
-          const isLost = each.fate !== 'waits';
-          const see = (): void => {
-            forget(till, each);
-            setLooks((n) => n + 1);
-          };
-          return html`<li key=${each.command} data-trusted=${isLost ? 'lost' : 'waits'}>
-            <time>${clock(each.at)}</time>
-            <span><b>${pointsText(each.points)}</b><small>${fateText(each.fate)}</small></span>
-            ${isLost && html`
-              <b class="no">${say('未付款', 'NOT PAID')}</b>
-              <button onClick=${see}>${say('知道了', 'Dismiss')}</button>
-            `}
-          </li>`;
-        })}
-      </ul>
-    `}
-    <${Limit} till=${till} />
+    <h2>${say('离线订单', 'Offline sales')}</h2>
+    <ul class="rows">
+      ${all.map((each) => {
+        const state = each.fate === 'waits' || each.fate === 'amiss' ? each.fate : 'lost';
+        const see = (): void => {
+          forget(till, each);
+          setLooks((n) => n + 1);
+        };
+        return html`<li key=${each.command} data-trusted=${state}>
+          <time>${clock(each.at)}</time>
+          <span><b>${pointsText(each.points)}</b><small>${fateText(each)}</small></span>
+          ${state !== 'waits' && html`
+            <b class="no">
+              ${state === 'lost' ? say('未付款', 'NOT PAID') : say('与订单不符', 'MISMATCH')}
+            </b>
+            <button onClick=${see}>${say('知道了', 'Dismiss')}</button>
+          `}
+        </li>`;
+      })}
+    </ul>
   </section>`;
 }

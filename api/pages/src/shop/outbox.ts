@@ -21,6 +21,7 @@ import { secondNode } from './second_node.js';
 export interface About {
   act: 'sale' | 'refund';
   title: Bilingual;
+  /** Of a sale. A refund is of points. */
   quantity: number;
   points: string;
   redemption: string;
@@ -111,11 +112,12 @@ export const hasUnseenSale = (redemption: string): boolean =>
 /** Whether this browser has seen the sale of a purchase. Without a line, nobody else can say that it is over. */
 export const wasSoldHere = (redemption: string): boolean => soldBefore().includes(redemption);
 
+export const noteSold = (redemption: string): void =>
+  remember(soldName, JSON.stringify([...soldBefore(), redemption].slice(-soldKept)));
+
 /** After somebody has seen the answer. */
 export function forget({ id, about, answer }: Sent): void {
-  if (about.act === 'sale' && answer && !answer.problem) {
-    remember(soldName, JSON.stringify([...soldBefore(), about.redemption].slice(-soldKept)));
-  }
+  if (about.act === 'sale' && answer && !answer.problem) noteSold(about.redemption);
   unstored = unstored.filter((each) => each.id !== id);
   localStorage.removeItem(prefix + id);
   tell();

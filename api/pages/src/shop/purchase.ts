@@ -1,5 +1,6 @@
 // What the customer has reserved, and whether it can be handed over.
 import type { Redemption } from '../../../js/src/contract.js';
+import { isOutage } from '../node.js';
 import { client } from '../parts/client.js';
 import { checkReason } from '../proof/checks.js';
 import { say } from '../text.js';
@@ -11,7 +12,7 @@ import { type Proof, type Shown, proofIn } from './pickup.js';
 import { Refund, mayRefund } from './refund.js';
 import { Screen, stopWord } from './screen.js';
 import type { Till } from './till.js';
-import { accept, limitOf, wasTrusted } from './trusted.js';
+import { type Handed, accept, limitOf, wasTrusted } from './trusted.js';
 import { goods, pointsText, whyNot } from './words.js';
 
 interface Scanned {
@@ -110,22 +111,26 @@ function Found({ bought, isChecked, isPaidElsewhere, ...scanned }: Scanned & Ord
 
 /** What the till says until a node has answered. */
 function Asking({
+  isHalted,
   trust,
   next,
 }: {
-  trust: ((points: string) => void) | null;
+  isHalted: boolean;
+  trust: ((handed: Handed) => void) | null;
   next: () => void;
 }): View {
   const isLate = useLate('asking');
+  const why = isHalted
+    ? say(
+        '账本暂时无法服务，请暂勿交付，恢复后将自动重试。如果只是本节点故障，备用收银台（另一家成员的网址）仍可使用。',
+        'The ledger cannot serve now. Keep the goods while the till retries. If only this node has failed, a spare till on another member’s site still works.',
+      )
+    : say(
+        '网络异常，请暂勿交付，恢复后将自动重试。请检查网络或改用手机热点。如果其他网页能打开，请改用备用收银台（另一家成员的网址）。',
+        'No connection. Keep the goods while the till retries. Check the network, or use a phone’s hotspot. If other sites load, use a spare till on another member’s site.',
+      );
   return html`<${Screen} look="wait" word=${say('请稍候', 'WAIT')}>
-    <p>
-      ${isLate
-        ? say(
-            '网络异常，请暂勿交付，恢复后将自动重试。请检查网络或改用手机热点。如果其他网页能打开，请改用备用收银台（另一家成员的网址）。',
-            'No connection. Keep the goods while the till retries. Check the network, or use a phone’s hotspot. If other sites load, use a spare till on another member’s site.',
-          )
-        : say('正在查询', 'Looking up the order')}
-    </p>
+    <p>${isLate ? why : say('正在查询', 'Looking up the order')}</p>
     ${isLate && trust && html`<${AskForTrust} take=${trust} />`}
     <${Back} next=${next} />
   <//>`;
@@ -150,30 +155,26 @@ export function Purchase(scanned: Scanned): View {
         }
       : null,
   );
-  const trust = (points: string): void => setTaken({ points, why: accept(till, shown, points) });
+  const trust = (handed: Handed): void =>
+    setTaken({ points: handed.points, why: accept(till, shown, handed) });
   const mayTrust = till.maySell && shown.secret !== null && limitOf(till) > 0;
   const { value, problem, check } = useAnswer(
     `bought ${shown.redemption}`,
     () => readOrder(till, shown.redemption),
     attempt,
   );
-  const isSilent = problem?.status === 0 || check?.kind === 'quorum';
+  const isSilent = isOutage(problem) || check?.kind === 'quorum';
   useEffect(() => {
     if (!isSilent || taken) return undefined;
     const timer = setTimeout(() => setAttempt(attempt + 1), againMs);
     return () => clearTimeout(timer);
-  }, [isSilent, attempt, taken]);
+  }, [problem, check, taken]);
   if (taken) return html`<${TakenOnTrust} ...${taken} next=${next} />`;
   if (value) return html`<${Found} ...${scanned} ...${value} />`;
   if (check && !isSilent) return html`<${Stop} why=${checkReason(check)} next=${next} />`;
-  if (!problem || isSilent)
-    return html`<${Asking} trust=${mayTrust ? trust : null} next=${next} />`;
-  if (problem.code === 'no_leader') {
-    const why = say(
-      '此节点暂时无法服务。请稍后重试，或改用备用收银台（另一家成员的网址）。',
-      'This node cannot serve now. Try again later, or use a spare till on another member’s site.',
-    );
-    return html`<${Stop} why=${why} next=${next} />`;
+  if (!problem || isSilent) {
+    const isHalted = problem?.status === 503;
+    return html`<${Asking} isHalted=${isHalted} trust=${mayTrust ? trust : null} next=${next} />`;
   }
   const isUnknown = problem.status === 404 || problem.status === 403;
   const why = isUnknown ? say('本店查无此订单', 'Order not found at this shop') : problem.detail;

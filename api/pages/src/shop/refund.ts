@@ -1,11 +1,12 @@
 // Gives points back to a customer, all or some of them.
 import type { Offer, Redemption } from '../../../js/src/contract.js';
 import { read } from '../parts/client.js';
-import { Problems, Waiting } from '../parts/marks.js';
+import { Waiting, troubleOf } from '../parts/marks.js';
 import { clock, count, say, time } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import { onItsWay, unseenRefund } from './outbox.js';
 import type { Till } from './till.js';
+import { WholeNumber } from './whole_number.js';
 import { goods, pointsText } from './words.js';
 
 interface Refunding {
@@ -34,9 +35,7 @@ function send({ till, redemption, sent }: Refunding, bought: Redemption, form: F
     return;
   }
   const points = String(form.get('points'));
-  const { title } = bought;
-  const quantity = Math.max(1, unitsPaidBy(bought, points));
-  const about = { act: 'refund' as const, title, quantity, points, redemption };
+  const about = { act: 'refund' as const, title: bought.title, quantity: 0, points, redemption };
   const body = { redemption, points, units: Number(form.get('units')), reason: '' };
   sent(till.send(`/v1/redemptions/${redemption}/refund`, 'redemption.refund', body, about));
 }
@@ -117,13 +116,12 @@ function Form({
     <${Warnings} ...${bought} />
     <label>
       ${say('退还积分', 'Points to refund')}
-      <input
+      <${WholeNumber}
         name="points"
         required
-        inputmode="numeric"
-        pattern="[1-9][0-9]*"
-        value=${points}
-        onInput=${(event: Event) => setPoints((event.currentTarget as HTMLInputElement).value)}
+        digits=${18}
+        defaultValue=${`${left}`}
+        take=${setPoints}
       />
     </label>
     <${Units} bought=${bought} points=${points} hasStock=${hasStock} />
@@ -133,12 +131,24 @@ function Form({
 }
 
 export function Refund(refunding: Refunding): View {
-  const { till, redemption } = refunding;
-  const { value, problem } = useAnswer(`refund ${redemption}`, async () => {
+  const { till, redemption, close } = refunding;
+  const [attempt, setAttempt] = useState(0);
+  const answer = useAnswer(`refund ${redemption} ${attempt}`, async () => {
     const bought = await till.read<Redemption>(`/v1/redemptions/${redemption}`);
     const { stock } = await read<Offer>(`/v1/offers/${bought.offer}`);
     return { bought, hasStock: stock !== null };
   });
-  if (problem) return html`<${Problems} problem=${problem} />`;
-  return value ? html`<${Form} ...${refunding} ...${value} />` : Waiting();
+  if (answer.value) return html`<${Form} ...${refunding} ...${answer.value} />`;
+  const trouble = troubleOf(answer);
+  return html`<div class="change">
+    ${trouble ?? Waiting()}
+    ${trouble && html`<button
+      class="key primary"
+      data-again
+      onClick=${() => setAttempt(attempt + 1)}
+    >
+      ${say('重试', 'Try again')}
+    </button>`}
+    <button class="key" onClick=${close}>${say('取消', 'Cancel')}</button>
+  </div>`;
 }

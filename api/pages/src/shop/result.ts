@@ -36,8 +36,7 @@ export function wordOf(sent: Sent, look: Look): string {
 }
 
 export const describe = ({ about: { act, title, quantity } }: Sent): string =>
-  (act === 'refund' ? say('退款：', 'Refund: ') : '') +
-  (quantity ? goods(title, quantity) : titleOf(title));
+  act === 'refund' ? say('退款：', 'Refund: ') + titleOf(title) : goods(title, quantity);
 
 const detailsOf = ({ about: { points } }: Sent, time: number): string =>
   `${points ? `${pointsText(points)} · ` : ''}${clock(time)}`;

@@ -65,17 +65,18 @@ function fateOf({ kind, state }: Sale): string {
 interface Row {
   till: Till;
   sale: Sale;
-  sent: (id: string) => void;
+  /** Without it, the line offers no refund. */
+  sent?: (id: string) => void;
 }
 
-function Line({ till, sale, sent }: Row): View {
+export function SaleLine({ till, sale, sent }: Row): View {
   const [isRefund, setRefund] = useState(false);
   const sign = sale.kind === 'refund' ? '−' : '';
-  const hasButton = sale.kind === 'sale' && mayRefund(till, sale.state) && !isRefund;
+  const hasButton = sent && sale.kind === 'sale' && mayRefund(till, sale.state) && !isRefund;
   return html`<li data-sale=${sale.kind}>
     <time>${clock(sale.handed_over_at ?? sale.time)}</time>
     <span>
-      <b>${goods(sale.title, sale.quantity)}</b>
+      <b>${sign ? titleOf(sale.title) : goods(sale.title, sale.quantity)}</b>
       <small>
         ${fateOf(sale)}
         ${sale.till ? ` · ${say(`${sale.till} 号收银台`, `till ${sale.till}`)}` : ''}
@@ -125,7 +126,12 @@ export function Today({ till, version, sent }: Listed): View {
     </p>`}
     <ul class="rows">
       ${value?.map(
-        (sale) => html`<${Line} key=${sale.leaf_index} till=${till} sale=${sale} sent=${sent} />`,
+        (sale) => html`<${SaleLine}
+          key=${sale.leaf_index}
+          till=${till}
+          sale=${sale}
+          sent=${sent}
+        />`,
       )}
     </ul>
     ${value?.length === most && html`<button onClick=${() => setMost(most * 10)}>

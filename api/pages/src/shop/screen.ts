@@ -57,6 +57,7 @@ export function Screen({ look, word = '', title, ticket, children }: Shown): Vie
   // So that the keyboard and a screen reader are where something has changed.
   useEffect(() => {
     place?.focus();
+    place?.scrollTo(0, 0); // opening it has scrolled to its first button
     if (place) feel(look);
   }, [place, look, word]);
   return html`<dialog

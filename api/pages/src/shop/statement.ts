@@ -67,7 +67,7 @@ export function Statement({ member, month, programme, rows, names, tillOf }: Pri
               <td>${localTime(row.time).slice(5, 16).replace('T', ' ')}</td>
               <td>
                 ${titleOf(row.title, row.offer)}
-                ${row.quantity > 1 ? ` × ${row.quantity}` : ''}
+                ${row.quantity > 1 && !row.isRefund ? ` × ${row.quantity}` : ''}
                 ${row.isRefund ? ` · ${say('退款', 'refund')}` : ''}
               </td>
               <td class="number">${count(row.points).replace('-', '−')}</td>

@@ -12,7 +12,8 @@ import type {
 import type { Leaf } from '../../../js/src/proof/verify.js';
 import { voteFirst } from '../../../js/src/rules.js';
 import { type Command, compose, envelopeOf } from '../command.js';
-import { Refused, readUpTo } from '../node.js';
+import { recallJson, remember } from '../memory.js';
+import { Refused, isOutage, readUpTo } from '../node.js';
 import { client, read } from '../parts/client.js';
 import { type Key, keyOf } from '../parts/key.js';
 import { sendProven } from '../parts/signing.js';
@@ -129,10 +130,38 @@ export function numberOf(key: string, { keys }: Pick<Member, 'keys'>): number | 
   return order.findIndex(({ keyid }) => keyid === key) + 1 || null;
 }
 
-async function openTill(secret: Uint8Array): Promise<Till> {
+interface Registration {
+  /** The key, and the ledger that has it. */
+  of: string;
+  rules: number;
+  owned: OwnedKey;
+  member: Member;
+}
+
+const registrationName = 'till registration';
+
+/** A till with a kept key also opens during an outage, as it was registered, so that it can sell offline. */
+async function registrationOf(key: Key, ledger: string, isKept: boolean): Promise<Registration> {
+  const of = `${key.id} ${ledger}`;
+  try {
+    const [{ rules }, owned] = await Promise.all([read<Ledger>('/v1/ledger'), ownerOf(key)]);
+    const found = { of, rules, owned, member: await read<Member>(`/v1/members/${owned.owner}`) };
+    if (isKept) remember(registrationName, JSON.stringify(found));
+    return found;
+  } catch (fault) {
+    const last = recallJson<Registration>(registrationName);
+    if (last?.of !== of) throw fault;
+    if (isOutage((fault as Refused).problem)) return last;
+    remember(registrationName, null);
+    throw fault;
+  }
+}
+
+async function openTill(secret: Uint8Array, isKept: boolean): Promise<Till> {
   const key = keyOf(secret);
-  const [{ ledger }, { rules }] = await Promise.all([pinned(), read<Ledger>('/v1/ledger')]);
-  const { owner: shop, purposes, refund_limit } = await ownerOf(key);
+  const { ledger } = await pinned();
+  const { rules, owned, member } = await registrationOf(key, ledger, isKept);
+  const { owner: shop, purposes, refund_limit } = owned;
   const mayManage = purposes.includes('command');
   const maySell = mayManage || purposes.includes('till');
   const seesAll = mayManage || purposes.includes('reader');
@@ -142,7 +171,6 @@ async function openTill(secret: Uint8Array): Promise<Till> {
   if (!maySell && !seesAll) {
     refuse(say('该密钥仅用于投票，请使用收银台的密钥。', 'This is a voting key. Use a till key.'));
   }
-  const member = await read<Member>(`/v1/members/${shop}`);
   return {
     ...{ key: key.id, shop, name: member.name, number: numberOf(key.id, member) },
     ...{ maySell, mayManage, seesAll, ledger, signer: key },
@@ -162,13 +190,13 @@ let current: Promise<Till> | null = null;
 /** The till that is open in this window, or whose key this browser keeps. */
 export async function tillNow(): Promise<{ till: Till | null }> {
   const secret = keptSecret();
-  if (!current && secret) current = openTill(secret);
+  if (!current && secret) current = openTill(secret, true);
   current?.catch(() => (current = null)); // the next attempt may reach the node
   return { till: await current };
 }
 
 export async function openWith(secret: Uint8Array, isKept: boolean): Promise<void> {
-  const opened = openTill(secret);
+  const opened = openTill(secret, isKept);
   await opened;
   if (isKept) keepSecret(secret);
   current = opened;
@@ -177,6 +205,7 @@ export async function openWith(secret: Uint8Array, isKept: boolean): Promise<voi
 export function closeTill(): void {
   current = null;
   forgetSecret();
+  remember(registrationName, null);
 }
 
 /** All elements of a list, or the first `most`. */

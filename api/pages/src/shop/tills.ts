@@ -6,13 +6,15 @@ import { Code, readPhoto } from '../parts/code.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { save } from '../parts/tables.js';
 import { fieldsOf, useWork } from '../parts/work.js';
-import { clock, count, day, say, short, time } from '../text.js';
+import { count, day, say, short, time } from '../text.js';
 import { type View, html, useAnswer, useLast, useState } from '../view.js';
 import { dayMs, localTime } from '../zone.js';
 import { type Act, Sign } from './act.js';
 import { joinAddress, readRequest } from './join.js';
+import { SaleLine } from './sales.js';
 import { type Till, numberOf, readList } from './till.js';
-import { goods, pointsText, tillText } from './words.js';
+import { WholeNumber } from './whole_number.js';
+import { tillText } from './words.js';
 
 interface Managing {
   till: Till;
@@ -51,12 +53,7 @@ function Sold({ till, row }: { till: Till; row: MemberKey }): View {
   if (!value.length)
     return html`<p class="soft">${say('近 30 天无流水。', 'No sales in the last 30 days.')}</p>`;
   return html`<ul class="rows">
-    ${value.slice(0, salesMax).map(
-      (sale) => html`<li>
-        <time>${clock(sale.time)}</time> <span>${goods(sale.title, sale.quantity)}</span>
-        <span class="amount">${sale.kind === 'refund' ? '−' : ''}${pointsText(sale.points)}</span>
-      </li>`,
-    )}
+    ${value.slice(0, salesMax).map((sale) => html`<${SaleLine} till=${till} sale=${sale} />`)}
     ${value.length > salesMax && html`<li class="soft">
       ${say(
         `仅显示 ${salesMax} 笔，其余请导出流水查看。`,
@@ -276,7 +273,7 @@ function Add({ till, member, done }: Managing & { member: Member }): View {
           '每日退款限额（积分），0 表示不可退款',
           'Daily refund limit in points (0 for no refunds)',
         )}
-        <input name="limit" required inputmode="numeric" pattern="[0-9]{1,9}" defaultValue="0" />
+        <${WholeNumber} name="limit" required mayBeZero defaultValue="0" />
       </label>
       <button class="primary">${say('下一步', 'Review')}</button>
       ${fault}

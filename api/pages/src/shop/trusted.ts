@@ -10,16 +10,26 @@ import { client } from '../parts/client.js';
 import { sendSigned } from '../parts/signing.js';
 import { pointsTo } from '../proof/leaf.js';
 import { say, sum } from '../text.js';
-import { hasUnseenSale, wasSoldHere } from './outbox.js';
+import { hasUnseenSale, noteSold, wasSoldHere } from './outbox.js';
 import { type Shown, proofIn } from './pickup.js';
 import type { Till } from './till.js';
 
-/** Words of one length, so that a full store can take the change. All but the first: the shop gets nothing. */
-export type Fate = 'waits' | 'other' | 'doubt' | 'wrong' | 'spent' | 'short';
+/**
+ * Words of one length, so that a full store can take the change. `amiss`: it is paid as entered, but the order was for
+ * more points or another quantity. After the others but the first, the shop gets nothing.
+ */
+export type Fate = 'waits' | 'amiss' | 'other' | 'doubt' | 'wrong' | 'spent' | 'short';
+
+/** What the cashier has entered. The points are for all items. */
+export type Handed = Pick<Redemption, 'points' | 'quantity'>;
 
 export interface Trusted extends Shown {
   /** What the shop gets nothing for, once that is known. */
   points: string;
+  /** Absent in what 0.7.0 stored. */
+  quantity?: number;
+  /** Only if it is `amiss`. */
+  order?: Handed;
   /** When it was handed over. */
   at: number;
   /** The id of the command that sells it. Windows and attempts share it, so only one of them can sell. */
@@ -66,7 +76,7 @@ export const wasTrusted = (till: Till, { redemption, secret }: Shown): boolean =
   );
 
 /** Keeps a code for which something is handed over now. Returns why it may not be, or nothing. */
-export function accept(till: Till, shown: Shown, points: string): string {
+export function accept(till: Till, shown: Shown, handed: Handed): string {
   if (wasTrusted(till, shown) || wasSoldHere(shown.redemption)) {
     return say('该取货码已核销', 'This code was already used');
   }
@@ -81,14 +91,14 @@ export function accept(till: Till, shown: Shown, points: string): string {
       .filter(({ fate }) => fate === 'waits')
       .map((each) => each.points),
   );
-  if (waiting + BigInt(points) > limitOf(till)) {
+  if (waiting + BigInt(handed.points) > limitOf(till)) {
     return say(
       `离线额度不足：已用 ${waiting} 积分，最多 ${limitOf(till)}`,
       `Over the offline limit: ${waiting} of ${limitOf(till)} points are used`,
     );
   }
   try {
-    keep(till, { ...shown, points, at: client.now(), command: fresh(), fate: 'waits' });
+    keep(till, { ...shown, ...handed, at: client.now(), command: fresh(), fate: 'waits' });
     return '';
   } catch {
     return say('此浏览器不允许保存数据', 'This browser blocks storage');
@@ -102,13 +112,16 @@ function decide(till: Till, each: Trusted, fate: Fate, points = each.points): bo
   return true;
 }
 
-/** The code waits until a receipt proves its sale. The customer may have reserved less than what was handed over. */
-async function sold(till: Till, each: Trusted): Promise<boolean> {
+/** The code waits until a receipt proves its sale. The order may differ from what was handed over. */
+async function sold(till: Till, each: Trusted, { points, quantity }: Handed): Promise<boolean> {
   const leaf = await till.entryOf(each.command);
   const isIts = leaf.id === each.command && leaf.effects.redemption?.id === each.redemption;
   if (!isIts || leaf.type !== 'redemption.confirm') return false;
+  noteSold(each.redemption);
   const missing = BigInt(each.points) - pointsTo('redeemed', leaf);
   if (missing > 0n) return decide(till, each, 'short', `${missing}`);
+  if (points !== each.points || quantity !== (each.quantity ?? quantity))
+    return decide(till, { ...each, order: { points, quantity } }, 'amiss');
   forget(till, each);
   return true;
 }
@@ -146,7 +159,7 @@ async function settle(till: Till, each: Trusted): Promise<boolean> {
     });
   // A node that was away does not know it yet. So this is asked again.
   if (!bought) return decide(till, each, 'other');
-  if (bought.steps.some((step) => step.command === command)) return sold(till, each);
+  if (bought.steps.some((step) => step.command === command)) return sold(till, each, bought);
   const isWrong = proofIn(each, bought) === 'wrong';
   if (bought.state === 'reserved' && !isWrong) {
     const taken = BigInt(points) < BigInt(bought.points) ? points : bought.points;
@@ -156,7 +169,7 @@ async function settle(till: Till, each: Trusted): Promise<boolean> {
       till,
       compose(till.ledger, 'redemption.confirm', body, validMs, command),
     );
-    if (!code) return sold(till, each);
+    if (!code) return sold(till, each, bought);
     if (!final.includes(code)) return false;
   }
   // The clock of this device may have been ahead.
