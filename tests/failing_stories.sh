@@ -2,7 +2,7 @@
 # In each language, a story fails as soon as its server dies, and says what it waited for. Stopping one is no failure.
 set -euo pipefail
 cd "$(dirname "$0")/end_to_end"
-../needs cc python3 npm
+../needs cc python3 node
 TMPDIR=$(mktemp -d)
 export TMPDIR
 trap 'rm -rf "$TMPDIR"' EXIT

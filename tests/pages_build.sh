@@ -7,7 +7,7 @@
 # browsers have what styles and scripts use.
 set -eu
 cd "$(dirname "$0")/.."
-tests/needs node20 api/pages
+tests/needs api/pages
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT INT TERM
 

@@ -7,9 +7,9 @@ folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
 
-# Stand-ins for Debian 12's Node.js, and for an npm that reaches no registry.
+# Stand-ins for Node.js, and for an npm that reaches no registry.
 mkdir bin package
-printf '#!/bin/sh\necho v18.20.4\n' >bin/node
+printf '#!/bin/sh\necho v26.0.0\n' >bin/node
 printf '#!/bin/sh\nexit 1\n' >bin/npm
 printf '#!/bin/sh\n' >bin/sleep
 chmod +x bin/*
@@ -24,31 +24,30 @@ expect() {
     CI=true "$tests/needs" "$@" >said 2>&1 || in_ci=$?
     [ "$plain $in_ci" = "$wanted" ] || { echo "needs $*: statuses $plain $in_ci, not $wanted" && exit 1; }
 }
-expect 0 0 npm bin/node
-expect 77 77 node20
+expect 0 0 node bin/node
 expect 77 1 ./package
-expect 77 1 bin/tanjid node20
+expect 77 1 bin/tanjid node
 expect 2 2 misspelt
-for case in 20.9.0:77 20.19.0:0 22.12.0:0 18.20.4:77; do
-    printf '#!/bin/sh\necho v%s\n' "${case%:*}" >bin/node
-    expect "${case#*:}" "${case#*:}" node20.19
-done
-(unset TANJI_SHARED_DATA && expect 77 77 shared_data)
+printf '#!/bin/sh\necho v100.1.0\n' >bin/node
+expect 0 0 node
+printf '#!/bin/sh\necho v25.9.0\n' >bin/node
+expect 77 1 node
+(unset TANJI_SHARED_DATA && expect 77 77 shared_data && expect 77 1 node shared_data)
 (export TANJI_SHARED_DATA=folder && expect 0 0 shared_data)
 
 cat >CTestTestfile.cmake <<CMAKE
-add_test(whole "$tests/needs" node20)
-add_test(partly sh -c "'$tests/needs' node20 || true")
+add_test(whole "$tests/needs" node)
+add_test(partly sh -c "'$tests/needs' node || true")
 add_test(silent sh -c "exit 77")
 add_test(unit printf "a_test.cpp:1: Skipped\\\\nonly as root\\\\n")
 add_test(passing true)
 set_tests_properties(whole silent PROPERTIES SKIP_RETURN_CODE 77)
 CMAKE
-ctest --output-log said >/dev/null
-"$tests/skipped.py" said Testing/Temporary/LastTest.log | sed 's/ (Debian.*//' >summary
+CI='' ctest --output-log said >/dev/null
+"$tests/skipped.py" said Testing/Temporary/LastTest.log | sed 's/ (put one.*//' >summary
 diff summary - <<'SUMMARY'
 Skipped tests by reason (* only in part):
-  no Node.js 20 or newer
+  no Node.js 26 or newer with npm
       partly* whole
   no reason given
       silent

@@ -119,5 +119,5 @@ foreach(file ${files})
 endforeach()
 
 list(TRANSFORM route_tests PREPEND ${CMAKE_CURRENT_BINARY_DIR}/routes/ OUTPUT_VARIABLE route_files)
-add_story(gateway.routes sh -c [["$0" node20 && node "$@"]] ${CMAKE_CURRENT_SOURCE_DIR}/needs
+add_story(gateway.routes sh -c [["$0" node && node "$@"]] ${CMAKE_CURRENT_SOURCE_DIR}/needs
     ${CMAKE_CURRENT_SOURCE_DIR}/gateway/routes.mjs ${route_files} AFTER ${route_tests})

@@ -40,11 +40,6 @@ declare -A services=(
     [nginx]=nginx [haproxy]=haproxy [prometheus]=prometheus [postgresql]=postgresql [etcd-server]=etcd
     [pgbouncer]=pgbouncer [glewlwyd]=glewlwyd
 )
-# Another Node.js than Debian's may be here; it brings its own npm and refuses Debian's.
-if ! command -v npm >/dev/null; then
-    story_packages+=(nodejs npm)
-    peer_packages+=(nodejs npm)
-fi
 
 as_root() {
     if [ "$(id -u)" -eq 0 ]; then

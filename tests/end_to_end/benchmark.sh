@@ -84,7 +84,7 @@ jq -e '[.lines[] | select(.rounds["1"] > 0) | .work] as $works
 echo "benchmark: wallets"
 
 # The run itself fails unless the page shows a verified wallet, and every repeated request gets the page's status.
-if [ -n "${TANJI_LONG:-}" ] && "$root/tests/needs" node20 chromium "$root/api/pages"; then
+if [ -n "${TANJI_LONG:-}" ] && "$root/tests/needs" chromium "$root/api/pages"; then
     "$benchmark" --programs "$programs" --folder data --rows page "${small[@]}" --rounds 2 --seconds 0.1 \
         --json page.json > said 2> page.log || fail "the page failed"
     jq -e '[.lines[] | select(.rounds["2"] > 0)] | length == 10' page.json >/dev/null ||

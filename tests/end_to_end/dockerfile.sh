@@ -8,7 +8,7 @@
 set -euo pipefail
 . "$(dirname "$0")/helpers"
 begin_story "$@"
-"$here/../needs" root buildah micromamba mmdebstrap node20 chromium "$root/api/pages"
+"$here/../needs" root buildah micromamba mmdebstrap chromium "$root/api/pages"
 unset LD_PRELOAD  # apt and the container have the real date
 buildah=(buildah --root "$TANJI_STORY/images" --runroot "$TANJI_STORY/run" --storage-driver vfs)
 export BUILDAH_ISOLATION=chroot

@@ -8,7 +8,7 @@ set -euo pipefail
 . "$(dirname "$0")/helpers"
 begin_story "$@"
 browser_status=0
-"$here/../needs" node20 chromium "$here/../../api/pages" || browser_status=$?
+"$here/../needs" chromium "$here/../../api/pages" || browser_status=$?
 [ "$browser_status" = 0 ] || [ "$browser_status" = 77 ]
 export HOME="$work/party"
 node=

@@ -15,7 +15,7 @@ tests=$(cd "$(dirname "$0")/.." && pwd)
 TANJI_PROGRAMS=$(cd "$1" && pwd)
 export TANJI_PROGRAMS
 shift
-"$tests/needs" node20 "$tests/../api/js" "$tests/../api/pages" "$tests/contract" "$tests/gateway"
+"$tests/needs" "$tests/../api/js" "$tests/../api/pages" "$tests/contract" "$tests/gateway"
 run=("$tests/story" node --test-reporter=spec ${TANJI_ONLY:+"--test-name-pattern=$TANJI_ONLY"} "$tests/gateway/run.mjs")
 [[ $1 != *.mjs ]] || exec "${run[@]}" "$@"
 

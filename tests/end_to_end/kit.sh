@@ -3,7 +3,7 @@
 # sandbox that has as little as a mini-program. Also its size, its types and its samples, and an erasure and
 # groups of commands on a second demo.
 #     kit.sh BUILD_DIR
-# Without Chromium or Node.js 20, the other surroundings are tested.
+# Without Chromium, the other surroundings are tested.
 set -eu
 . "$(dirname "$0")/helpers"
 begin_story "$@"
@@ -34,7 +34,7 @@ node test/app.mjs "$demo"
 
 CHROMIUM=
 surroundings='node sandbox'
-if "$root/tests/needs" node20 chromium; then
+if "$root/tests/needs" chromium; then
     CHROMIUM=$(command -v chromium-headless-shell || command -v chromium)
     surroundings="$surroundings chromium"
 else

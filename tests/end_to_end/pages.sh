@@ -5,5 +5,5 @@
 set -eu
 . "$(dirname "$0")/helpers"
 begin_story "$@"
-"$here/../needs" node20 chromium "$root/api/pages"
+"$here/../needs" chromium "$root/api/pages"
 node "$root/api/pages/test/${2:?usage: pages.sh FOLDER_OF_THE_PROGRAMS NAME}.mjs" "$programs" "$work" "${@:3}"

@@ -7,5 +7,5 @@
 set -eu
 . "$(dirname "$0")/helpers"
 begin_story "$@"
-"$here/../needs" node20
+"$here/../needs" node
 node "$here/../contract/public_text.mjs" "$programs" "$work"

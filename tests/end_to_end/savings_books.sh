@@ -7,7 +7,7 @@ set -eu
 begin_story "$@"
 contract=$root/api/pages
 tests=${TANJI_TEST_PROGRAMS:-$programs/tests}
-"$here/../needs" "$tests/api_tests" node20 "$contract"
+"$here/../needs" "$tests/api_tests" "$contract"
 node "$contract/test/savings.mjs" "$work"
 for round in 1 2 3 4 5; do
     seed=$((${TANJI_SEED:-20261121} + round - 1))

@@ -8,7 +8,7 @@ set -euo pipefail
 . "$(dirname "$0")/helpers"
 begin_story "$@"
 contract=$root/api/pages
-"$here/../needs" node20 chromium "$contract"
+"$here/../needs" chromium "$contract"
 port=$(free_ports 4)
 stop() { { kill -9 "$node" && wait "$node"; } 2>/dev/null || true; }
 export TANJI_NODE="http://127.0.0.1:$port"

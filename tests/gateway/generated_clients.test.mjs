@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { test } from 'node:test';
-import { city, fresh, lacks, metro, run, sha256, shop, wallet } from './city.mjs';
+import { city, fresh, metro, run, sha256, shop, wallet } from './city.mjs';
 import { freshCard, ride, settle } from './people.mjs';
 
 const here = `${city.root}/tests/gateway`;
@@ -26,7 +26,7 @@ async function buildClients() {
   for (const program of ['openapi-ts', 'tsc']) await run(process.execPath, [`${here}/node_modules/.bin/${program}`], { cwd });
 }
 
-test('generated clients compile, and go from sign-up to refund', { skip: lacks('node20.19') }, async () => {
+test('generated clients compile, and go from sign-up to refund', async () => {
   await buildClients();
   const servers = { node: { baseUrl: city.url, auth: city.token('shop') } };
   for (const gateway of [wallet, metro, shop]) {

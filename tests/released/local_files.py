@@ -209,7 +209,7 @@ class Tills:
         self.check_browser(orders)
 
     def check_browser(self, orders):
-        if subprocess.call([STORIES / "../needs", "node20", "chromium", *map(HERE.parents[1].joinpath, PACKAGES)]):
+        if subprocess.call([STORIES / "../needs", "chromium", *map(HERE.parents[1].joinpath, PACKAGES)]):
             return
         assert self.state_of(orders["page_offline"]) == "reserved"
         self.in_browser("check")

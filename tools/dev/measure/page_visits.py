@@ -88,8 +88,8 @@ class PageVisits:
         """`founder` has the programs that build the city, unless `parent` has one of these sizes."""
         if not shutil.which("chromium") or not (ROOT / "api/pages/node_modules/.package-lock.json").exists():
             raise Missing("Chromium, or what `npm ci` installs in api/pages, is not installed")
-        if said("node", "-p", "parseInt(process.versions.node) >= 20") != "true":
-            raise Missing("Node.js 20 or newer is not installed")
+        if said("node", "-p", "parseInt(process.versions.node) >= 26") != "true":
+            raise Missing("Node.js 26 or newer is not installed")
         self.seconds, self.sizes = seconds, sizes
         self.folder = parent.resolve() / f"page-{sizes.riders}-{sizes.batches}-{sizes.holders}"
         self.recorded: dict[str, list[Json]] = {}  # by the name in the tables
