@@ -49,6 +49,7 @@ export default defineConfig([
       'import-x/no-cycle': ['error', { ignoreExternal: true, allowUnsafeDynamicCyclicDependency: true }],
       // `import { type A }` still loads its module, but the rule above would skip it.
       '@typescript-eslint/no-import-type-side-effects': 'error',
+      'preserve-caught-error': 'off', // the oldest browsers have no `cause`
     },
   },
   {

@@ -9,4 +9,4 @@ process.chdir(fileURLToPath(new URL('.', import.meta.url)));
 const run = (command) => execSync(command, { stdio: ['ignore', 'ignore', 'inherit'] });
 if (!existsSync('node_modules/esbuild')) run('npm ci --ignore-scripts --silent');
 run('node build.mjs');
-run('node node_modules/typescript/bin/tsc -p tsconfig.pack.json');
+run('node node_modules/@typescript/native/bin/tsc -p tsconfig.pack.json');

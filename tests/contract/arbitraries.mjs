@@ -1,5 +1,5 @@
 // Random requests for the operations of openapi.json: as its schemas say, nearly so, not at all.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const hostileTexts = [
   '',

@@ -10,7 +10,7 @@ const ref = new URL('../../api/openapi.json', import.meta.url).pathname;
 const gateway = new URL('../../tools/gateway/openapi.json', import.meta.url).pathname;
 const problems = [...(await lint({ ref, config })), ...(await lint({ ref: gateway, config }))];
 const totals = getTotals(problems);
-formatProblems(problems, { totals, format: 'codeframe', version: '1.34.5' });
+formatProblems(problems, { totals, format: 'codeframe' });
 console.log(`redocly: ${totals.errors} errors, ${totals.warnings} warnings`);
 const faults = exampleFaults(JSON.parse(readFileSync(ref, 'utf8')));
 for (const fault of faults) console.log(fault);

@@ -3,7 +3,7 @@
 // contract says: never 500, never something undocumented, and always soon.
 //     properties.mjs PROGRAMS FOLDER [SEED [OPERATION]]
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Alliance, Key, commandType, hex } from './alliance.mjs';
 import { decidingCommands, prepareDecisions } from './deciding_commands.mjs';
 import { fromSchema, hostileText, mutated, target } from './arbitraries.mjs';
@@ -316,22 +316,24 @@ async function pointsAddUp() {
 
 console.log(`properties: seed ${seed}`);
 const failures = [];
+
+function report({ operationId, method }, { counterexample, errorInstance }) {
+  if (!counterexample) return;
+  failures.push(operationId);
+  console.log(`properties: ${operationId}: ${errorInstance?.message ?? errorInstance}`);
+  console.log(`    ${method} ${JSON.stringify(counterexample[0]).slice(0, 600)}`);
+}
+
 try {
   for (const [index, operation] of oracle.operations.entries()) {
     if (only && operation.operationId !== only) continue;
     const property = fc.asyncProperty(requestTo(operation), (request) => holds(operation, request));
-    const run = await fc.check(property, {
+    await fc.assert(property, {
       seed: seed + index, // with one seed for all, all would get the same bad credentials
       numRuns: operation.method === 'post' ? 30 : 15,
-      interruptAfterTimeLimit: runMs,
+      noDefaultPlugins: true, // they would throw at the first operation that fails
+      plugins: [fc.interruptAfterTimeLimit(runMs), () => ({ onAllRunsComplete: (run) => report(operation, run) })],
     });
-    if (run.failed && run.counterexample) {
-      failures.push(operation.operationId);
-      console.log(
-        `properties: ${operation.operationId}: ${run.errorInstance?.message ?? run.error}`,
-      );
-      console.log(`    ${operation.method} ${JSON.stringify(run.counterexample[0]).slice(0, 600)}`);
-    }
   }
   const alive = await fetch(`${alliance.url}/readyz`);
   if (alive.status !== 200) failures.push('the node is not ready afterwards');

@@ -52,10 +52,10 @@ try() {
     npm install --silent --no-audit --no-fund --prefer-offline "$2" || { echo "kit_install: npm install of the $1 failed" >&2; exit 1; }
     cp "$work/use.mjs" "$work/use.ts" .
     node use.mjs
-    for how in 'node10 --module commonjs --ignoreDeprecations 6.0' 'bundler --module esnext'; do
-        # shellcheck disable=SC2086
-        node "$contract/node_modules/typescript/bin/tsc" --strict --skipDefaultLibCheck --noEmit --target es2018 --lib es2018 --moduleResolution $how use.ts
-    done
+    local strict=(--strict --skipDefaultLibCheck --noEmit --target es2018 --lib es2018 use.ts)
+    "$contract/node_modules/.bin/tsc" "${strict[@]}" --moduleResolution bundler --module esnext
+    # Older projects resolve modules this way, which TypeScript 7 lacks.
+    "$contract/node_modules/.bin/tsc6" "${strict[@]}" --moduleResolution node10 --module commonjs --ignoreDeprecations 6.0
     echo "kit_install: $1: ok"
 }
 

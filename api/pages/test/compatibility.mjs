@@ -7,13 +7,15 @@
 // libraries, are checked for syntax and built-ins. Each check must first find what a sample hides.
 /* global console, process, URL */
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync } from 'node:fs';
+import { globSync, readFileSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { Linter } from 'eslint';
 import esx from 'eslint-plugin-es-x';
 import postcss from 'postcss';
-import ts from 'typescript';
+import * as ts from 'typescript/ast';
+import { createFileSystemLayer } from 'typescript/fs';
+import { API } from 'typescript/sync';
 import { oldest } from '../oldest_browsers.mjs';
 
 const { api, css, javascript: { builtins } } = createRequire(import.meta.url)('@mdn/browser-compat-data');
@@ -41,6 +43,7 @@ const providedFunctions = [
 const providedRules = [
   ...['array-prototype-at', 'string-prototype-at', 'array-prototype-findlast-findlastindex', 'object-hasown'],
   ...['logical-assignment-operators', 'string-prototype-replaceall'],
+  'uint8array-prototype-tobase64', // qr tests for it
 ];
 
 /** `prefixed`: the vendor prefixes under which the feature is given as well. */
@@ -122,34 +125,44 @@ function memberOf(declared, name) {
   return option ?? classes.map((each) => each[name] ?? each[`${name}_static`]).find(Boolean);
 }
 
-function checkSources(sample) {
-  const { options, fileNames } = ts.parseJsonConfigFileContent(JSON.parse(read(`${here}tsconfig.json`)), ts.sys, here);
-  const sdk = ts.sys.readDirectory(`${here}../js/src`, ['.ts']);
-  const host = ts.createCompilerHost(options);
-  host.readFile = (path) => (path === 'sample.ts' ? sample : ts.sys.readFile(path));
-  const program = ts.createProgram([...fileNames, ...sdk, 'sample.ts'], options, host);
-  const checker = program.getTypeChecker();
-  const found = [];
+/** The identifiers below a node, except those in types. */
+function identifiersIn(node, found = []) {
+  if (ts.isIdentifier(node)) found.push(node);
+  if (!ts.isTypeNode(node)) node.forEachChild((child) => void identifiersIn(child, found));
+  return found;
+}
 
-  function symbolOf(node) {
+function checkSources(sample) {
+  using compiler = new API();
+  const { options, fileNames } = compiler.parseConfigFile(`${here}tsconfig.json`);
+  const snapshot = compiler.createSnapshot({
+    fileSystem: createFileSystemLayer([[`${here}sample.ts`, sample]]),
+    createPrograms: [{ rootFiles: [...fileNames, ...globSync(`${here}../js/src/**/*.ts`), `${here}sample.ts`], compilerOptions: options }],
+  });
+  const [{ program, checker }] = snapshot.getProjects();
+
+  /** In an object's literal or pattern, a name's own symbol is local: the member is that of the object's type. */
+  function symbolOf(node, own) {
     const { parent, text } = node;
     if (parent.name === node && ts.isObjectLiteralExpression(parent.parent)) return checker.getContextualType(parent.parent)?.getNonNullableType().getProperty(text);
     if (ts.isBindingElement(parent) && ts.isObjectBindingPattern(parent.parent)) return checker.getTypeAtLocation(parent.parent).getProperty(text);
-    return checker.getSymbolAtLocation(node);
+    return own;
   }
 
-  function visit(node) {
-    if (ts.isTypeNode(node)) return;
-    ts.forEachChild(node, visit);
-    const declaration = ts.isIdentifier(node) && symbolOf(node)?.declarations?.find((each) => program.isSourceFileDefaultLibrary(each.getSourceFile()));
-    if (!declaration) return;
-    const owner = ts.findAncestor(declaration.parent, (each) => each.name)?.name.text;
+  function missingAt(node, own) {
+    const declaration = symbolOf(node, own)?.declarations.find(({ path }) => program.getSourceFileMetadataByPath(path).isDefaultLibrary)?.resolve();
+    if (!declaration) return [];
+    const owner = ts.findAncestor(declaration.parent, (each) => Boolean(each.name))?.name.text;
     const feature = owner ? memberOf(owner, node.text) : (builtins[node.text] ?? api[node.text] ?? api.Window[node.text] ?? api[`${node.text}_static`]);
     const name = owner ? `${owner.replace(/^Readonly|Constructor$/g, '')}.${node.text}` : node.text;
-    if (isMissing(feature) && !providedFunctions.includes(name)) found.push(`${name} in ${node.getSourceFile().fileName.replace(here, '')}`);
+    return isMissing(feature) && !providedFunctions.includes(name) ? [name] : [];
   }
-  program.getSourceFiles().filter((file) => !file.isDeclarationFile).forEach(visit);
-  return [...new Set(found)];
+
+  return program.getSourceFileNames().filter((file) => !/\.d\.[cm]?ts$/.test(file)).flatMap((file) => {
+    const nodes = identifiersIn(program.getSourceFile(file));
+    const symbols = checker.getSymbolAtLocation(nodes); // one request, because the compiler is another process
+    return [...new Set(nodes.flatMap((node, n) => missingAt(node, symbols[n])))].map((name) => `${name} in ${file.replace(here, '')}`);
+  });
 }
 
 // --- The bundles ---

@@ -210,8 +210,8 @@ const common = {
    * @this {Screen}
    * @param {WechatMiniprogram.Input} input
    */
-  setField({ currentTarget, detail }) {
-    this.setData({ [currentTarget.dataset.field]: detail.value });
+  setField(input) {
+    this.setData({ [input.currentTarget.dataset.field]: input.detail.value });
   },
 
   /**
@@ -219,8 +219,8 @@ const common = {
    * @this {Screen}
    * @param {Tap} tap
    */
-  setChoice({ currentTarget }) {
-    this.setData(currentTarget.dataset);
+  setChoice(tap) {
+    this.setData(tap.currentTarget.dataset);
   },
 
   /**
@@ -228,8 +228,8 @@ const common = {
    * @this {Screen}
    * @param {Tap} tap
    */
-  setSheet({ currentTarget }) {
-    this.setData({ sheet: currentTarget.dataset.sheet || '' });
+  setSheet(tap) {
+    this.setData({ sheet: tap.currentTarget.dataset.sheet || '' });
   },
 };
 

@@ -15,9 +15,9 @@ module.exports = {
    * @this {Shop}
    * @param {import('./page').Tap} tap
    */
-  choose({ currentTarget }) {
+  choose(tap) {
     return act(this, ({ app }) => {
-      const chosen = this.rewards.find(({ offer }) => offer.offer === currentTarget.dataset.offer);
+      const chosen = this.rewards.find(({ offer }) => offer.offer === tap.currentTarget.dataset.offer);
       if (!chosen) return;
       const { points = [] } = { ...app.last() };
       const balance = points.find(({ programme }) => programme === chosen.offer.programme);

@@ -19,8 +19,8 @@ function showSuspension(page, gateway, suspension) {
  * @this {Screen}
  * @param {import('./page').Tap} tap
  */
-function callHotline({ currentTarget }) {
-  return act(this, () => wx.makePhoneCall({ phoneNumber: currentTarget.dataset.number }));
+function callHotline(tap) {
+  return act(this, () => wx.makePhoneCall({ phoneNumber: tap.currentTarget.dataset.number }));
 }
 
 module.exports = { callHotline, showSuspension };
