@@ -11,8 +11,6 @@ import { loadParts } from './parts.mjs';
 import { hiddenRow, writeSheets } from './workbook.mjs';
 
 const [folder, sample] = process.argv.slice(2);
-globalThis.document = { baseURI: 'http://node.example/' };
-Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' }, configurable: true });
 const { propose, readBills, rowsOf, readSource, sheetsOf, tableIn } = await loadParts(
   `export * from './src/inventory/bill_file.ts';
   export * from './src/inventory/bills.ts';

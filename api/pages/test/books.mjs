@@ -20,8 +20,6 @@ function bundle(path) {
   }));
 }
 
-globalThis.document = { baseURI: 'http://node.example/' };
-globalThis.navigator ??= { language: 'en' }; // Node.js 20 has none
 let asked = 0;
 globalThis.fetch = async (url) => {
   asked += 1;

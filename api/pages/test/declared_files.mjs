@@ -10,7 +10,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadParts } from './parts.mjs';
 
-Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' }, configurable: true });
 const parts = "export * from './src/declaration/kinds.ts'; export * from './src/parts/reasons.ts'; export * from '../js/src/compact.ts';";
 const { compareFile, verifyCompact, wrongness } = await loadParts(parts, join(process.argv[2], 'kinds.mjs'));
 const read = (path) => JSON.parse(readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8'));

@@ -7,8 +7,6 @@ import assert from 'node:assert/strict';
 import { join, resolve } from 'node:path';
 import { loadParts } from './parts.mjs';
 
-globalThis.document = { baseURI: 'http://node.example/' };
-globalThis.navigator ??= { language: 'en' }; // Node.js 20 has none
 const { prove, outputIn, drawFrom, drawIn, drawGrams, judge, toHex, fromHex, sha256 } = await loadParts(
   `export { outputIn, prove } from './src/proof/vrf.ts';
   export { drawFrom, drawGrams, drawIn, judge } from './src/verifier/draw.ts';

@@ -7,7 +7,6 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { loadParts } from './parts.mjs';
 
-globalThis.navigator ??= { language: 'en' }; // Node.js 20 has none
 const { costOn, forecastOf, roughly } = await loadParts(`export * from './src/office/budget/forecast.ts';`, resolve(process.argv[2], 'forecast.mjs'));
 
 // December costs 10 a day, and a file of 900 arrives on the 28th. 1 January costs 10 too.

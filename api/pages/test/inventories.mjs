@@ -9,8 +9,6 @@ import { join } from 'node:path';
 import { loadParts } from './parts.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'inventories-'));
-globalThis.document = { baseURI: 'http://node.example/' };
-Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' }, configurable: true });
 const parts = await loadParts(
   `export * from './src/inventory/sums.ts';
   export * from './src/inventory/units.ts';

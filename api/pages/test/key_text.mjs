@@ -7,7 +7,6 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { loadParts } from './parts.mjs';
 
-Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' }, configurable: true });
 const { accountIn, keyTextOf, seedIn } = await loadParts("export * from './src/wallet/key_file.ts';", join(process.argv[2], 'key_file.mjs'));
 const [account, seed] = ['0f'.repeat(16), 'fbff'.repeat(16)];
 const text = keyTextOf(account, seed);

@@ -19,7 +19,6 @@ const [programs, folder] = process.argv.slice(2);
 const pictures = process.env.PICTURES; // a folder for screenshots
 const dayMs = 86_400_000;
 
-globalThis.navigator ??= { language: 'en' }; // Node.js 20 has none
 const { workbookSheets } = await loadParts(`export * from './src/parts/workbook.ts';`, `${folder}/reader.mjs`);
 
 const alliance = await Alliance.start(programs, folder, '--nodes', '1');

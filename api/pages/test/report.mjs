@@ -11,7 +11,6 @@ import { openPages, patienceMs, settled, show } from './browser.mjs';
 import { tooWide } from './narrow.mjs';
 import { loadParts } from './parts.mjs';
 
-globalThis.navigator ??= { language: 'en' }; // Node.js 20 has none
 const added = (all) => all.reduce((sum, each) => sum + Number(each), 0);
 const times = (length, make) => Array.from({ length }, (_, n) => make(n));
 const localDay = (ms) => new Date(ms + 8 * 3_600_000).toISOString().slice(0, 10);

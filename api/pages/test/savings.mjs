@@ -49,8 +49,6 @@ function answer(signers, more = {}, month = december) {
 }
 
 let reply;
-globalThis.document = { baseURI: 'http://node.example/' };
-globalThis.navigator ??= { language: 'en' }; // Node.js 20 has none
 globalThis.fetch = async () => Response.json(reply);
 const { signedCells, signedSums } = await loadParts(
   `export * from './src/proof/savings.ts';`,

@@ -11,8 +11,6 @@ import { URL } from 'node:url';
 import { loadParts } from './parts.mjs';
 import { hiddenRow, writeWorkbook } from './workbook.mjs';
 
-globalThis.document = { baseURI: 'http://node.example/' };
-Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' }, configurable: true });
 const { sheetsOf, columnsIn, faultOf, findRides, isVoided, readBankList, spellingsOf, statusOf, unwrapped, withPartner } = await loadParts(
   `export * from './src/parts/table_file.ts';
   export * from './src/inventory/bill_status.ts';

@@ -18,8 +18,6 @@ globalThis.localStorage = Object.defineProperties({}, {
   }),
   removeItem: hidden((name) => delete globalThis.localStorage[name]),
 });
-globalThis.document = { baseURI: 'http://node.example/' };
-globalThis.navigator ??= { language: 'en' }; // Node.js 20 has none
 
 const { accept: acceptHanded, commit, forget, nodeAddress, setLimit, settleAll, trusted, wasTrusted } = await loadParts(
   `export * from './src/shop/trusted.ts'; export { commit } from '../js/src/hash.ts';

@@ -7,8 +7,6 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { loadParts } from './parts.mjs';
 
-globalThis.document = { baseURI: 'http://node.example/' };
-globalThis.navigator ??= { language: 'en' }; // Node.js 20 has none
 const { readWeek, startOfWeek } = await loadParts(`export * from './src/shop/weeks.ts';`, resolve(process.argv[2], 'weeks.mjs'));
 
 const [monday, nextMonday] = ['2026-12-28', '2027-01-04'].map((day) => Date.parse(`${day}T00:00+08:00`));
