@@ -3,9 +3,8 @@
 // repository. Then the tools for the build may still be missing.
 import { execSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 
-process.chdir(fileURLToPath(new URL('.', import.meta.url)));
+process.chdir(import.meta.dirname);
 const run = (command) => execSync(command, { stdio: ['ignore', 'ignore', 'inherit'] });
 if (!existsSync('node_modules/esbuild')) run('npm ci --ignore-scripts --silent');
 run('node build.mjs');

@@ -7,12 +7,11 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { build as bundle } from 'esbuild';
 import { kitPackages } from './kit_packages.mjs';
 import { esbuildTargets, lowerStyles } from './oldest_browsers.mjs';
 
-const here = fileURLToPath(new URL('.', import.meta.url));
+const here = import.meta.dirname;
 const folder = process.argv[2] ?? join(here, 'dist');
 const read = (path) => readFileSync(join(here, path), 'utf8');
 const digest = (text, form) => createHash('sha256').update(text).digest(form);

@@ -1,7 +1,6 @@
 // Makes the examples of openapi.json from the requests and replies of a story, so that they are true.
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 
 const listMax = 2;
 const textMax = 4_000;
@@ -71,7 +70,7 @@ export class Examples {
       if (problem) content[problemType].example = problem;
     }
     writeFileSync(file, JSON.stringify(contract));
-    execFileSync(fileURLToPath(new URL('../format_openapi.py', import.meta.url)), [file]);
+    execFileSync(`${import.meta.dirname}/../format_openapi.py`, [file]);
   }
 }
 

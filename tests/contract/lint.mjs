@@ -6,8 +6,8 @@ import { createConfig, formatProblems, getTotals, lint } from '@redocly/openapi-
 import { exampleFaults } from './example_faults.mjs';
 
 const config = await createConfig({ extends: ['recommended-strict'] });
-const ref = new URL('../../api/openapi.json', import.meta.url).pathname;
-const gateway = new URL('../../tools/gateway/openapi.json', import.meta.url).pathname;
+const ref = `${import.meta.dirname}/../../api/openapi.json`;
+const gateway = `${import.meta.dirname}/../../tools/gateway/openapi.json`;
 const problems = [...(await lint({ ref, config })), ...(await lint({ ref: gateway, config }))];
 const totals = getTotals(problems);
 formatProblems(problems, { totals, format: 'codeframe' });

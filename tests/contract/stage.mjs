@@ -4,8 +4,7 @@ import { Alliance, Key, hex, startProgram, stopProgram } from './alliance.mjs';
 import { Caller, Complaints } from './caller.mjs';
 import { Oracle } from './oracle.mjs';
 
-const here = new URL('.', import.meta.url).pathname;
-export const contractFile = `${here}../../api/openapi.json`;
+export const contractFile = `${import.meta.dirname}/../../api/openapi.json`;
 
 export class Stage {
   static async set(programs, folder) {
@@ -16,7 +15,7 @@ export class Stage {
     const { url, port } = stage.alliance;
     const prismPort = port + 7;
     const prismUrl = `http://127.0.0.1:${prismPort}`;
-    const program = `${here}node_modules/@stoplight/prism-cli/dist/index.js`;
+    const program = `${import.meta.dirname}/node_modules/@stoplight/prism-cli/dist/index.js`;
     stage.prism = await startProgram(
       [
         process.execPath,

@@ -183,7 +183,7 @@ await step('mirrors drop the marker, and their audits list the orders', async ()
 
 await step('a replica has no marker, drops one that is withheld later, and follows a lifting', async () => {
   const database = `postgresql://tanji@127.0.0.1:${port + 7}/postgres`;
-  const server = await startProgram([new URL('../end_to_end/postgresql_server', import.meta.url).pathname, 'pg', `${port + 7}`], 'pg.log', async () => (await sh(`psql ${database} -c SELECT`, null)).includes('1 row'));
+  const server = await startProgram([`${import.meta.dirname}/../end_to_end/postgresql_server`, 'pg', `${port + 7}`], 'pg.log', async () => (await sh(`psql ${database} -c SELECT`, null)).includes('1 row'));
   await tanji(`replica ${url} ${database}`);
   entries.late = await ledger.declare('shop', { note: text });
   async function loadsMarker() {

@@ -139,8 +139,7 @@ describe('peers', () => {
 
   test('status questions that hang leave room for linking', async () => {
     const [me, other] = [await person(), await person({ cards: [] })];
-    let release;
-    const released = new Promise((resolve) => (release = resolve));
+    const { promise: released, resolve: release } = Promise.withResolvers();
     lie(metro, { status: () => released });
     let answered = 0;
     const visits = times(300, () => me.ask('?expand=news').then(() => (answered += 1)));

@@ -254,8 +254,7 @@ describe('wallet app', () => {
   test("a first overview reports the node's total before the gateway answers", async () => {
     const me = await citizen();
     await earn(me, 12_000);
-    let onEarly;
-    const early = new Promise((resolve) => (onEarly = resolve));
+    const { promise: early, resolve: onEarly } = Promise.withResolvers();
     await sdk.openApp(me.wallet, { me: () => early.then(() => me.gateway.me()) }).overview(onEarly);
     const shown = await Promise.race([early, null]);
     assert.deepEqual([shown.totalGrams, shown.verification.state, shown.me], [560, 'pending', null]);

@@ -208,8 +208,7 @@ describe('the opening of a wallet', () => {
   });
 
   test('a slow gateway is late and then arrives, but a missing or refusing one is not late', async () => {
-    let answer;
-    const held = new Promise((resolve) => (answer = resolve));
+    const { promise: held, resolve: answer } = Promise.withResolvers();
     const through = (atGateway) => start({ ...commuter }, (...asked) => (asked[1].startsWith(wallet.url) ? atGateway : overHttp)(...asked));
     const slow = await through((...asked) => held.then(() => overHttp(...asked)));
     const refusing = await through(async () => ({ status: 401, body: '{"code":"login_refused"}' }));

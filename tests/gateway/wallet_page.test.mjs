@@ -42,8 +42,7 @@ describe('the wallet page', () => {
       const { page } = window;
       await page.getByRole('link', { name: 'Open a carbon account' }).click();
       await shows(page, '[data-sign-up]');
-      let beginSignUp;
-      const isSigningUp = new Promise((resolve) => (beginSignUp = resolve));
+      const { promise: isSigningUp, resolve: beginSignUp } = Promise.withResolvers();
       await page.route(`${city.url}/v1`, async (route) => {
         await isSigningUp;
         await route.fulfill({ json: { ...(await city.get('/v1')), name: { zh: '新名称', en: 'Renamed' } } });

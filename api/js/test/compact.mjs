@@ -4,12 +4,11 @@
 import assert from 'node:assert/strict';
 import { createPublicKey, verify } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import vm from 'node:vm';
 import { build } from 'esbuild';
 
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const read = (path) => readFileSync(join(here, '../../..', path), 'utf8');
 const { policy, good, bad } = JSON.parse(read('tests/golden/proof/compact.json'));
 

@@ -7,7 +7,6 @@ import { execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { existsSync, linkSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { until as poll } from '../../../tests/end_to_end/story.mjs';
 import { cosign, keyOf, open, overFetch } from 'tanji-kit';
 
@@ -22,7 +21,7 @@ let said = '';
 const until = (holds) => poll(holds, () => `${holds}; the back end said:\n${said}`);
 
 function start() {
-  const sample = fileURLToPath(new URL('../sample/notices.mjs', import.meta.url));
+  const sample = `${import.meta.dirname}/../sample/notices.mjs`;
   const backend = spawn(process.execPath, [sample, keyFile, 'wallet', place, 'http://127.0.0.1:1', api]);
   backend.stdout.on('data', (data) => (said += data));
   return backend;

@@ -8,13 +8,12 @@ import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import vm from 'node:vm';
 import { testVectors } from './vectors.mjs';
 
 const [demo, build, surrounding] = process.argv.slice(2);
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const text = (path) => readFileSync(path, 'utf8');
 const golden = (name) => text(join(here, '../../../tests/golden/proof', name));
 const { api, accounts, batches } = JSON.parse(text(join(demo, 'demo.json')));

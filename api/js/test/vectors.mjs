@@ -1,10 +1,9 @@
 // The vectors of docs/formats.md. They have what must not be proven, too.
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { verifyCheckpoint, verifyConsistency, verifyFile, verifyGrowth } from 'tanji-kit/proof';
 
-const folder = join(dirname(fileURLToPath(import.meta.url)), '../../../tests/vectors');
+const folder = join(import.meta.dirname, '../../../tests/vectors');
 const read = (file) => JSON.parse(readFileSync(join(folder, file), 'utf8'));
 const hex = (text) => new Uint8Array(Buffer.from(text, 'hex'));
 

@@ -119,8 +119,7 @@ async function openMenu(page, pages) {
 async function waitForProof(browser, url) {
   const window = await openPages(browser, url, { locale: 'en', ...phone });
   const { page } = window;
-  let release;
-  const isReleased = new Promise((resolve) => (release = resolve));
+  const { promise: isReleased, resolve: release } = Promise.withResolvers();
   await page.route(/log\/tile/, async (route) => {
     await isReleased;
     await route.continue();

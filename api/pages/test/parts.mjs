@@ -1,9 +1,9 @@
 // Parts of the pages' sources as a module that Node.js runs.
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { kitPackages } from '../kit_packages.mjs';
 
-// Node.js's own warns at each use, unless it has a file. The parts work without one.
+// Without a file for it, Node.js prints a warning when the parts look for it.
 delete globalThis.localStorage;
 
 /**
@@ -12,7 +12,7 @@ delete globalThis.localStorage;
  */
 export async function loadParts(contents, file, language = 'en') {
   await build({
-    stdin: { contents, resolveDir: fileURLToPath(new URL('..', import.meta.url)) },
+    stdin: { contents, resolveDir: `${import.meta.dirname}/..` },
     define: { SAVED: 'false', EARLY: '[]', 'navigator.language': `"${language}"`, 'document.baseURI': '"http://node.example/"' },
     alias: kitPackages,
     ...{ bundle: true, format: 'esm', target: 'es2022', outfile: file },

@@ -16,8 +16,7 @@ const { open, openApp, overFetch } = await import(pathToFileURL(bundle));
 
 const sent = [];
 let receipts = 0;
-let onPoll;
-const polled = new Promise((resolve) => (onPoll = resolve));
+const { promise: polled, resolve: onPoll } = Promise.withResolvers();
 
 /** A long poll is sent without its wait, and never returns to the SDK. */
 async function request(method, url, headers, body) {

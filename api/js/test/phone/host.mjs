@@ -4,12 +4,11 @@ import { once } from 'node:events';
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { chromium } from 'playwright-core';
 import decodeQR from 'qr/decode.js';
 
-const here = fileURLToPath(new URL('.', import.meta.url));
+const here = import.meta.dirname;
 const read = (...path) => readFileSync(join(...path), 'utf8');
 
 /** Builds the SDK for `hostSample` below this folder, because another test may be rebuilding dist/. */
