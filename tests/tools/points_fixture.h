@@ -156,6 +156,9 @@ private:
                 return {200, body};
             }
         }
+        if (std::filesystem::path(request.target).parent_path() == "/v1/commands") {
+            return {200, R"({"status":"unknown"})"};
+        }
         if (request.method == "GET") {
             return {404, R"({"code":"not_found","detail":"there is no such thing"})"};
         }

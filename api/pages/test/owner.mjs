@@ -403,7 +403,15 @@ async function settleAsSuccessor(browser) {
   await review('0.01');
   await row.getByText('相同附言和金额的款项已确认过').waitFor();
   await row.locator('[name=instalment]').check();
-  await review(rest);
+  // A colleague's command line confirms the instalment while the page shows it for review.
+  await review('0.01');
+  await row.locator('[data-sign]').waitFor();
+  const [closing] = JSON.parse(await row.locator('.preview pre').textContent()).body.closings;
+  await shop.tanji(shop.keyFile(debtor.member), 'clearing', 'paid', closing, '--value', '0.01', '--reference', `${reference} `, '--instalment');
+  await row.locator('[data-sign]').click();
+  await row.locator('.preview').getByText('相同附言和金额的款项已确认过').waitFor();
+  await row.getByRole('button', { name: '返回修改' }).click();
+  await review((rest - 0.01).toFixed(2));
   await sign(payer, [`已收到${debtor.zh}`]);
   await row.getByText('已结清', { exact: true }).first().waitFor();
   assert.deepEqual(payer.faults, []);

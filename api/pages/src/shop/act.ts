@@ -8,6 +8,8 @@ import type { Till } from './till.js';
 
 export interface Act<T extends CommandType = CommandType> {
   type: T;
+  /** If it must not be random. */
+  id?: string;
   body: BodyOf<T>;
   /** What it does: the first sentence says it, the others say what follows. */
   says: string[];
@@ -31,7 +33,7 @@ export function Sign({ till, act: first, done, back }: Acting): View {
   // Composed once: a second attempt after a lost answer sends the same command.
   const composed = (act: Act) => ({
     act,
-    command: compose(till.ledger, act.type, act.body, hourMs),
+    command: compose(till.ledger, act.type, act.body, hourMs, act.id),
   });
   const [{ act, command }, show] = useState(() => composed(first));
   const wasSent = useRef(false); // then the change may be its own

@@ -11,8 +11,9 @@ import { say, time } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { type Act, Sign } from './act.js';
 import { weekMs } from './closing_file.js';
-import { type Names, bodyOf, closingText, companyName, isConfirmed } from './month_words.js';
+import { type Names, bodyOf, closingText, companyName } from './month_words.js';
 import { checkLength } from './offer_form.js';
+import { checkUnconfirmed, unusedPaymentId } from './repeated_payments.js';
 import type { Till } from './till.js';
 
 export interface Closing {
@@ -142,13 +143,8 @@ export function Pay({ till, month, names, done }: Closing): View {
         );
       const label = say('银行附言', 'Bank reference');
       const reference = checkLength(field('reference'), label, referenceBytesMax);
-      if (isConfirmed(month, reference, received) && !field('instalment'))
-        throw new Error(
-          say(
-            '相同附言和金额的款项已确认过。如果银行确实又收到一笔，请勾选“分期付款”。',
-            'A payment with this reference and amount is already confirmed. If your bank has received another, tick “Further instalment”.',
-          ),
-        );
+      const payment = { value: received, reference };
+      const id = await unusedPaymentId(month, payment, Boolean(field('instalment')));
       const says = [
         say(
           `已收到${from} ${moneyText(received, currency)}。`,
@@ -164,8 +160,10 @@ export function Pay({ till, month, names, done }: Closing): View {
       ];
       setAct({
         type: 'clearing.paid',
-        body: { closings: [closing ?? ''], value: received, reference },
+        id,
+        body: { closings: [closing ?? ''], ...payment },
         says,
+        renewed: () => checkUnconfirmed(id).then(() => null),
       });
     });
   };

@@ -102,7 +102,3 @@ export function stateText(month: ClearingMonth): string {
     ? say('已关账，待付款', 'closed, awaiting payment')
     : say(`部分付款，尚欠 ${due}`, `partly paid, ${due} still due`);
 }
-
-/** Whether the payee has already confirmed such a payment. Another one must be called an instalment. */
-export const isConfirmed = (month: ClearingMonth, reference: string, value: string): boolean =>
-  month.payments.some((payment) => payment.reference === reference && payment.value === value);

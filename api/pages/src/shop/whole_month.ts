@@ -15,11 +15,11 @@ import {
   type Names,
   companyName,
   dueOn,
-  isConfirmed,
   netText,
   totalText,
   transferReference,
 } from './month_words.js';
+import { isConfirmed } from './repeated_payments.js';
 import { type Till, readList } from './till.js';
 
 interface Task {

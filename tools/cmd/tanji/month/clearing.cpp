@@ -1,9 +1,11 @@
 #include "tools/cmd/tanji/month/clearing.h"
 
 #include "tools/cmd/tanji/command/repeats.h"
+#include "tools/cmd/tanji/month/repeated_payments.h"
 #include "tools/cmd/tanji/month/settled.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/format.h"
+#include "tools/lib/table/encoding.h"
 
 #include <algorithm>
 #include <set>
@@ -104,8 +106,27 @@ std::vector<PaymentPart> split_payment(
     return parts;
 }
 
+void send_payment(
+    const CliContext& tool,
+    const CommandId& id,
+    const PaymentPart& part,
+    const PaymentOptions& options
+) try {
+    const std::string body = payment_body(part.closings, part.value, options.reference);
+    dispatch(tool, {.type = "clearing.paid", .id = id, .body = body}, options.send);
+} catch (const Failure& failure) {
+    if (failure.code == name_of(ErrorCode::id_reused)) {
+        const Message reason =
+            tr("somebody else has sent this confirmation first, so yours does not count. To see "
+               "what is paid, run tanji clearing");
+        fail(Exit::refused, reason, failure.code);
+    }
+    throw;
+}
+
 void confirm_new_payment(
     const CliContext& tool,
+    Remote& remote,
     const std::vector<SettledMonth>& months,
     Amount value,
     const PaymentOptions& options
@@ -137,8 +158,14 @@ void confirm_new_payment(
         parts = {whole};
     }
     for (const PaymentPart& part : parts) {
-        const std::string body = payment_body(part.closings, part.value, options.reference);
-        dispatch(tool, "clearing.paid", body, options.send);
+        const ReceivedPayment payment{
+            .month = *std::ranges::find(months, part.closings.front(), &SettledMonth::closing),
+            .value = part.value,
+            .reference = options.reference,
+        };
+        send_payment(
+            tool, unused_payment_id(remote, payment, options.is_instalment), part, options
+        );
     }
 }
 
@@ -404,7 +431,9 @@ void close_clearing(CliContext& tool, const ClearingOptions& options) {
     dispatch(tool, "clearing.close", closing_body(month), sending);
 }
 
-void confirm_payment(CliContext& tool, const PaymentOptions& options) {
+void confirm_payment(CliContext& tool, const PaymentOptions& given) {
+    PaymentOptions options = given;
+    options.reference = table::trimmed(given.reference);
     if (options.closings.size() == 1 && ledger::parse_month(options.closings.front())) {
         return confirm_month(tool, options);
     }
@@ -428,10 +457,14 @@ void confirm_payment(CliContext& tool, const PaymentOptions& options) {
     const Draft draft{
         .type = "clearing.paid", .body = payment_body(options.closings, *value, options.reference)
     };
-    if (Repeats(tool, reader.remote(), fetch_ledger_info(reader.remote())).has(draft)) {
-        return dispatch(tool, draft, options.send);
+    const auto months = find_closings(reader, options.closings);
+    Remote& remote = reader.remote();
+    if (options.send.is_final() && Repeats(tool, remote, fetch_ledger_info(remote)).has(draft)) {
+        // The earlier command is sent. If another process has done that by now, this ID is taken.
+        const CommandId first = payment_id({months.front(), *value, options.reference}, 0);
+        return send_payment(tool, first, {options.closings, *value}, options);
     }
-    confirm_new_payment(tool, find_closings(reader, options.closings), *value, options);
+    confirm_new_payment(tool, remote, months, *value, options);
 }
 
 void net_clearing(CliContext& tool, const ClearingOptions& options) {

@@ -61,7 +61,7 @@ struct PaymentOptions {
     bool is_instalment = false;  // it counts although an equal payment is confirmed
     SendOptions send;
 };
-void confirm_payment(CliContext& tool, const PaymentOptions& options);
+void confirm_payment(CliContext& tool, const PaymentOptions& given);
 void confirm_month(CliContext& tool, const PaymentOptions& payment);
 
 struct PaymentTableOptions {
@@ -75,7 +75,7 @@ void export_payments(CliContext& tool, const PaymentTableOptions& options);
 
 struct SentOptions {
     std::string month;
-    std::vector<std::string> references;  // empty: all of the month's table
+    std::vector<std::string> references;  // empty: those that the last table could pay
     std::string member;                   // empty: the member that owns --key
     bool undo = false;
 };

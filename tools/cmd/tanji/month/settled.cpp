@@ -125,23 +125,6 @@ void check_over(const SettledMonth& month) {
     }
 }
 
-void check_new_payment(
-    const SettledMonth& month, const std::string& reference, std::optional<Amount> value
-) {
-    for (const auto& [known, paid] : month.payments) {
-        if (known == reference && paid == value.value_or(paid)) {
-            fail(
-                Exit::refused,
-                "{} {} with the reference {} is already confirmed. If your bank has received "
-                "another such payment, add --instalment",
-                exact_money(paid),
-                month.currency,
-                reference
-            );
-        }
-    }
-}
-
 void print_months(const CliContext& tool, const std::vector<SettledMonth>& months) {
     std::vector<std::vector<std::string>> rows{
         {"MONTH", "PROGRAMME", "PAYS", "TO", "AMOUNT", "PAID", "STATE", "CLOSING"}

@@ -61,11 +61,6 @@ struct SettledMonth {
 // Fails as refused while the month is running.
 void check_over(const SettledMonth& month);
 
-// Fails as refused if the month has a payment with this reference, and with `value` if it is given.
-void check_new_payment(
-    const SettledMonth& month, const std::string& reference, std::optional<Amount> value
-);
-
 void print_months(const CliContext& tool, const std::vector<SettledMonth>& months);
 
 // The body of clearing.close. The two members sign exactly these sums.

@@ -9,6 +9,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/log/command.h"
 #include "tools/cmd/tanji/month/clearing.h"
+#include "tools/cmd/tanji/month/repeated_payments.h"
 #include "tools/cmd/tanji/month/settled.h"
 #include "tools/lib/base/files.h"
 
@@ -356,6 +357,7 @@ void confirm_month(CliContext& tool, const PaymentOptions& payment) {
         if (!payment.is_instalment) {
             check_new_payment(month, reference, month.due());
         }
+        // Any ID will do, because this pays the whole rest, and the ledger refuses more.
         const std::string body = payment_body({month.closing}, month.due(), reference);
         const std::string payload = compose("clearing.paid", run.facts, body, ttl_of(options.send));
         return run.submit(sign(payload, run.keys), "paid");

@@ -1,0 +1,55 @@
+// Counts a bank payment once. The ledger does not compare references, so a confirmation's ID derives from the payment,
+// as in `tanji clearing paid`. Of two people who confirm it at the same time, the ledger then takes only the first.
+import type { ClearingMonth } from '../../../js/src/contract.js';
+import { sha256Hex } from '../../../js/src/hash.js';
+import { read } from '../parts/client.js';
+import { say } from '../text.js';
+
+interface Payment {
+  value: string;
+  reference: string;
+}
+
+/** Without the blanks and invisible characters that come along when a reference is pasted. */
+const keyOf = (reference: string): string =>
+  reference
+    .normalize('NFKC')
+    .replace(/\s/g, '')
+    .replace(/^[\u200b\u200e\u200f]+|[\u200b\u200e\u200f]+$/g, '')
+    .replace(/[A-Z]/g, (letter) => letter.toLowerCase());
+
+/** Whether the payee has already confirmed such a payment. Another one must be called an instalment. */
+export const isConfirmed = (month: ClearingMonth, reference: string, value: string): boolean =>
+  month.payments.some((each) => keyOf(each.reference) === keyOf(reference) && each.value === value);
+
+const confirmedError = (): Error =>
+  new Error(
+    say(
+      '相同附言和金额的款项已确认过。如果银行确实又收到一笔，请勾选“分期付款”。',
+      'A payment with this reference and amount is already confirmed. If your bank has received another, tick “Further instalment”.',
+    ),
+  );
+
+const statusOf = async (id: string): Promise<string> =>
+  (await read<{ status: string }>(`/v1/commands/${id}`)).status;
+
+/** Throws if a colleague's confirmation has this ID by now. */
+export async function checkUnconfirmed(id: string): Promise<void> {
+  if ((await statusOf(id)) === 'applied') throw confirmedError();
+}
+
+/** The payment's first ID that the ledger lacks. Throws if it is confirmed, unless it is an instalment. */
+export async function unusedPaymentId(
+  month: ClearingMonth,
+  { value, reference }: Payment,
+  isInstalment: boolean,
+): Promise<string> {
+  if (!isInstalment && isConfirmed(month, reference, value)) throw confirmedError();
+  for (let number = 0; ; number++) {
+    const words = [month.closing, month.digest, value, number, keyOf(reference)];
+    const id = sha256Hex(`tanji/payment@v1\n${words.join(' ')}`).slice(0, 32);
+    const status = await statusOf(id);
+    if (status === 'applied' && !isInstalment) throw confirmedError();
+    if (status !== 'applied' && status !== 'refused') return id;
+  }
+}

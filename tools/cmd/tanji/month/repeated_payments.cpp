@@ -1,0 +1,65 @@
+#include "tools/cmd/tanji/month/repeated_payments.h"
+
+#include "ledger/base/crypto.h"
+#include "ledger/base/text.h"
+#include "tools/lib/table/encoding.h"
+
+namespace tanji::tools {
+namespace {
+
+std::string reference_key(const std::string& reference) {
+    std::string key = lowercase(table::ordinary(table::trimmed(reference)));
+    std::erase_if(key, [](unsigned char c) { return c <= ' '; });
+    return key;
+}
+
+[[noreturn]] void fail_as_confirmed(const ReceivedPayment& payment) {
+    fail(
+        Exit::refused,
+        "{} {} with the reference {} is already confirmed. If your bank has received another such "
+        "payment, add --instalment",
+        exact_money(payment.value),
+        payment.month.currency,
+        payment.reference
+    );
+}
+
+}  // namespace
+
+void check_new_payment(
+    const SettledMonth& month, const std::string& reference, std::optional<Amount> value
+) {
+    for (const auto& [known, paid] : month.payments) {
+        if (reference_key(known) == reference_key(reference) && paid == value.value_or(paid)) {
+            fail_as_confirmed({.month = month, .value = paid, .reference = known});
+        }
+    }
+}
+
+// IDs are public. The month's digest is not, and so keeps outsiders from guessing the payment.
+CommandId payment_id(const ReceivedPayment& payment, std::uint64_t number) {
+    const Hash hash = sha256(fmt::format(
+        "tanji/payment@v1\n{} {} {} {} {}",
+        payment.month.closing,
+        payment.month.digest.hex(),
+        payment.value,
+        number,
+        reference_key(payment.reference)
+    ));
+    return *CommandId::from(hash.view().substr(0, CommandId::length));
+}
+
+CommandId unused_payment_id(Remote& remote, const ReceivedPayment& payment, bool is_instalment) {
+    for (std::uint64_t number = 0;; ++number) {
+        const CommandId id = payment_id(payment, number);
+        const std::string status = text_of(remote.get_json("/v1/commands/" + id.hex()), "status");
+        if (status == "applied" && !is_instalment) {
+            fail_as_confirmed(payment);
+        }
+        if (status != "applied" && status != "refused") {
+            return id;
+        }
+    }
+}
+
+}  // namespace tanji::tools

@@ -1,0 +1,35 @@
+// Counts a bank payment once. The ledger does not compare references, so a confirmation's ID
+// derives from the payment (docs/formats.md, "Payment ID"). Two people who confirm it at the same
+// time then send one ID, and the ledger executes only the first command.
+// api/pages/src/shop/repeated_payments.ts computes the same IDs.
+
+#pragma once
+
+#include "tools/cmd/tanji/month/settled.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace tanji::tools {
+
+// Fails as refused if the month has a payment with this reference, and with `value` if it is given.
+// References are equal if they differ only in blanks, letter case and width.
+void check_new_payment(
+    const SettledMonth& month, const std::string& reference, std::optional<Amount> value
+);
+
+struct ReceivedPayment {
+    const SettledMonth& month;  // the first one that it pays
+    Amount value = 0;
+    std::string reference;
+};
+
+// `number` counts the earlier commands for an equal payment.
+CommandId payment_id(const ReceivedPayment& payment, std::uint64_t number);
+
+// The first of these IDs that the ledger lacks. Fails as refused if the ledger has applied an
+// earlier one, unless the payment is an instalment.
+CommandId unused_payment_id(Remote& remote, const ReceivedPayment& payment, bool is_instalment);
+
+}  // namespace tanji::tools
