@@ -211,6 +211,12 @@ class Sitting:
             assert good["Account number"] == "'000012345678" and note in bad["Note"], bad
             assert (bad["Account name"], bad["Account number"], bad["Amount"]) == ("", "", "0.98")
 
+        # The bank cannot have paid a shop without details, so it stays in the table.
+        self.table("metro", month, [header, first, *accounts[3:]], status=8)
+        assert bad["Reference"] in self.clearing("metro", "sent", month, status=8).split("still to pay")[1]
+        assert list(self.table("metro", month)) == [(self.shops[1], "TJ")]
+        self.clearing("metro", "sent", month, "--undo")
+
         formatted = second.replace("001584000001", '"308,584,001,016.00"')
         rows = self.table("metro", month, [header, first, formatted, *accounts[3:]])
         assert rows[self.shops[1], "TJ"]["联行号"] == "'308584001016"

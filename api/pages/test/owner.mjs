@@ -314,8 +314,12 @@ async function exportPayments(payer, month, language) {
   }
   await page.locator('[data-payment-table] .no', { hasText: /rounded|舍入/ }).waitFor();
   await page.click('[data-all-sent]');
+  assert.match(readFileSync(await download(payer, '[data-payments=CSV]'), 'utf8'), /\nshop,.*,TJ\w+/, 'a payee without an account is still owed');
+  await page.setInputFiles('[name=accounts]', `${folder}/bank-0.csv`);
+  await download(payer, '[data-payments=CSV]');
+  await page.click('[data-all-sent]');
   await look(payer, `payments-${language}`);
-  assert.doesNotMatch(readFileSync(await download(payer, '[data-payments=CSV]'), 'utf8'), /,TJ\w+/);
+  assert.doesNotMatch(readFileSync(await download(payer, '[data-payments=CSV]'), 'utf8'), /\nshop,/);
 }
 
 async function closeMonth(browser) {

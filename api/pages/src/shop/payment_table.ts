@@ -12,7 +12,7 @@ import { type View, html, useState } from '../view.js';
 import { localTime } from '../zone.js';
 import { noDetails, readBankList } from './bank_list.js';
 import { dueOn, totalText, transferReference } from './month_words.js';
-import { SentTransfers, isSent } from './sent_transfers.js';
+import { type Listed, SentTransfers, isSent } from './sent_transfers.js';
 import { type Till, readList } from './till.js';
 import { type Column, sheetOf } from './workbooks.js';
 
@@ -111,7 +111,7 @@ interface Table {
   summary: string;
   gaps: string[];
   /** Also the transfers that were sent, and so have no row. */
-  due: Transfer[];
+  due: Listed[];
 }
 
 async function readTable(till: Till, period: string, list: File | undefined): Promise<Table> {
@@ -132,7 +132,7 @@ async function readTable(till: Till, period: string, list: File | undefined): Pr
   const due = [
     ...transfersOf(await statementDebts(till, period), referenceWith('TJ')),
     ...transfersOf(reimbursements, referenceWith('TR')),
-  ];
+  ].map((transfer) => ({ ...transfer, lacksAccount: Boolean(detailsOf(transfer.payee).problem) }));
   const transfers = due.filter((transfer) => !isSent(till, transfer));
   const rows: Table['rows'] = [];
   const gaps = new Set<string>();

@@ -11,6 +11,8 @@ export interface Listed {
   payee: string;
   value: bigint;
   currency: string;
+  /** Then the bank cannot have sent it from the table. */
+  lacksAccount: boolean;
 }
 
 const placeOf = ({ ledger }: Till, reference: string): string => `transfer ${ledger} ${reference}`;
@@ -36,6 +38,7 @@ export function SentTransfers({ till, transfers }: { till: Till; transfers: List
     </span>
   </label>`;
   if (!transfers.length) return null;
+  const payable = transfers.filter(({ lacksAccount }) => !lacksAccount);
   return html`<div class="batch">
     <p>
       ${say(
@@ -45,8 +48,10 @@ export function SentTransfers({ till, transfers }: { till: Till; transfers: List
     </p>
     ${transfers.map(choice)}
     <p class="buttons">
-      <button type="button" data-all-sent onClick=${() => note(transfers, true)}>
-        ${say('全部已汇出', 'All are sent')}
+      <button type="button" data-all-sent onClick=${() => note(payable, true)}>
+        ${payable.length === transfers.length
+          ? say('全部已汇出', 'All are sent')
+          : say('有收款账户的均已汇出', 'All with bank details are sent')}
       </button>
     </p>
   </div>`;

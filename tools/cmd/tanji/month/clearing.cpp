@@ -332,7 +332,7 @@ void register_sent_payments(Group& clearing) {
     );
     auto& options = command.run_with(mark_sent);
     command.option("MONTH", &options.month, "such as 2026-12").required();
-    command.option("REFERENCES", &options.references, "of the payment table; default: all");
+    command.option("REFERENCES", &options.references, "default: the last table's complete rows");
     command.option("--member", &options.member, "who pays; default: the member that owns --key");
     command.option("--undo", &options.undo, "list them again, as after a failed transfer");
 }

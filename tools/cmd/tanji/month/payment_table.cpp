@@ -108,6 +108,13 @@ std::filesystem::path sent_mark(const LedgerInfo& facts, const std::string& refe
     return state_folder() / "sent" / facts.ledger.hex() / reference;
 }
 
+// The file with the references that the month's last table had with no lack of bank details.
+std::filesystem::path payable_list(
+    const LedgerInfo& facts, const std::string& month, const std::string& payer
+) {
+    return sent_mark(facts, fmt::format("payable-{}-{}", month, payer));
+}
+
 std::string reference_of_transfer(
     const BankTransfers::key_type& key, const std::string& month, const std::string& payer
 ) {
@@ -213,15 +220,19 @@ void export_payments(CliContext& tool, const PaymentTableOptions& options) {
                             ? make_csv(file, sheets)
                             : make_workbook(file, sheets, ledger_now_ms());
     Message gaps;
+    std::string payable;
     std::map<std::string, Int128> totals;  // by currency
     for (auto& [key, transfer] : transfers) {
         const auto& [kind, payee, currency] = key;
+        const std::string reference = reference_of_transfer(key, options.month, payer);
         const BankDetails& details = accounts.payees[payee];
         if (!details.warning.empty()) {
             transfer.notes.insert(tool.text(details.warning));
             tool.log_info(tr("warning: {}", with_subject(payee, details.warning)));
         }
-        if (!details.problem.empty()) {
+        if (details.problem.empty()) {
+            payable += reference + '\n';
+        } else {
             transfer.notes.insert(tool.text(details.problem));
             gaps += Message("\n  ") + with_subject(payee, details.problem);
         }
@@ -241,7 +252,7 @@ void export_payments(CliContext& tool, const PaymentTableOptions& options) {
             details.taxpayer_number,
             Money{transfer.value},
             currency,
-            transfer_reference(kind, options.month, payer, payee, currency),
+            reference,
             fmt::format("{}", fmt::join(transfer.notes, " ")),
             fmt::format("{}", fmt::join(transfer.closings, " "))
         };
@@ -258,6 +269,7 @@ void export_payments(CliContext& tool, const PaymentTableOptions& options) {
         gaps += Message("\n  ") + gap;
     }
     writer->save();
+    save_file(payable_list(facts, options.month, payer), payable);
     tool.log_info(tr("transfers in {}: {}", file, transfers.size()));
     for (const auto& [currency, total] : totals) {
         tool.log_info(tr("to pay: {} {}", exact_money(total), currency));
@@ -300,13 +312,28 @@ void mark_sent(CliContext& tool, const SentOptions& options) {
         tool.log_info(tr("nothing is left to pay"));
     }
     const LedgerInfo facts = fetch_ledger_info(reader.remote());
+    const std::string payable =
+        try_read_file(payable_list(facts, options.month, payer)).value_or("");
+    std::string unsent;
     for (const auto& [reference, text] : texts) {
+        const std::filesystem::path mark = sent_mark(facts, reference);
         if (options.undo) {
-            std::filesystem::remove(sent_mark(facts, reference));
+            std::filesystem::remove(mark);
+            tool.log_info(tr("to pay again: {}", text));
+        } else if (!options.references.empty() || payable.contains(reference) || exists(mark)) {
+            save_file(mark, text + '\n');
+            tool.log_info(tr("noted as sent: {}", text));
         } else {
-            save_file(sent_mark(facts, reference), text + '\n');
+            unsent += "\n  " + text;
         }
-        tool.log_info(options.undo ? tr("to pay again: {}", text) : tr("noted as sent: {}", text));
+    }
+    if (!unsent.empty()) {
+        fail(
+            Exit::partly,
+            "these are still to pay, because your last table lacked them or their bank details. If "
+            "you have sent one, name its reference:{}",
+            unsent
+        );
     }
 }
 
