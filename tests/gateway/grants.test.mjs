@@ -172,6 +172,10 @@ describe('grants', () => {
     assert.deepEqual(alarms('grants_over_budget'), []);
     await give(extra, withdrawn);
     assert.deepEqual(await give({ ...second, points: 40, revoked: true }), ['conflict']);
+    assert.equal(refusal(await post({ grants: [{ ...second, points: 0, revoked: true }] })), '400 fields_invalid');
+    const late = grant(account, 500);
+    assert.deepEqual(await give({ ...late, points: 100, revoked: true }), ['conflict']);
+    assert.deepEqual([await give(late), await give({ ...late, revoked: true })], [['accepted'], ['revoked']]);
     assert.deepEqual(await revoke(first, withdrawn, grant(account, 1)), ['revoking', 'revoked', 'not_found']);
     assert.deepEqual(await give(first), ['revoked']);
     const leaves = await city.leaves();

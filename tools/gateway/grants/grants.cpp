@@ -122,11 +122,14 @@ TimeS read_deed_time(FieldReader& in) {
     return time;
 }
 
-// A grant is revoked whole. Other points than its own ask for a part.
+// A grant is revoked whole. Other points than its own ask for a part, and so may any points before
+// it has arrived. An earlier revocation without points has left a row without points.
 std::string_view revoke_grant(Gateway& gateway, const Grant& grant) {
     gateway.db().lock("grants");
     const auto stored = state_of_grant(gateway, grant.account, grant.id);
-    if (grant.points != 0 && stored && stored->points != 0 && stored->points != grant.points) {
+    const bool is_whole =
+        grant.points == 0 || (stored && (stored->points == grant.points || stored->points == 0));
+    if (!is_whole) {
         return "conflict";
     }
     return request_grant_revocation(gateway.db(), tag_of_grant(gateway, grant));
@@ -168,7 +171,7 @@ Json take_grants(Gateway& gateway, const Call& call) {
         NamedGrant& named = grants.emplace_back(read_grant_name(gateway, in));
         named.is_revoked = in.boolean("revoked", false);
         if (named.is_revoked) {
-            named.grant.points = in.integer("points", 0, FieldReader::integer_max, 0);
+            named.grant.points = in.integer("points", 1, FieldReader::integer_max, 0);
             for (const char* ignored : {"reason", "time"}) {
                 if (in.has(ignored)) {
                     in.value(ignored);
