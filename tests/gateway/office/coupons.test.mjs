@@ -336,6 +336,19 @@ describe('coupons', () => {
     assert.equal((await data.post(`/v1/offers/${offer}`, { close: true }, { 'idempotency-key': fresh() })).status, 200);
   });
 
+  test('an offer cannot be extended beyond the expiry of its unsold codes', async () => {
+    const [offer, expiry, day] = [await publish(), Math.floor(Date.now() / 1000) + 3600, 86_400];
+    const extend = (time) => data.post(`/v1/offers/${offer}`, { valid_until: time, closes_at: time }, { 'idempotency-key': fresh() });
+    const old = newCodes(2);
+    assert.equal((await extend(expiry)).status, 200);
+    await data.ok(`/v1/offers/${offer}/codes`, { codes: old });
+    await data.ok(`/v1/offers/${offer}/codes`, { codes: newCodes(2), valid_until: expiry + day });
+    assert.equal(refusal(await extend(expiry + day)), '409 codes_expire');
+    assert.equal((await city.get(`/v1/offers/${offer}`)).closes_at, expiry * 1000);
+    await data.ok(`/v1/offers/${offer}/codes/withdraw`, { codes: old });
+    assert.deepEqual([refusal(await extend(expiry + day + 1)), (await extend(expiry + day)).status], ['409 codes_expire', 200]);
+  });
+
   test('an offer ends before its codes expire, and sells none afterwards even if a till extends it', async () => {
     const [offer, expiry] = [await publish(), Math.floor(Date.now() / 1000) + 3600];
     const change = (body) => data.post(`/v1/offers/${offer}`, body, { 'idempotency-key': fresh() });

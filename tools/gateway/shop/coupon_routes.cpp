@@ -68,15 +68,6 @@ std::string unwrap_coupon(Gateway& gateway, const std::string& code) {
     return is_wrapped && !has_any_coupon(gateway, {code}) ? std::string(bare) : code;
 }
 
-// An offer has one expiry: that of the code which expires first.
-void note_coupon_expiry(Database& db, const std::string& offer, TimeS valid_until) {
-    db.transaction([&] {
-        db.lock(coupon_purpose);
-        const Mark<TimeS> expiry = coupon_expiry(offer);
-        expiry.write(db, std::min(valid_until, expiry.read(db).value_or(time_s_max)));
-    });
-}
-
 Json import_coupons(Gateway& gateway, Call& call) {
     const bool is_dry_run = word_parameter(call, "dry_run", {"false", "true"}) == "true";
     FieldReader in = call.fields();
@@ -115,11 +106,8 @@ Json import_coupons(Gateway& gateway, Call& call) {
         const Blob encrypted = is_dry_run ? Blob() : gateway.encrypt(coupon_purpose, code);
         fresh.push_back({gateway.mac({coupon_purpose, code}), encrypted, ending_of_coupon(code)});
     }
-    if (valid_until && !is_dry_run) {
-        note_coupon_expiry(gateway.db(), offer, *valid_until);
-    }
     const std::int64_t added =
-        is_dry_run || fresh.empty() ? std::ssize(fresh) : store_coupons(gateway.db(), offer, fresh);
+        is_dry_run ? std::ssize(fresh) : store_coupons(gateway.db(), offer, fresh, valid_until);
     return json_object(
         {{"added", added},
          {"repeated", codes.size() - distinct.size()},

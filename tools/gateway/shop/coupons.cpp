@@ -560,7 +560,8 @@ void serve_coupons(Gateway& gateway) {
 }  // namespace
 
 // CouponOffer explains `seen`, and update_coupon_stock() `surplus`. `id` numbers the assignments.
-// A code that was skipped as sold has only `assigned`.
+// A code that was skipped as sold has only `assigned`. One without `valid_until` expires with its
+// offer.
 std::vector<std::string_view> coupon_schema() {
     return {
         R"(
@@ -575,24 +576,50 @@ CREATE UNIQUE INDEX coupons_by_id ON coupons (id) WHERE id IS NOT NULL;
 CREATE UNIQUE INDEX coupons_by_redemption ON coupons (redemption) WHERE redemption IS NOT NULL)",
         R"(
 ALTER TABLE coupons ADD COLUMN commitment TEXT;
-CREATE INDEX coupons_by_commitment ON coupons (offer, commitment))"
+CREATE INDEX coupons_by_commitment ON coupons (offer, commitment))",
+        "ALTER TABLE coupons ADD COLUMN valid_until BIGINT"
     };
 }
 
+void set_coupon_expiry(Database& db, const std::string& offer, TimeS valid_until) {
+    db.lock(coupon_purpose);
+    const auto first = db.one(
+        "SELECT COALESCE(valid_until, $2) AS expiry FROM coupons WHERE offer = $1"
+        " AND n >= (SELECT taken FROM coupon_offers WHERE offer = $1) ORDER BY expiry LIMIT 1",
+        {offer, coupon_expiry(offer).read(db).value_or(time_s_max)}
+    );
+    if (first && first->integer("expiry") < valid_until) {
+        const Message reason =
+            tr("unsold coupon codes are valid only until {}: withdraw them first",
+               tools::local_time_text((first->integer("expiry") - 1) * ms_per_s));
+        throw Problem(409, "codes_expire", reason);
+    }
+    coupon_expiry(offer).write(db, valid_until);
+}
+
 std::int64_t store_coupons(
-    Database& db, const std::string& offer, const std::vector<NewCoupon>& coupons
+    Database& db,
+    const std::string& offer,
+    const std::vector<NewCoupon>& coupons,
+    std::optional<TimeS> valid_until
 ) {
     std::int64_t added = 0;
     db.transaction([&] {
         db.lock(coupon_purpose);
+        if (valid_until && *valid_until < coupon_expiry(offer).read(db).value_or(time_s_max)) {
+            coupon_expiry(offer).write(db, *valid_until);
+        }
+        if (coupons.empty()) {
+            return;
+        }
         db.run("INSERT INTO coupon_offers (offer) VALUES ($1) ON CONFLICT DO NOTHING", {offer});
         const Row before = db.one("SELECT * FROM coupon_offers WHERE offer = $1", {offer}).value();
         added = 0;
         for (const auto& [digest, code, ending] : coupons) {
             added += db.run(
-                "INSERT INTO coupons (digest, offer, n, code, ending) VALUES ($1, $2, $3, $4, $5)"
-                " ON CONFLICT (digest) DO NOTHING",
-                {digest, offer, before.integer("imported") + added, code, ending}
+                "INSERT INTO coupons (digest, offer, n, code, ending, valid_until)"
+                " VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT (digest) DO NOTHING",
+                {digest, offer, before.integer("imported") + added, code, ending, valid_until}
             );
         }
         db.run(

@@ -26,10 +26,13 @@ inline bool are_coupons_low(const Row& offer) {
     return coupons_left(offer) <= offer.integer("low_at");
 }
 
-// When the offer's codes stop working, if the merchant has said so. The ledger does not know it.
+// When the offer's codes stop working, if the merchant has said so. No unsold code expires earlier.
+// The ledger does not know it.
 inline Mark<TimeS> coupon_expiry(const std::string& offer) {
     return Mark<TimeS>("coupons.valid_until").of(offer);
 }
+// Throws 409 `codes_expire` if an unsold code expires earlier. REQUIRES: inside a transaction.
+void set_coupon_expiry(Database& db, const std::string& offer, TimeS valid_until);
 
 std::vector<std::string_view> coupon_schema();
 
@@ -40,7 +43,10 @@ struct NewCoupon {
 };
 // Appends codes to an offer, and skips those that any offer has. Returns how many it added.
 std::int64_t store_coupons(
-    Database& db, const std::string& offer, const std::vector<NewCoupon>& coupons
+    Database& db,
+    const std::string& offer,
+    const std::vector<NewCoupon>& coupons,
+    std::optional<TimeS> valid_until
 );
 
 // Deletes the offer's codes that no order has had, and returns how many: those with these digests,

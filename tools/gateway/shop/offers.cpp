@@ -119,7 +119,7 @@ std::function<void()> storing_expiry(
 ) {
     return [&gateway, offer, valid_until] {
         if (valid_until) {
-            coupon_expiry(offer).write(gateway.db(), *valid_until);
+            set_coupon_expiry(gateway.db(), offer, *valid_until);
         }
     };
 }
