@@ -152,9 +152,11 @@ describe('faults', () => {
       await checksPass(5);
       assert.equal(heard(shop, 'the database cannot store data: '), shop.instances.length);
       assert.ok(heard(shop, tag) <= shop.instances.length);
+      await shop.stop(); // the next process must still report the end
     } finally {
       await refuseWrites(false);
     }
+    await shop.start();
     await until(async () => (await isReady(shop)) && heard(shop, tag));
     await until(() => heard(shop, '✓ the alarm database_failing has ended') === shop.instances.length);
   });
@@ -180,6 +182,33 @@ describe('faults', () => {
       await until(async () => (await isReady(bike)) && lines().length > before + 1);
       assert.deepEqual(lines().slice(before + 1), ['Tanji bike: ✓ the alarm node_missing has ended']);
     }
+  });
+
+  test('an alarm that the chat has missed arrives before its end, which a restart does not lose', async () => {
+    const settings = { retry_seconds: [3600] };
+    await bike.restart(settings);
+    const earlier = chat.of('bike').length;
+    const lines = () => chat.of('bike').slice(earlier).filter((line) => /no node serves|node_missing/.test(line));
+    chat.errcode = 45009;
+    bike.node.down = true;
+    await until(async () => (await bike.sql("SELECT id FROM outbox WHERE id LIKE 'chat alarm % node_missing %' AND status IS NULL AND tries = 1")).length);
+    await bike.stop();
+    chat.errcode = 0;
+    bike.node.down = false;
+    await bike.restart(settings);
+    await until(() => lines().length === 2);
+    assert.match(lines().join('\n'), /⚠ no node serves.*\n.*✓ the alarm node_missing has ended$/);
+  });
+
+  test("the gateway's own absence ends with a line too", async () => {
+    await bike.start();
+    await bike.stop();
+    await city.advance(3600);
+    const earlier = chat.of('bike').length;
+    const lines = () => chat.of('bike').slice(earlier).filter((line) => /stopped or paused|runs again/.test(line));
+    await bike.start();
+    await until(() => lines().length >= 2);
+    assert.match(lines().join('\n'), /⚠ the gateway was stopped.*\n.*✓ the gateway runs again$/);
   });
 
   test("a robot's answer counts only with errcode 0", async () => {

@@ -49,6 +49,11 @@ Message alarm_end_text(std::string_view kind) {
     return Message("✓ ") + tr("the alarm {} has ended", kind);
 }
 
+bool has_open_incident(Database& db, std::string_view kind) {
+    return db.one("SELECT kind FROM alarm_causes WHERE kind = $1 AND found > 0 LIMIT 1", {kind})
+        .has_value();
+}
+
 void end_incidents_before(Gateway& gateway, TimeS time) {
     Database& db = gateway.db();
     db.transaction([&] {

@@ -23,6 +23,7 @@ std::string past_event(std::string_view subject);
 std::string alarm_line_id(Gateway& gateway, std::string_view kind, std::string_view subject);
 // The chat line for the end of an incident.
 Message alarm_end_text(std::string_view kind);
+bool has_open_incident(Database& db, std::string_view kind);
 // Ends the incidents whose causes have all ended, and were last found before `time`.
 void end_incidents_before(Gateway& gateway, TimeS time);
 

@@ -127,6 +127,10 @@ void detect_restore(Gateway& gateway) {
     });
 }
 
+std::filesystem::path database_alarm_file(Gateway& gateway) {
+    return auto(gateway.state<CounterFile>().path).replace_extension(".alarm");
+}
+
 void save_write_counters(Gateway& gateway) {
     auto& file = gateway.state<CounterFile>();
     const std::string text = gateway.state<WriteCounters>().text();

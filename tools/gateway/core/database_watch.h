@@ -34,4 +34,8 @@ void detect_restore(Gateway& gateway);
 // Writes the file if a counter has changed. A failure is an alarm. REQUIRES: one thread calls it.
 void save_write_counters(Gateway& gateway);
 
+// The file beside the counters that exists while this instance has `database_failing` raised. The
+// database cannot remember that, and a restarted gateway must still report the end.
+std::filesystem::path database_alarm_file(Gateway& gateway);
+
 }  // namespace tanji::gateway

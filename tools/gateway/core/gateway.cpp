@@ -31,6 +31,8 @@ CREATE TABLE counters (day BIGINT, name TEXT, n BIGINT NOT NULL, reported BIGINT
 CREATE INDEX counters_public ON counters (day) WHERE is_public = 1)",
         R"(CREATE TABLE nonces (id TEXT PRIMARY KEY, expires BIGINT NOT NULL);
 CREATE INDEX nonces_by_expiry ON nonces (expires))",
+        // The order of the chat lines that are still to be sent.
+        "ALTER TABLE outbox ADD COLUMN place BIGINT NOT NULL DEFAULT 0",
     };
     return steps;
 }

@@ -2,9 +2,11 @@
 
 #include "ledger/base/text.h"
 #include "tools/gateway/core/alarms.h"
+#include "tools/gateway/core/database_watch.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/core/registry.h"
 #include "tools/gateway/core/restored_copy.h"
+#include "tools/lib/base/files.h"
 
 #include <array>
 #include <bit>
@@ -240,7 +242,11 @@ void Health::watch(Gateway& gateway) {
 void Health::watch_database(Gateway& gateway) {
     const std::string kind = "database_failing";
     const std::optional<Message> fault = database_fault();
+    const std::filesystem::path file = database_alarm_file(gateway);
     Streak& streak = database_streak_;
+    if (streak.is_new() && exists(file)) {
+        streak = Streak::resumed();
+    }
     streak.add(kind, fault.has_value(), fault.value_or(Message()));
     const bool has_lasted = streak.is_settled() || (fault && is_database_hanging());
     // The pause between the tries to reach the chat doubles.
@@ -252,7 +258,16 @@ void Health::watch_database(Gateway& gateway) {
     log(fault ? fmt::format("alarm {}: {}", kind, fault->english) : line.english);
     if (is_unconfirmed_copy(gateway) || gateway.outbox().send_chat_now(line)) {
         streak.is_raised = streak.is_faulty;
+        if (streak.is_raised) {
+            tools::write_file(file, "");  // an empty file may still fit on a full disk
+        } else {
+            remove(file);
+        }
     }
+}
+
+Health::Streak Health::Streak::resumed() {
+    return {.is_faulty = true, .since = now(), .is_raised = true};
 }
 
 void Health::Streak::add(const std::string& kind, bool has_fault, const Message& fault) {
@@ -272,6 +287,10 @@ void Health::follow(
     const std::string& subject
 ) {
     Streak& streak = streaks_[kind + subject];
+    // One subject that is well says nothing about the others.
+    if (streak.is_new() && subject.empty() && has_open_incident(gateway.db(), kind)) {
+        streak = Streak::resumed();
+    }
     streak.add(kind, is_faulty, fault);
     if (!streak.is_settled() || !can_store()) {
         return;
@@ -279,8 +298,9 @@ void Health::follow(
     if (is_faulty) {
         gateway.alarm(kind, subject, fault);  // each time, which keeps its incident open
     } else if (streak.is_raised) {
-        end_alarms_before(gateway.db(), kind, streak.since);  // unless another instance has it
-        end_incidents_before(gateway, streak.since);
+        const TimeS end = streak.since + 1;          // a restart can take less than a second
+        end_alarms_before(gateway.db(), kind, end);  // unless another instance has it
+        end_incidents_before(gateway, end);
     }
     streak.is_raised = is_faulty;
 }

@@ -60,7 +60,11 @@ private:
         TimeS since = 0;
         bool is_raised = false;  // the alarm was raised, and has not ended
 
+        // Continues an incident that began before this process.
+        static Streak resumed();
+
         void add(const std::string& kind, bool has_fault, const Message& fault);
+        bool is_new() const { return since == 0 && checks == checks_to_settle; }
         bool is_settled() const { return checks >= checks_to_settle; }
     };
 

@@ -63,6 +63,17 @@ bool chat_has_room(Gateway& gateway) {
     return sent.value().integer("n") < gateway.state<ChatPace>().lines_a_minute;
 }
 
+// The due lines in the order in which they were queued, with the earlier ones that wait for a
+// retry. Otherwise an alarm that could not be sent in an outage would arrive after its own end.
+std::vector<Row> due_chat_lines(Database& db) {
+    return db.all(
+        "SELECT id FROM outbox WHERE status IS NULL AND kind = 'chat' AND (due <= $1 OR place <"
+        " (SELECT MAX(place) FROM outbox WHERE status IS NULL AND kind = 'chat' AND due <= $1))"
+        " ORDER BY place, due",
+        {now()}
+    );
+}
+
 // WeCom and DingTalk answer 200 also when they refuse, and so do the notice pages of proxies.
 bool robot_accepted(const Answer& answer) {
     const std::string errcode = to_canonical_text(member_of(answer.json, "errcode"));
@@ -376,7 +387,19 @@ std::string Outbox::chat_body(const Message& line) const {
 }
 
 bool Outbox::queue_chat(const std::string& id, const Message& line) {
-    return insert({.id = "chat " + id, .kind = "chat", .body = chat_body(line)}, now());
+    const Entry entry{.id = "chat " + id, .kind = "chat", .body = chat_body(line)};
+    bool is_new = false;
+    gateway_.db().transaction([&] {
+        is_new = insert(entry, now());
+        if (is_new) {
+            gateway_.db().run(
+                "UPDATE outbox SET place = 1 + (SELECT MAX(place) FROM outbox"
+                " WHERE status IS NULL AND kind = 'chat') WHERE id = $1",
+                {entry.id}
+            );
+        }
+    });
+    return is_new;
 }
 
 bool Outbox::send_chat_now(const Message& line) {
@@ -507,6 +530,9 @@ std::optional<Answer> Outbox::send_message(const Row& row) {
         if (robot_accepted(answer)) {
             return Answer{.status = answer.status};
         }
+        if (row.integer("due") > now()) {
+            throw unknown_outcome();  // an attempt before its time uses up no retry
+        }
     } else {
         const std::string time = std::to_string(tools::now_ms() / ms_per_s);
         std::string signatures;
@@ -633,7 +659,7 @@ void Outbox::send_due(const std::string& kind, bool is_forced) {
     };
     // Whether another page is worth sending.
     const auto send_page = [&] {
-        const std::vector<Row> rows = due_rows();
+        const std::vector<Row> rows = kind == "chat" ? due_chat_lines(gateway_.db()) : due_rows();
         std::atomic<std::size_t> next = 0;
         std::atomic<bool> has_progress = false;
         const auto send_rows = [&] {

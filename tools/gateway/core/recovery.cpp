@@ -235,6 +235,9 @@ void note_absence(Gateway& gateway, TimeS since) {
                "you restored a snapshot, see “Restore a gateway” in the manual",
                period_text({since, now()}))
         );
+        gateway.outbox().queue_chat(
+            fmt::format("back {}", since), Message("✓ ") + tr("the gateway runs again")
+        );
     });
 }
 
