@@ -260,6 +260,7 @@ test('a damaged database fails `check`, and its backup replaces no older one', a
   await person();
   const settings = withDatabase(await copyWithDamagedUsers());
   assert.match(await wallet.tool(`check ${settings}`, { status: 5 }), /the database is damaged/);
+  if (!isPostgres) assert.match(await wallet.tool(`run ${settings}`, { status: 5 }), /the database is damaged/);
   const older = `gateway-2020-01-31T000000Z.${isPostgres ? 'sql' : 'sqlite'}`;
   fs.mkdirSync(`${folder}/spared`);
   write(`spared/${older}`, '');
@@ -277,8 +278,23 @@ test('a backup with one changed value is not restored', async () => {
     await psql('postgres', 'CREATE DATABASE changed;');
     await assert.rejects(psql('changed', bytes.toString()), /a value has changed/);
   } else {
-    assert.match(await wallet.tool(`check ${withDatabase(copy)}`, { status: 5 }), /a value has changed/);
+    fs.truncateSync(copy, 2 ** 30); // too large for a check at every start
+    for (const command of ['check', 'run', 'recover'])
+      assert.match(await wallet.tool(`${command} ${withDatabase(copy)}`, { status: 5 }), /a value has changed/);
   }
+});
+
+test('damage in a database that is in use is an alarm', { skip: isPostgres }, async () => {
+  const script = 'import sqlite3, sys; sqlite3.connect(sys.argv[1], 30).executescript("PRAGMA writable_schema = ON;" + sys.argv[2])';
+  const defineIndex = (column) =>
+    run('python3', ['-c', script, wallet.database.address, `UPDATE sqlite_master SET sql = 'CREATE INDEX canary ON marks (${column})' WHERE name = 'canary'`]);
+  await wallet.sql('CREATE INDEX canary ON marks (name)');
+  await defineIndex('value');
+  assert.deepEqual(await wallet.jobs('integrity'), ['integrity']);
+  assert.match(wallet.log(), /alarm job_failed: the job integrity failed: the database is damaged/);
+  await defineIndex('name');
+  await wallet.sql('DROP INDEX canary');
+  assert.deepEqual(await wallet.jobs('integrity'), []);
 });
 
 test('a backup logs in with a password, and a truncated dump restores nothing', { skip: !isPostgres }, async () => {

@@ -358,13 +358,16 @@ const std::string& add_settings_option(tools::Subcommand& command) {
     return command.text("-c,--config", "the settings file", "gateway.toml");
 }
 
-// Adds a subcommand that works on the gateway of a settings file.
+// Adds a subcommand that works on the gateway of a settings file, unless its database is damaged.
 void with_gateway(
     const std::vector<Part>& parts, tools::Subcommand& command, GatewayAction action
 ) {
     const std::string& file = add_settings_option(command);
     command.run([&file, &parts, action = std::move(action)](tools::CliContext& tool) {
-        act_on_gateway(tool, file, parts, action);
+        act_on_gateway(tool, file, parts, [&](tools::CliContext&, Gateway& gateway) {
+            check_pages_before_use(gateway.db());
+            action(tool, gateway);
+        });
     });
 }
 

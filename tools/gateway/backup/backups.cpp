@@ -137,6 +137,10 @@ void add_backups(Gateway& gateway, FieldReader&) {
             end_alarm(gateway, "backup_due", "gap");
         }
     });
+    // A start does not wait for a large database.
+    gateway.daily("integrity", [&gateway] {
+        check_pages_in_use(gateway.db(), [&gateway] { return gateway.is_stopping(); });
+    });
     // For a move that was killed after its commit, or that an older release made.
     gateway.daily("moved_file", [&gateway] {
         empty_moved_file(gateway.folder() / "gateway.sqlite", gateway.db());

@@ -25,7 +25,13 @@ namespace {
 using TakeValue = std::function<void(std::string_view)>;
 
 // Passes on each value that the statements select.
-void scan_file(const std::string& file, const std::string& sql, TakeValue take) {
+void scan_file(
+    const std::string& file,
+    const std::string& sql,
+    TakeValue take,
+    std::function<bool()> is_stopping = {}
+) {
+    constexpr int steps_between_stops = 10'000;
     sqlite3* opened = nullptr;
     int status = sqlite3_open_v2(file.c_str(), &opened, SQLITE_OPEN_READWRITE, nullptr);
     const std::unique_ptr<sqlite3, int (*)(sqlite3*)> closes(opened, sqlite3_close);
@@ -35,8 +41,13 @@ void scan_file(const std::string& file, const std::string& sql, TakeValue take) 
         }
         return 0;
     };
+    const auto ask_to_stop = [](void* asked) {
+        const auto& stops = *static_cast<std::function<bool()>*>(asked);
+        return stops && stops() ? 1 : 0;
+    };
     if (status == SQLITE_OK) {
         sqlite3_busy_timeout(opened, 30'000);
+        sqlite3_progress_handler(opened, steps_between_stops, ask_to_stop, &is_stopping);
         status = sqlite3_exec(opened, sql.c_str(), take_row, &take, nullptr);
     }
     const std::string error = file + ": " + sqlite3_errmsg(opened);
@@ -75,18 +86,28 @@ std::string digest_of_values(const std::string& file) {
     return digest.finish().hex();
 }
 
-void check_sqlite_file(const std::string& file) {
-    const std::string found =
-        run_on_file(file, "PRAGMA cache_size=-65536; PRAGMA integrity_check(1)");
+// Empty also if the file has no marks. `name` is an expression.
+std::string mark_in_file(const std::string& file, std::string_view name) {
+    return run_on_file(file, "SELECT name FROM sqlite_master WHERE name = 'marks'").empty()
+               ? std::string()
+               : run_on_file(file, fmt::format("SELECT value FROM marks WHERE name = {}", name));
+}
+
+void check_integrity(const std::string& file, const std::function<bool()>& is_stopping = {}) {
+    std::string found;
+    const auto keep = [&](std::string_view value) { found = value; };
+    scan_file(file, "PRAGMA cache_size=-65536; PRAGMA integrity_check(1)", keep, is_stopping);
     if (found != "ok") {
         fail_as_damaged(file + ": " + found.substr(found.rfind('\n') + 1));
     }
-    if (run_on_file(file, "SELECT name FROM sqlite_master WHERE name = 'marks'").empty()) {
-        return;
-    }
-    const std::string written =
-        run_on_file(file, fmt::format("SELECT value FROM marks WHERE name = {}", digest_mark_name));
-    if (!written.empty() && written != digest_of_values(file)) {
+}
+
+void check_sqlite_file(const std::string& file) {
+    check_integrity(file);
+    const std::string written = mark_in_file(file, digest_mark_name);
+    // The second look is for another process that has started on the copy meanwhile.
+    if (!written.empty() && written != digest_of_values(file) &&
+        written == mark_in_file(file, digest_mark_name)) {
         fail_as_damaged(file + ": a value has changed since the backup");
     }
 }
@@ -138,6 +159,23 @@ void check_pages(Database& db) {
         read_postgres_tables(db);
     } else if (std::filesystem::exists(db.address())) {
         check_sqlite_file(db.address());
+    }
+}
+
+void check_pages_before_use(Database& db) {
+    constexpr std::uintmax_t quick_check_bytes = 64UZ * 1024 * 1024;
+    if (db.is_postgresql() || !std::filesystem::is_regular_file(db.address())) {
+        return;
+    }
+    if (database_bytes(db) <= quick_check_bytes ||
+        !mark_in_file(db.address(), "'backup.copy'").empty()) {
+        check_sqlite_file(db.address());
+    }
+}
+
+void check_pages_in_use(Database& db, const std::function<bool()>& is_stopping) {
+    if (!db.is_postgresql()) {
+        check_integrity(db.address(), is_stopping);
     }
 }
 

@@ -7,6 +7,7 @@
 #include "tools/lib/postgres/postgres.h"
 
 #include <filesystem>
+#include <functional>
 #include <string>
 
 namespace tanji::gateway {
@@ -24,6 +25,11 @@ void copy_database(Database& db, const std::string& file, const std::string& sql
 // from its table, or if a value has changed in a copy on which no gateway has run. Other faults are
 // left to Gateway::start().
 void check_pages(Database& db);
+// The same for SQLite, if it is a restored backup or small enough to take about a second.
+// REQUIRES: before anything writes to the database.
+void check_pages_before_use(Database& db);
+// Checks the pages and indexes of SQLite, of any size. Also fails once `is_stopping`.
+void check_pages_in_use(Database& db, const std::function<bool()>& is_stopping);
 
 // Why a crash or failover of PostgreSQL would lose acknowledged writes, or nothing.
 Message durability_flaw(Database& db);

@@ -331,7 +331,8 @@ void Gateway::choose_secrets() {
     const Bytes& usual =
         secret_check && !token_check ? token_secret->literal() : token_secret->likeliest();
     choose(*token_secret, core_->token_secret, usual, is_marked);
-    if (!is_marked()) {
+    // A start with the wrong `secret` fails, and must leave a restored backup as it was.
+    if (!is_marked() && (!secret_check || secret_check == mac({"check"}))) {
         token_mark.write(*db_, token_mac({"check"}));
     }
 }
