@@ -192,6 +192,7 @@ describe('deliveries in the office', () => {
     const card = ann.cards.metro;
     await readFile(gateFile(gateRide(ann, '08', 10), gateRide(ann, '12', 20)));
     const endAt = (hour) => Date.parse(`${dayOf(2)}T${hour}:00+08:00`) / 1000;
+    assert.equal(refusal(await clerk.post('/v1/links/end', { card, until: endAt('06') - 365 * 86_400 })), '400 fields_invalid');
     // Before, between and after the rides, the clerk learns the same.
     for (const end of ['06', '10', '23'].map(endAt)) {
       const { approval } = await clerk.ok('/v1/links/end', { card, until: end });

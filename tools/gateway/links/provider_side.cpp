@@ -352,13 +352,14 @@ Json end_links_of_card(Gateway& gateway, Call& call) {
         ended.clear();
         gateway.db().run("DELETE FROM tickets" + where, {key});
         const auto live = find_card_links(gateway.db(), where + " AND ended IS NULL", {key});
-        // Staff type a date, and need a manager's approval to delete rides.
         need(
-            call.staff || until == 0 || live.empty() || until >= live.front().since,
+            until == 0 || live.empty() || until >= live.front().since,
             400,
             "fields_invalid",
-            tr("`until` lies before the link began, which would delete all its unsent rides. Send "
-               "a time in Unix seconds, or `withdraw`")
+            call.staff ? tr("This time lies before the link began, which would delete all its "
+                            "unsent rides. Check the date")
+                       : tr("`until` lies before the link began, which would delete all its unsent "
+                            "rides. Send a time in Unix seconds, or `withdraw`")
         );
         need_unlinking_approval(gateway, call, key, live, until);
         for (const CardLink& link : live) {
