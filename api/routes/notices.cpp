@@ -262,6 +262,17 @@ bool had_several_keys(const ledger::View& view, const std::string& account, Time
     return row && std::ranges::count_if(row->keys, is_valid) > 1;
 }
 
+// The ledger refuses a second freeze. But the custodian may have issued a claim code since the
+// first, and has to void it. So an account without keys gets the notice again.
+bool is_second_freeze(const ledger::Leaf& leaf) {
+    return leaf.type == "account.freeze" && leaf.code == name_of(ErrorCode::account_frozen);
+}
+
+bool is_keyless(const ledger::View& view, const std::string& account) {
+    const auto row = find_account(view, account);
+    return row && row->keys.empty();
+}
+
 Bytes expiry_at(TimeMs time) {
     Bytes position;
     append_u64(position, static_cast<std::uint64_t>(time));
@@ -317,7 +328,7 @@ Result<bool> NoticeReader::read(NoticeCursor& position, std::uint64_t days) {
         }
         const auto text = view_.leaf_text(position.leaf);
         const auto leaf = text ? ledger::read_leaf(*text) : Result<ledger::Leaf>();
-        if (text && leaf && leaf->applied) {
+        if (text && leaf && (leaf->applied || is_second_freeze(*leaf))) {
             const Result<bool> is_done = read_leaf(position, *leaf);
             if (!is_done || !*is_done) {
                 // The notices before an error come first.
@@ -527,6 +538,9 @@ void NoticeReader::notify_of_custodian(
 Status NoticeReader::read_keys(const NoticeCursor& position, const ledger::Leaf& leaf) {
     const auto row = view_.command(leaf.id);
     const auto envelope = row ? view_.envelope(*row) : std::nullopt;
+    if (!envelope && !leaf.applied) {
+        return {};  // an erasure deletes refused commands
+    }
     if (!envelope) {
         return refuse(
             ErrorCode::pruned,
@@ -541,7 +555,8 @@ Status NoticeReader::read_keys(const NoticeCursor& position, const ledger::Leaf&
     const std::string_view news =
         body != nullptr ? news_of(leaf.type, *body, position.line) : std::string_view();
     if (account != nullptr && account->string() != nullptr && !news.empty() &&
-        (news != "erased" || included_.erased) && is_custodian_of(*account->string())) {
+        (news != "erased" || included_.erased) && is_custodian_of(*account->string()) &&
+        (leaf.applied || is_keyless(view_, *account->string()))) {
         const AccountAlert& words = account_alerts(news);
         notify(
             fmt::format("{}.{}", position.leaf, position.line),

@@ -258,16 +258,19 @@ describe('a stolen phone', () => {
     assert.deepEqual(await casesAfter(0), []);
   });
 
-  test('a freeze on the command line voids the claim code too', async () => {
+  test('a freeze on the command line voids the claim code too, even if the account is frozen already', async () => {
     const user = fresh();
     const { account } = await wallet.ok('/v1/users', { user, id_seen: true, policy: sha256(policyText), over_14: true });
-    const { code } = await wallet.ok('/v1/claim-codes', { user });
-    await city.advance(2);
-    await city.tanji(`account freeze ${account} --instruction ${evidence}`, { by: 'wallet' });
-    await catchUp();
+    const freeze = () => city.tanji(`account freeze ${account} --instruction ${evidence}`, { by: 'wallet' });
     const finder = await phone();
     await finder.logIn();
-    assert.equal(refusal(await finder.ask('/claim', { code })), '404 claim_unknown');
+    for (const report of [freeze, () => assert.rejects(freeze(), /account_frozen/)]) {
+      const { code } = await wallet.ok('/v1/claim-codes', { user });
+      await city.advance(2);
+      await report();
+      await catchUp();
+      assert.equal(refusal(await finder.ask('/claim', { code })), '404 claim_unknown');
+    }
   });
 
   test('a freeze voids the claim code of an account without a phone, and a new code ends the freeze', async () => {

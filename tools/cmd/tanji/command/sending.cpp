@@ -307,6 +307,12 @@ std::string missing_governors(const CliContext& tool, const ledger::Envelope& en
     );
 }
 
+// It is sent although it is refused, because it voids a claim code (api/routes/notices.cpp).
+bool is_second_freeze(const ledger::Envelope& envelope, const Delivered& tried) {
+    const auto command = ledger::read_command(envelope.payload);
+    return command && command->type == "account.freeze" && tried.code == "account_frozen";
+}
+
 CliError not_sent(const CliContext& tool, const Delivered& tried) {
     if (tool.json) {
         print_outcomes(tool, {tried});  // what a script would have read after a refusal
@@ -339,7 +345,7 @@ void throw_if_refused(
     if (send.is_decision && tried->code == "signatures_insufficient") {
         too_few_signatures(tool, envelope, *tried);
     }
-    if (tried->outcome.is_null()) {
+    if (tried->outcome.is_null() || is_second_freeze(envelope, *tried)) {
         return;
     }
     if (!tool.is_interactive()) {
