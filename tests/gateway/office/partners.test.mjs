@@ -179,7 +179,7 @@ describe("a partner's login", () => {
     assert.equal((await clerk.ok(`/v1/people/${taken.account}`)).partner, 'taxi');
     await manager.approve(await clerk.ok(`/v1/people/${taken.account}/login`, asked));
     await wallet.sql(`UPDATE rebindings SET at = 1 WHERE account = '${taken.account}'`);
-    await wallet.runJobs('rebindings');
+    await wallet.runJobs('notices');
     assert.deepEqual([(await owner.logIn()).body.account, (await inApp('taxi', taken)).found], [taken.account, null]);
     assert.equal((await clerk.ok(`/v1/people/${taken.account}`)).partner, null);
   });

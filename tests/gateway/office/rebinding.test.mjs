@@ -62,7 +62,7 @@ describe('rebinding', () => {
     assert.equal(await stateOf(accomplice), 'refused');
     const next = await applyFor(other);
     await assert.rejects(manager.approve(second), /case_closed/);
-    await (await prove(other, freshNumber())).ask('/phone', {});
+    await clerk.ok(`/v1/cases/${next.asked.case}/answer`, { text: 'Not identified' });
     assert.equal(refusal(await clerk.post(pathOf(other), next.asked)), '409 number_not_proven');
     assert.equal((await other.wallet.home()).warnings.length, 0);
     assert.equal((await manager.ok(`/v1/cases/${approval}`)).outcome, 'obsolete');
@@ -83,10 +83,10 @@ describe('rebinding', () => {
       await clerk.ok(`/v1/cases/${(await clerk.ok(pathOf(holder))).case}/answer`, { text: 'We thaw it today' });
     }
     await wallet.sql(`UPDATE rebindings SET at=1 WHERE account='${holder.account}'`);
-    await wallet.runJobs('rebindings');
+    await wallet.runJobs('notices');
     assert.equal((await holder.logIn()).body.account, holder.account);
     const kinds = (await holder.ask('/messages')).body.data.map(({ kind }) => kind);
-    assert.deepEqual(kinds.slice(0, 3), ['answer', 'rebind_cancelled', 'rebind_waiting']);
+    assert.deepEqual(kinds.slice(0, 2), ['rebind_cancelled', 'rebind_waiting']);
     await until(() => toldOf(holder).length === 4);
     assert.ok(toldOf(holder).every(({ login }) => login.subject === holder.openid));
   });
@@ -95,7 +95,7 @@ describe('rebinding', () => {
   const viewOf = ({ account }) => city.get(`/v1/accounts/${account}`, 'wallet');
   async function endWait({ account }) {
     await wallet.sql(`UPDATE rebindings SET at=1 WHERE account='${account}'`);
-    await wallet.runJobs('rebindings');
+    await wallet.runJobs('notices');
   }
 
   /** A new phone with this login asks for the account. Returns the gateway's refusal, or 200. */
@@ -120,19 +120,80 @@ describe('rebinding', () => {
     assert.equal(await recoverBy(holder, thief), 200);
   });
 
-  test("a stolen login's recovery leaves the request, whose approval disputes it", async () => {
-    const thief = await personWithPhone({ cards: [] });
-    const holder = await applyFor(thief);
-    assert.equal(await recoverBy(thief, thief), 200);
-    await approveFor(thief, holder);
-    assert.equal((await viewOf(thief)).change.kind, 'disputed');
+  test('until staff have answered a request, the old login neither recovers nor changes the number', async () => {
+    const me = await personWithPhone({ cards: [] });
+    const applicant = await applyFor(me);
+    assert.equal(await recoverBy(me, me), '409 login_contested');
+    assert.equal(refusal(await (await prove(me, freshNumber())).ask('/phone', {})), '409 login_contested');
+    assert.equal((await clerk.ok(pathOf(me))).state, 'asked');
+    await clerk.ok(`/v1/cases/${applicant.asked.case}/answer`, { text: 'Not identified' });
+    assert.equal((await me.ask('/phone', {})).status, 200);
+    assert.equal(await recoverBy(me, me), 200);
+  });
+
+  const decide = (words, by = 'wallet') => city.tanji(`account ${words} --evidence ${sha256('passport')}`, { by });
+  async function recoverByStaff({ account }) {
+    const found = await phone();
+    await city.apply('account.recover', { account, keys: [base64(found.key.publicKey)], evidence: sha256('passport') }, [city.key('wallet'), found.key]);
+    return found;
+  }
+
+  test("a thaw and a recovery by staff each cancel an impostor's rebinding, even if its wait has just ended", async () => {
+    for (const decision of [({ account }) => decide(`thaw ${account}`), recoverByStaff]) {
+      const holder = await personWithPhone({ cards: [] });
+      const impostor = await applyFor(holder);
+      await approveFor(holder, impostor);
+      await decision(holder);
+      await endWait(holder);
+      assert.deepEqual([await stateOf(impostor), (await impostor.logIn()).body.account], ['cancelled', null]);
+    }
+  });
+
+  test('an approval disputes an earlier recovery, and the ruling cancels the rebinding', async () => {
+    const holder = await personWithPhone({ cards: [] });
+    assert.equal(await recoverBy(holder, holder), 200);
+    const impostor = await applyFor(holder);
+    await approveFor(holder, impostor);
+    assert.equal((await viewOf(holder)).change.kind, 'disputed');
+    await decide(`settle ${holder.account} --new-keys`, 'registry');
+    await endWait(holder);
+    await wallet.runJobs('reviews');
+    assert.deepEqual([await stateOf(impostor), (await holder.logIn()).body.account], ['cancelled', holder.account]);
+  });
+
+  test('a recovery by staff ends the contested login, and only the new key binds one again', async () => {
+    const old = await personWithPhone({ cards: [] });
+    await approveFor(old, await applyFor(old));
+    await old.ask('/rebinding/cancel', {});
+    const found = await recoverByStaff(old);
+    await wallet.runJobs('notices', 'reviews');
+    await city.advance(86_400 + 60);
+    assert.equal(await recoverBy(old, old), '403 not_signed');
+    await found.wallet.adopt(old.account);
+    await gatewayOf(found).replaceLogin({ login: 'wechat', code: weChat.code(old.openid) });
+    assert.equal((await old.logIn()).body.account, old.account);
+    assert.equal((await old.ask('/messages')).body.data[0].kind, 'rebind_done');
+  });
+
+  test('a contested login neither unlinks cards nor talks to staff, until they have decided', async () => {
+    const me = await personWithPhone();
+    const attempts = () => Promise.all([me.ask(`/links/${me.links.metro}/end`, {}), me.ask('/support-code', {}), me.ask('/cases')]);
+    const frozen = Array(3).fill('409 account_frozen');
+    await approveFor(me, await applyFor(me));
+    assert.deepEqual((await attempts()).map(refusal), frozen);
+    await me.ask('/rebinding/cancel', {});
+    await clerk.ok(`/v1/cases/${(await clerk.ok(pathOf(me))).case}/answer`, { text: 'Come to the counter' });
+    assert.deepEqual((await attempts()).map(refusal), frozen);
+    assert.doesNotMatch((await me.ask('/messages')).text, /Come to the counter/);
+    await decide(`thaw ${me.account}`);
+    assert.deepEqual((await attempts()).map(({ status }) => status), [200, 200, 200]);
   });
 
   test('after a thaw, the login that has stopped an impostor recovers again', async () => {
     const holder = await personWithPhone({ cards: [] });
     await approveFor(holder, await applyFor(holder));
     await holder.ask('/rebinding/cancel', {});
-    await city.tanji(`account thaw ${holder.account} --evidence ${sha256('passport')}`, { by: 'wallet' });
+    await decide(`thaw ${holder.account}`);
     await wallet.runJobs('notices', 'reviews');
     await holder.wallet.freeze();
     assert.equal(await recoverBy(holder, holder), 200);
@@ -180,7 +241,7 @@ describe('rebinding', () => {
     await wallet.sql(`UPDATE rebindings SET at=1 WHERE account='${holder.account}'`);
     await wallet.sql("UPDATE marks SET value='1' WHERE name='probe'");
     await wallet.start();
-    await wallet.runJobs('rebindings');
+    await wallet.runJobs('notices');
     assert.equal(Math.round(((await holder.ask()).body.rebinds_at - Date.now() / 1000) / 3600), 72);
     assert.deepEqual((await holder.ask('/messages')).body.data.map(({ kind }) => kind), ['rebind_waiting', 'rebind_waiting']);
   });
@@ -195,7 +256,7 @@ describe('rebinding', () => {
     const age = async (days) => {
       await wallet.sql(`UPDATE rebindings SET at = at - ${days * 86_400} WHERE account = '${holder.account}'`);
       await wallet.sql(`UPDATE cases SET closed = closed - ${days * 86_400} WHERE account = '${holder.account}'`);
-      await wallet.runJobs('rebindings', 'old_rebindings');
+      await wallet.runJobs('notices', 'old_rebindings');
       return stateOf(applicant);
     };
     assert.deepEqual([await age(3), await age(31)], ['refused', 'refused']);
@@ -248,7 +309,7 @@ describe('rebinding', () => {
     const click = ({ page }, name) => page.getByRole('button', { name, exact: true }).click();
     const pass = async (seconds) => {
       await city.advance(seconds);
-      await wallet.runJobs('rebindings');
+      await wallet.runJobs('notices');
     };
 
     await wallet.ok('/v1/users', { user: fresh(), policy: sha256(policyText), over_14: true, id_seen: true, phone: number });
@@ -350,7 +411,7 @@ describe('rebinding', () => {
     await sees(page, '换绑已批准');
     await picture(page, 'rebinding-waiting');
     await wallet.sql(`UPDATE rebindings SET at=1 WHERE account='${holder.account}'`);
-    await wallet.runJobs('rebindings');
+    await wallet.runJobs('notices');
     await page.reload();
     await sees(page, '换绑已完成');
     assert.equal(refusal(await holder.ask()), '404 account_unknown');

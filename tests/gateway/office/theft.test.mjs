@@ -193,7 +193,6 @@ describe('a stolen phone', () => {
     assert.equal(refusal(await wallet.post(`/v1/me${link}/dispute`, { day: '2027-06-01' }, asThief)), '409 account_frozen');
 
     await thief.wallet.object(); // now the login may be the thief's, too
-    await catchUp();
     assert.equal(refusal(await holder.ask('/cases')), '409 account_frozen');
     assert.equal(refusal(await holder.ask(`${link}/end`, {})), '409 account_frozen');
   });

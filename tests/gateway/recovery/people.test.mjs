@@ -186,10 +186,10 @@ test('logins, invitations, approvals and rebindings of a backup wait, and its as
 
   assert.ok((await profile(me)).rebinds_at > tomorrow + 86_400, 'the wait begins again');
   await wallet.sql('UPDATE rebindings SET at = 1');
-  await wallet.jobs('rebindings');
+  await wallet.jobs('notices');
   assert.equal((await me.logIn()).account, me.account);
   await wallet.finish();
-  await wallet.jobs('rebindings');
+  await wallet.jobs('notices');
   assert.equal((await me.logIn()).account, null);
   assert.deepEqual([(await finance.logIn()).status, refusal(await dismissed.logIn())], [200, '401 login_refused']);
 });

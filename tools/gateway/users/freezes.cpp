@@ -1,6 +1,16 @@
 #include "tools/gateway/users/freezes.h"
 
+#include "tools/gateway/users/login_changes.h"
+
 namespace tanji::gateway {
+namespace {
+
+bool has_two_claimants(Gateway& gateway, const std::optional<client::AccountView>& view) {
+    return view && ((view->change && view->change->kind == "disputed") ||
+                    is_login_contested(gateway, *view));
+}
+
+}  // namespace
 
 void need_unfrozen(const std::optional<client::AccountView>& account) {
     need(
@@ -28,18 +38,19 @@ void need_right_to_withdraw(Gateway& gateway, const Call& call, const User& user
         return;
     }
     const std::string login = session_of(gateway, call.bearer).login;
-    if (login.empty() || login != user.login || user.is_disputed) {
-        need_unfrozen(read_account(gateway, user.account));
+    const auto view = read_account(gateway, user.account);
+    if (login.empty() || login != user.login || has_two_claimants(gateway, view)) {
+        need_unfrozen(view);
     }
 }
 
 bool may_use_help(Gateway& gateway, const Call& call, const User& user) {
     const std::string login = session_of(gateway, call.bearer).login;
     const bool is_first_login = !login.empty() && !user.rests_on_key(login);
-    if (is_first_login && !user.is_disputed) {
+    const auto view = read_account(gateway, user.account);
+    if (is_first_login && !has_two_claimants(gateway, view)) {
         return true;
     }
-    const auto view = read_account(gateway, user.account);
     // A suspended holder must be able to object.
     const bool is_frozen = view && view->state == "frozen" &&
                            (!view->suspended_until || view->frozen_until != view->suspended_until);

@@ -15,12 +15,12 @@ void need_unfrozen(const std::optional<client::AccountView>& account);
 // would undo the sanction also passes what read_account() has returned.
 void need_unsuspended(const User& user, const std::optional<client::AccountView>& account = {});
 
-// need_unfrozen() for the withdrawal of a consent, which the first login and the counter may always
-// make. REQUIRES: outside a transaction.
+// need_unfrozen() for the withdrawal of a consent. It exempts the counter, and the first login
+// unless that is contested or the account disputed. REQUIRES: outside a transaction.
 void need_right_to_withdraw(Gateway& gateway, const Call& call, const User& user);
 
 // Whether the caller may talk to staff, and read what was said. In a frozen account only the first
-// login may, and in a disputed one nobody, because either side may be the thief.
+// login may. If that is contested or the account disputed, nobody may: either side may be a thief.
 bool may_use_help(Gateway& gateway, const Call& call, const User& user);
 // Throws 409 `account_frozen` unless the caller may.
 void need_right_to_help(Gateway& gateway, const Call& call, const User& user);

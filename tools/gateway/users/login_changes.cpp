@@ -1,5 +1,7 @@
 #include "tools/gateway/users/login_changes.h"
 
+#include "ledger/base/text.h"
+#include "tools/gateway/core/ledger_reads.h"
 #include "tools/gateway/core/marks.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/cases.h"
@@ -155,29 +157,44 @@ Json cancel_own_rebinding(Gateway& gateway, const Call& call) {
     return json_object({{"cancelled", was_waiting}});
 }
 
-void finish_rebindings(Gateway& gateway) {
-    if (open_restore(gateway)) {
+// The case closed with the approval. A decision from before then was about something else.
+void overrule_rebinding(Gateway& gateway, const std::string& account, TimeS decided) {
+    auto rebinding = lock_rebinding(gateway, account);
+    if (!rebinding || rebinding->state != "waiting" ||
+        gateway.db().one(
+            "SELECT id FROM cases WHERE id=$1 AND closed>$2", {rebinding->case_id, decided}
+        )) {
         return;
     }
-    const std::vector<Row> due = gateway.db().all(
-        "SELECT account FROM rebindings WHERE state='waiting' AND at<=$1 LIMIT 100", {now()}
-    );
-    for (const Row& row : due) {
-        gateway.db().transaction([&] {
-            auto rebinding = lock_rebinding(gateway, row.text("account"));
-            if (!rebinding || rebinding->state != "waiting" || rebinding->at > now()) {
-                return;
-            }
-            if (change_login(gateway, rebinding->login, rebinding->account)) {
-                set_rebinding_state(gateway, *rebinding, "done");
-            } else {
-                const Message text =
-                    tr("Your login stays the same, because the new one has another "
-                       "account by now. The operator was asked to end the freeze");
-                stop_waiting_rebinding(gateway, *rebinding, "refused", text);
-            }
-        });
+    set_rebinding_state(gateway, *rebinding, "cancelled");
+    const User user = need_user(user_of_account(gateway, account));
+    const Message text = tr("A decision about your account has cancelled the change of login");
+    notify_of_rebinding(gateway, user, "cancelled", now(), text);
+}
+
+// Staff have identified the holder of the new key, and nobody's login. That key binds one again.
+void end_contested_logins(Gateway& gateway, const std::string& account) {
+    const auto user = user_of_account(gateway, account);
+    if (!user || logins_of(gateway, *user).empty()) {
+        return;
     }
+    drop_other_logins(gateway.db(), account);
+    drop_first_login(gateway.db(), account);
+    const Message text =
+        tr("Two logins claimed your account, so its recovery has ended all logins. Once the "
+           "recovery is complete, add your own login with the new key");
+    add_message(gateway, {.kind = "login_ended", .account = account, .text = text});
+}
+
+bool was_claimed_twice(Gateway& gateway, const std::string& account) {
+    return find_rebinding(gateway, account) ||
+           contested_login_mark(gateway, account).is_set(gateway.db());
+}
+
+bool is_signed_by_staff(Gateway& gateway, const JsonValue& notice) {
+    const std::string id = required_text(notice, "id");
+    const std::int64_t leaf = parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0);
+    return !read_entry(gateway, leaf).is_of_gateway;
 }
 
 // A restored backup may lack a cancellation, so each wait begins anew, and its holder is notified
@@ -278,18 +295,65 @@ void cancel_rebinding(Gateway& gateway, const std::string& account) {
     }
 }
 
+bool is_login_contested(Gateway& gateway, const client::AccountView& view) {
+    return is_pending_rebinding(find_rebinding(gateway, view.account)) ||
+           (view.state == "frozen" &&
+            contested_login_mark(gateway, view.account).is_set(gateway.db()));
+}
+
 void need_uncontested_login(Gateway& gateway, const client::AccountView& view) {
-    const auto rebinding = lock_rebinding(gateway, view.account);
-    const bool is_waiting = rebinding && rebinding->state == "waiting";
-    const bool is_undecided =
-        view.state == "frozen" && contested_login_mark(gateway, view.account).is_set(gateway.db());
+    lock_rebinding(gateway, view.account);
     need(
-        !is_waiting && !is_undecided,
+        !is_login_contested(gateway, view),
         409,
         "login_contested",
-        tr("Another login has claimed this account, so this one cannot recover it now. Cancel the "
-           "change of login if it is not yours, and contact customer service")
+        tr("Another login has asked for this account, so you cannot do this now. Contact customer "
+           "service")
     );
+}
+
+void follow_decisions(Gateway& gateway, const JsonValue::Array& notices) {
+    for (const JsonValue& notice : notices) {
+        const std::string kind = required_text(notice, "kind");
+        const std::string account = required_text(notice, "account");
+        const bool is_recovery = kind == "recovery";
+        if ((!is_recovery && kind != "thawed" && kind != "settled") ||
+            !was_claimed_twice(gateway, account) ||
+            (is_recovery && !is_signed_by_staff(gateway, notice))) {
+            continue;
+        }
+        gateway.db().transaction([&] {
+            overrule_rebinding(gateway, account, required_number(notice, "time") / ms_per_s);
+            if (is_recovery) {
+                end_contested_logins(gateway, account);
+            }
+        });
+    }
+}
+
+void finish_rebindings(Gateway& gateway) {
+    if (open_restore(gateway)) {
+        return;
+    }
+    const std::vector<Row> due = gateway.db().all(
+        "SELECT account FROM rebindings WHERE state='waiting' AND at<=$1 LIMIT 100", {now()}
+    );
+    for (const Row& row : due) {
+        gateway.db().transaction([&] {
+            auto rebinding = lock_rebinding(gateway, row.text("account"));
+            if (!rebinding || rebinding->state != "waiting" || rebinding->at > now()) {
+                return;
+            }
+            if (change_login(gateway, rebinding->login, rebinding->account)) {
+                set_rebinding_state(gateway, *rebinding, "done");
+            } else {
+                const Message text =
+                    tr("Your login stays the same, because the new one has another "
+                       "account by now. The operator was asked to end the freeze");
+                stop_waiting_rebinding(gateway, *rebinding, "refused", text);
+            }
+        });
+    }
 }
 
 void end_login_contest(Gateway& gateway, const std::string& account) {
@@ -406,7 +470,6 @@ void add_login_changes(Gateway& gateway) {
             .report = std::bind_front(report_held_rebindings, std::ref(gateway)),
         }
     );
-    gateway.every_round("rebindings", [&gateway] { finish_rebindings(gateway); });
     gateway.daily("old_rebindings", [&gateway] {
         gateway.db().run(
             "DELETE FROM rebindings WHERE state<>'waiting' AND at<$1 AND NOT EXISTS "

@@ -7,8 +7,10 @@
 // closes without an approval, or the new login gets another account. It is deleted 30 days after it
 // and its case have ended.
 //
-// After an approval, either login may be a thief's. So a cancellation decides nothing: the old
-// login cannot end the freeze by a recovery, and staff get a case.
+// Either login may be a thief's, so the old one is *contested* from the request on. A cancellation
+// decides nothing, and gives staff a case. Staff or a registrar decide by a thaw, a ruling or a
+// recovery with the command key. Each cancels a waiting rebinding, and that recovery also ends the
+// account's logins.
 //
 // Without the number, the operator recovers the account with its command key, and the recovered
 // key replaces the login.
@@ -40,11 +42,19 @@ void begin_rebinding_wait(Gateway& gateway, Rebinding& rebinding);
 void note_earlier_freeze(Gateway& gateway, const client::AccountView& view);
 // Does nothing if none is pending.
 void cancel_rebinding(Gateway& gateway, const std::string& account);
-// Throws 409 `login_contested` while a rebinding waits, or the freeze of a stopped one lasts.
+// Throws 409 `login_contested` if is_login_contested().
 void need_uncontested_login(Gateway& gateway, const client::AccountView& view);
 // Call it when a freeze has ended, because then staff or a registrar have decided.
 void end_login_contest(Gateway& gateway, const std::string& account);
 void forget_login_changes(Gateway& gateway, const std::string& account);
+
+// Whether a rebinding is pending, or the freeze of a stopped one lasts.
+bool is_login_contested(Gateway& gateway, const client::AccountView& view);
+// Carries out the decisions among these notices, and can be repeated. REQUIRES: outside a
+// transaction, and before the cursor passes them.
+void follow_decisions(Gateway& gateway, const JsonValue::Array& notices);
+// Changes the logins whose wait is over. REQUIRES: all notices have just been followed.
+void finish_rebindings(Gateway& gateway);
 
 // The key may replace the login before `until`. 0 is final: it marks a recovery that the gateway
 // signs, whose holder needs no other login.

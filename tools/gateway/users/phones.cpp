@@ -95,7 +95,8 @@ Json set_own_phone(Gateway& gateway, const Call& call) {
     const Session session = session_of(gateway, call.bearer);
     call.fields().finish();
     need_phone(session);
-    need_unfrozen(read_account(gateway, user_of_token(gateway, call).account));
+    const auto view = read_account(gateway, user_of_token(gateway, call).account);
+    need_unfrozen(view);
     gateway.db().transaction([&] {
         const User user = user_of_token(gateway, call);
         need(
@@ -104,7 +105,9 @@ Json set_own_phone(Gateway& gateway, const Call& call) {
             "login_not_first",
             tr("Use the login with which you opened the account")
         );
-        cancel_rebinding(gateway, user.account);  // the login is not lost
+        if (view) {
+            need_uncontested_login(gateway, *view);
+        }
         need_free_phone(gateway, session.phone, user.account, session.login, TypedNumber::yields);
         const ApiKey* const partner = vouching_key(gateway, session);
         if (partner != nullptr && account_of_phone(gateway, session.phone) != user.account) {

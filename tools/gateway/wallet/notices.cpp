@@ -378,11 +378,15 @@ void follow_notices(Gateway& gateway) {
         is_caught_up = flag_of(page.json, "caught_up");
         if (const std::string next = required_text(page.json, "next"); next != after) {
             stop_foreign_recoveries(gateway, required_list(page.json, "notices"));
+            follow_decisions(gateway, required_list(page.json, "notices"));
             gateway.db().transaction([&] {
                 hold_notice_cursor(gateway, after);
                 apply_notices(gateway, required_list(page.json, "notices"));
                 notice_cursor_mark.write(gateway.db(), next);
             });
+        }
+        if (is_caught_up) {  // otherwise an unread decision may have cancelled one
+            finish_rebindings(gateway);
         }
     }
 }
