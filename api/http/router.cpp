@@ -175,7 +175,7 @@ Result<Target> read_target(std::string_view target, const Limits& limits) {
         }
         made.segments.push_back(segment);
     }
-    if (!view->has_query()) {
+    if (view->encoded_query().empty()) {  // also after a bare `?`, which browsers and Node.js send
         return made;
     }
     for (const auto& parameter : view->params()) {

@@ -154,6 +154,12 @@ TEST(Router, QueriesWithRepeatedOrNamelessParametersAreRefused) {
     EXPECT_EQ(read->query[0].value, "a:b:c@1");
 }
 
+TEST(Router, ABareQuestionMarkIsNoQuery) {
+    const auto read = read_target("/v1?", Limits{});
+    ASSERT_TRUE(read);
+    EXPECT_TRUE(read->query.empty());
+}
+
 TEST(Cursor, BelongsToOneListWithItsFilters) {
     const Route lists = route("list", "GET", "/v1/activities");
     const Route others = route("retirements", "GET", "/v1/retirements");
