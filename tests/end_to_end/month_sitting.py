@@ -167,7 +167,10 @@ class Sitting:
         assert self.net(month, "fine-a") == self.net(month, "fine-b") == "nothing is left to pay\n"
         assert list(self.table("metro", month)) == [("ev", "TR")]
         self.clearing("metro", "sent", month, "TR0", status=3)
-        assert " ev  43.73 CNY" in self.clearing("metro", "sent", month)
+        # That table had no bank details, so only the payer knows whether its bank could pay.
+        self.clearing("metro", "sent", month, status=8)
+        assert list(self.table("metro", month)) == [("ev", "TR")]
+        assert " ev  43.73 CNY" in self.clearing("metro", "sent", month, metro["ev", "TR"]["Reference"])
         assert not self.table("metro", month)
         self.clearing("metro", "sent", month, metro["ev", "TR"]["Reference"], "--undo")
         assert list(self.table("metro", month)) == [("ev", "TR")]
@@ -212,10 +215,11 @@ class Sitting:
             assert (bad["Account name"], bad["Account number"], bad["Amount"]) == ("", "", "0.98")
 
         # The bank cannot have paid a shop without details, so it stays in the table.
-        self.table("metro", month, [header, first, *accounts[3:]], status=8)
+        rows = self.table("metro", month, [header, first, *accounts[3:]], status=8)
         assert bad["Reference"] in self.clearing("metro", "sent", month, status=8).split("still to pay")[1]
+        self.clearing("metro", "sent", month, "--undo", status=2)
         assert list(self.table("metro", month)) == [(self.shops[1], "TJ")]
-        self.clearing("metro", "sent", month, "--undo")
+        self.clearing("metro", "sent", month, *(row["Reference"] for row in rows.values()), "--undo")
 
         formatted = second.replace("001584000001", '"308,584,001,016.00"')
         rows = self.table("metro", month, [header, first, formatted, *accounts[3:]])

@@ -230,11 +230,11 @@ void export_payments(CliContext& tool, const PaymentTableOptions& options) {
             transfer.notes.insert(tool.text(details.warning));
             tool.log_info(tr("warning: {}", with_subject(payee, details.warning)));
         }
-        if (details.problem.empty()) {
-            payable += reference + '\n';
-        } else {
+        if (!details.problem.empty()) {
             transfer.notes.insert(tool.text(details.problem));
             gaps += Message("\n  ") + with_subject(payee, details.problem);
+        } else if (!options.accounts.empty()) {
+            payable += reference + '\n';
         }
         const JsonValue member = fetch_member(reader.remote(), payee);
         if (const std::string successor = text_of(member, "successor"); !successor.empty()) {
@@ -285,6 +285,9 @@ void export_payments(CliContext& tool, const PaymentTableOptions& options) {
 
 void mark_sent(CliContext& tool, const SentOptions& options) {
     check_month(options.month);
+    if (options.undo && options.references.empty()) {
+        fail("--undo needs the references of the transfers that failed, or others are paid twice");
+    }
     auto reader = AuthorisedReader::open(tool);
     const std::string payer = settling_member(reader, options.member);
     const auto months =
