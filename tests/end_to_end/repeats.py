@@ -107,6 +107,8 @@ class Player:
                 self.names[name] = found[1]
             case ["write", file, *lines]:
                 (release.folder / file).write_text("".join(f"{each}\n" for each in lines))
+            case ["delete", file]:
+                (release.folder / file).unlink()
             case ["vote"]:
                 vote_for_newest_rules(self.terminal)
             case ["days", days]:

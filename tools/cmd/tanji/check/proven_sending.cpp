@@ -87,10 +87,10 @@ public:
     const std::vector<CliError>& skipped() const { return skipped_; }
 
 private:
-    void send(const OutboxEntry& entry, const Delivery& delivery) {
+    void send(const OutboxEntry& entry) {
         delivered_.push_back(
-            hands_over(entry) ? deliver_proven(tool_, remote_, entry, "", delivery)
-                              : deliver(tool_, remote_, entry, delivery)
+            hands_over(entry) ? deliver_proven(tool_, remote_, entry, "", {})
+                              : deliver(tool_, remote_, entry, {})
         );
     }
 
@@ -101,19 +101,17 @@ private:
             skipped_.push_back(stale_revision(kept->command));
             return;
         }
-        send(entry, {});
+        send(entry);
     }
 
-    bool needs_signing_anew(const ledger::Command& command) {
-        return would_undo_change(remote_, command) ||
-               (command.not_after < ledger_now_ms() &&
-                ledger_status_of(remote_, command) == "expired");
-    }
-
-    // Its commands stay in the outbox until the last is answered, so that submitting the list
-    // again counts them once.
     void finish(const KeptList& list) {
-        const auto is_outdated = [&](const auto& each) { return needs_signing_anew(each.command); };
+        if (list.is_partly_refused) {
+            skipped_.push_back(make_error(Exit::refused, correction_advice(list)));
+            return;
+        }
+        const auto is_outdated = [&](const Unanswered& each) {
+            return needs_signing_anew(remote_, each.command);
+        };
         if (std::ranges::any_of(list.commands, is_outdated)) {
             skipped_.push_back(make_error(
                 Exit::refused,
@@ -125,14 +123,9 @@ private:
             return;
         }
         for (const Unanswered& each : list.commands) {
-            send(pack(each.envelope), {.stays_in_outbox = true});
+            send(pack(each.envelope));
         }
-        forget_list(list);
-        for (const Delivered& each : std::span(delivered_).last(list.commands.size())) {
-            if (!each.applied() || !each.wants_certificate || flag_of(each.outcome, "certified")) {
-                forget(each.id);
-            }
-        }
+        end_list(tool_, list, applied_among(std::span(delivered_).last(list.commands.size())));
     }
 
     const CliContext& tool_;

@@ -1,5 +1,6 @@
 #include "tools/cmd/tanji/command/kept_lists.h"
 
+#include "tools/cmd/tanji/command/repeats.h"
 #include "tools/lib/base/files.h"
 
 #include <algorithm>
@@ -25,6 +26,7 @@ std::vector<std::filesystem::path> list_files() {
 
 // The format of a file: the source, then the envelopes, each after a character that no path has.
 constexpr char list_separator = '\0';
+constexpr const char* refused_extension = ".refused";
 
 KeptList read_kept_list(const std::filesystem::path& file) {
     const auto parts = read_file(file, SIZE_MAX) | std::views::split(list_separator) |
@@ -36,19 +38,51 @@ KeptList read_kept_list(const std::filesystem::path& file) {
     if (!commands || commands->empty()) {
         fail("{} is not a valid file of the outbox", file.string());
     }
-    return {.source = parts.front(), .commands = *commands};
+    return {
+        .source = parts.front(),
+        .commands = *commands,
+        .is_partly_refused = file.extension() == refused_extension,
+    };
 }
 
-bool replaces(const KeptList& list, const KeptList& earlier) {
-    const auto is_repeat = [&](const Unanswered& each) { return earlier.has(each.command.id); };
-    return list.source == earlier.source ||
-           (list.commands.size() > 1 && std::ranges::any_of(list.commands, is_repeat));
+bool needs_file(const KeptList& list) {
+    return list.commands.size() > (list.is_partly_refused ? 0U : 1U);
+}
+
+bool is_continued_by(const KeptList& list, const std::multiset<std::string>& essences) {
+    std::multiset<std::string> kept;
+    for (const Unanswered& each : list.commands) {
+        kept.insert(essence_of(each.command));
+    }
+    return std::ranges::includes(essences, kept);
+}
+
+bool could_count_twice(const KeptList& list, const std::multiset<std::string>& essences) {
+    return std::ranges::any_of(list.commands, [&](const Unanswered& each) {
+        return is_cumulative(each.command.type) && essences.contains(essence_of(each.command));
+    });
+}
+
+CliError overlap_with(const KeptList& list) {
+    const Message advice =
+        list.is_partly_refused
+            ? correction_advice(list)
+            : tr("the list from {} was interrupted. Finish it with tanji resume. To give it up, "
+                 "delete {}",
+                 list.source,
+                 list.file().string());
+    return make_error(
+        Exit::refused,
+        tr("nothing was sent, because an unfinished list has the same name or an equal command: {}",
+           advice)
+    );
 }
 
 }  // namespace
 
 std::filesystem::path KeptList::file() const {
-    return lists_folder() / commands.front().command.id.hex();
+    const std::string name = commands.front().command.id.hex();
+    return lists_folder() / (is_partly_refused ? name + refused_extension : name);
 }
 
 bool KeptList::has(const CommandId& id) const {
@@ -57,35 +91,72 @@ bool KeptList::has(const CommandId& id) const {
     });
 }
 
-void keep_list(const CliContext& tool, const KeptList& list) {
+std::optional<KeptList> list_continued_by(
+    const LedgerInfo& facts, const std::string& source, const std::multiset<std::string>& essences
+) {
+    std::optional<KeptList> continued;
     for (const std::filesystem::path& file : list_files()) {
         // Another process may just have finished it. `resume` reports a damaged one.
-        const auto earlier = try_call([&] { return read_kept_list(file); });
-        if (earlier && replaces(list, *earlier)) {
-            forget_list(*earlier);
-            const Message note = tr("this replaces the interrupted list from {}", earlier->source);
-            tool.err << tool.text(note) << '\n';
+        const auto list = try_call([&] { return read_kept_list(file); });
+        if (!list || list->commands.front().command.ledger != facts.ledger) {
+            continue;
+        }
+        const bool overlaps = could_count_twice(*list, essences);
+        // The user may also have left only the corrected lines in the file.
+        const bool is_rest = list->is_partly_refused && !overlaps;
+        if (list->source == source && (is_rest || is_continued_by(*list, essences))) {
+            continued = *list;
+        } else if (list->source == source || overlaps) {
+            throw overlap_with(*list);
         }
     }
-    if (list.commands.size() > 1) {
+    return continued;
+}
+
+void keep_list(const KeptList& list, const std::optional<KeptList>& earlier) {
+    if (needs_file(list)) {
         std::string text = list.source;
         for (const Unanswered& each : list.commands) {
             text += list_separator + to_text(each.envelope);
         }
         save_file(list.file(), text, true);
     }
+    if (earlier && needs_file(*earlier) && (!needs_file(list) || earlier->file() != list.file())) {
+        std::error_code ignored;  // if it stays, `resume` sends it again, which changes nothing
+        std::filesystem::remove(earlier->file(), ignored);
+    }
 }
 
-void forget_list(const KeptList& list) {
-    if (list.commands.size() < 2) {
-        return;  // it was not saved, and its file could be that of another list
+void end_list(const CliContext& tool, const KeptList& list, const std::set<CommandId>& done) {
+    KeptList rest{.source = list.source, .commands = list.commands, .is_partly_refused = true};
+    const auto refused = std::erase_if(rest.commands, [&](const Unanswered& each) {
+        return !done.contains(each.command.id);
+    });
+    if (refused == 0) {
+        rest.commands.clear();
     }
-    std::error_code ignored;  // if it stays, `resume` sends it again, which changes nothing
-    std::filesystem::remove(list.file(), ignored);
+    keep_list(rest, list);
+    if (!rest.commands.empty()) {
+        tool.err << tool.text(correction_advice(rest)) << '\n';
+    }
 }
 
 std::vector<KeptList> load_lists() {
     return list_files() | std::views::transform(read_kept_list) | std::ranges::to<std::vector>();
+}
+
+std::set<CommandId> applied_among(std::span<const Delivered> delivered) {
+    return delivered | std::views::filter(&Delivered::applied) |
+           std::views::transform(&Delivered::id) | std::ranges::to<std::set>();
+}
+
+Message correction_advice(const KeptList& list) {
+    return tr(
+        "the list from {} was partly refused. Correct those lines and submit it again: what was "
+        "done counts once. To give it up, delete {}",
+        list.source,
+        list.file().string()
+    );
 }
 
 }  // namespace tanji::tools

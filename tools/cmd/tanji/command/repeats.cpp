@@ -25,34 +25,6 @@ constexpr auto incidental_fields = std::to_array<std::string_view>({
     "redemption.reserve pickup",
 });
 
-std::string essence_of(std::string_view type, JsonValue body) {
-    if (auto* fields = std::get_if<JsonValue::Object>(&body.value)) {
-        std::erase_if(*fields, [&](const JsonMember& field) {
-            return std::ranges::contains(incidental_fields, fmt::format("{} {}", type, field.name));
-        });
-    }
-    return to_canonical_text(body);
-}
-
-// Whether a second execution would add to the first, or can never replace it. Other commands set a
-// state, such as a price.
-bool is_cumulative(std::string_view type) {
-    constexpr auto prefixes = std::to_array<std::string_view>(
-        {"account.open",
-         "account.recover",
-         "activity.",
-         "clearing.",
-         "credit.",
-         "declaration.",
-         "inventory.",
-         "offer.restock",
-         "proposal.open",
-         "redemption.",
-         "voucher.use"}
-    );
-    return std::ranges::any_of(prefixes, [&](auto prefix) { return type.starts_with(prefix); });
-}
-
 // Commands that set a value anew, and the field that says whose value it is.
 constexpr auto subject_fields = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"history.set", ""},
@@ -108,6 +80,36 @@ void forget_applied_states(Remote& remote, std::vector<Unanswered>& commands) {
 
 }  // namespace
 
+std::string essence_of(std::string_view type, JsonValue body) {
+    if (auto* fields = std::get_if<JsonValue::Object>(&body.value)) {
+        std::erase_if(*fields, [&](const JsonMember& field) {
+            return std::ranges::contains(incidental_fields, fmt::format("{} {}", type, field.name));
+        });
+    }
+    return fmt::format("{} {}", type, to_canonical_text(body));
+}
+
+std::string essence_of(const ledger::Command& command) {
+    return essence_of(command.type, command.body);
+}
+
+bool is_cumulative(std::string_view type) {
+    constexpr auto prefixes = std::to_array<std::string_view>(
+        {"account.open",
+         "account.recover",
+         "activity.",
+         "clearing.",
+         "credit.",
+         "declaration.",
+         "inventory.",
+         "offer.restock",
+         "proposal.open",
+         "redemption.",
+         "voucher.use"}
+    );
+    return std::ranges::any_of(prefixes, [&](auto prefix) { return type.starts_with(prefix); });
+}
+
 Repeats::Repeats(const CliContext& tool, Remote& remote, const LedgerInfo& facts)
     : tool_(tool),
       remote_(remote),
@@ -153,8 +155,7 @@ bool Repeats::is_repeated_by(const Unanswered& earlier, const Draft& draft) cons
         return false;
     }
     const auto body = parse_json(draft.body);
-    return body && essence_of(draft.type, *body) == essence_of(draft.type, earlier.command.body) &&
-           is_own(earlier);
+    return body && essence_of(draft.type, *body) == essence_of(earlier.command) && is_own(earlier);
 }
 
 bool Repeats::is_own(const Unanswered& earlier) const {
@@ -205,6 +206,11 @@ bool is_stale_revision(Remote& remote, const ledger::Command& command) {
 
 bool would_undo_change(Remote& remote, const ledger::Command& command) {
     return is_stale_revision(remote, command) && ledger_status_of(remote, command) != "applied";
+}
+
+bool needs_signing_anew(Remote& remote, const ledger::Command& command) {
+    return would_undo_change(remote, command) ||
+           (command.not_after < ledger_now_ms() && ledger_status_of(remote, command) == "expired");
 }
 
 CliError stale_revision(const ledger::Command& command) {

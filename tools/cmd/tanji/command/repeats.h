@@ -11,6 +11,14 @@
 
 namespace tanji::tools {
 
+// What a command has in common with its repeats.
+std::string essence_of(std::string_view type, JsonValue body);
+std::string essence_of(const ledger::Command& command);
+
+// Whether a second execution would add to the first, or can never replace it. Other commands set a
+// state, such as a price.
+bool is_cumulative(std::string_view type);
+
 class Repeats {
 public:
     // REQUIRES: `tool` and `remote` outlive this object.
@@ -45,5 +53,8 @@ bool is_stale_revision(Remote& remote, const ledger::Command& command);
 // Whether it is such a revision, and the ledger has not applied it yet.
 bool would_undo_change(Remote& remote, const ledger::Command& command);
 CliError stale_revision(const ledger::Command& command);
+
+// Whether a kept command never ran, and cannot be sent as it is.
+bool needs_signing_anew(Remote& remote, const ledger::Command& command);
 
 }  // namespace tanji::tools

@@ -3,6 +3,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/governance/terms.h"
 #include "tools/cmd/tanji/command/envelope_view.h"
+#include "tools/cmd/tanji/command/kept_lists.h"
 #include "tools/cmd/tanji/command/repeats.h"
 #include "tools/lib/base/files.h"
 
@@ -125,9 +126,12 @@ std::optional<OutboxEntry> sign_draft(
     const Draft& draft,
     const SendOptions& send
 ) {
-    if (const auto earlier =
-            send.is_final() ? Repeats(tool, remote, facts).take(draft) : std::nullopt) {
-        return pack(*earlier);
+    if (send.is_final()) {
+        const JsonValue body = parse_json(draft.body).value_or(JsonValue{});
+        list_continued_by(facts, "", {essence_of(draft.type, body)});  // fails if a list has it
+        if (const auto earlier = Repeats(tool, remote, facts).take(draft)) {
+            return pack(*earlier);
+        }
     }
     const auto keys = load_keys(tool, send.other_keys);
     const auto envelope = sign(compose(draft, facts, ttl_of(send)), keys);

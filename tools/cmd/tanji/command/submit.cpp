@@ -251,6 +251,40 @@ std::vector<std::string_view> split(std::string_view text) {
     return lines;
 }
 
+bool is_envelope(std::string_view json) {
+    const auto value = parse_tolerant_json(json);
+    return value && value->find("payloadType") != nullptr;
+}
+
+std::multiset<std::string> essences_of(
+    const std::vector<std::string_view>& commands, const LedgerInfo& facts
+) {
+    std::multiset<std::string> essences;
+    for (const std::string_view json : commands) {
+        const auto payload = is_envelope(json)
+                                 ? unwrap(Exit::usage, ledger::read_envelope(json)).payload
+                                 : complete(json, facts, command_life_ms);
+        essences.insert(essence_of(unwrap(Exit::usage, ledger::read_command(payload))));
+    }
+    return essences;
+}
+
+// Takes the command's earlier signing out of `kept`, which has the commands of an unfinished list.
+std::optional<ledger::Envelope> take_kept(
+    Remote& remote, std::vector<Unanswered>& kept, const ledger::Command& command
+) {
+    const auto found = std::ranges::find(kept, essence_of(command), [](const Unanswered& each) {
+        return essence_of(each.command);
+    });
+    if (found == kept.end()) {
+        return std::nullopt;
+    }
+    const Unanswered earlier = std::move(*found);
+    kept.erase(found);
+    return needs_signing_anew(remote, earlier.command) ? std::nullopt
+                                                       : std::optional(earlier.envelope);
+}
+
 // Returns an envelope unchanged. Completes a bare command and signs it with --key.
 ledger::Envelope to_envelope(
     const CliContext& tool,
@@ -258,10 +292,11 @@ ledger::Envelope to_envelope(
     std::string_view json,
     const LedgerInfo& facts,
     const SendOptions& send,
+    std::vector<Unanswered>& kept,
     Repeats& repeats
 ) {
     const auto value = parse_tolerant_json(json);
-    const bool is_signed = value && value->find("payloadType") != nullptr;
+    const bool is_signed = is_envelope(json);
     if (!send.valid.empty() && value && (is_signed || value->find("not_after") != nullptr)) {
         fail("the command already says until when it is valid: leave out --valid");
     }
@@ -276,6 +311,9 @@ ledger::Envelope to_envelope(
     auto payload = complete(json, facts, ttl_of(send));
     if (send.is_final() && value && value->find("id") == nullptr) {
         const auto command = unwrap(Exit::usage, ledger::read_command(payload));
+        if (auto earlier = take_kept(remote, kept, command)) {
+            return *std::move(earlier);
+        }
         const Draft draft{.type = command.type, .body = to_canonical_text(command.body)};
         if (auto earlier = repeats.take(draft)) {
             return *std::move(earlier);
@@ -291,8 +329,7 @@ Delivered send_one(
     const ledger::Envelope& envelope,
     const SendOptions& send
 ) {
-    Delivery delivery = delivery_of(send);
-    delivery.stays_in_outbox = true;  // a repeat of an interrupted list must find all its commands
+    const Delivery delivery = delivery_of(send);
     const auto outbox_entry = pack(envelope);
     if (!delivery.dry_run) {
         throw_if_refused(tool, remote, envelope, send);
@@ -309,9 +346,26 @@ std::string source_of(const std::string& file, std::string_view text) {
                : fmt::format("stdin ({:.16})", sha256(text).hex());
 }
 
+// An earlier run may have applied commands after the one at which this run has stopped.
+std::set<CommandId> done_before_stop(
+    const KeptList& list, const std::optional<KeptList>& earlier, const std::vector<Delivered>& all
+) {
+    std::set<CommandId> done = applied_among(all);
+    for (const Unanswered& each : std::span(list.commands).subspan(all.size() + 1)) {
+        if (earlier && earlier->has(each.command.id)) {
+            done.insert(each.command.id);
+        }
+    }
+    return done;
+}
+
 // Prints the outcomes so far if it cannot go on.
 std::vector<Delivered> send_in_order(
-    const CliContext& tool, Remote& remote, const KeptList& list, SendOptions send
+    const CliContext& tool,
+    Remote& remote,
+    const KeptList& list,
+    const std::optional<KeptList>& earlier,
+    SendOptions send
 ) {
     // A refused command does not keep a script from sending those after it.
     send.anyway = send.anyway || (list.commands.size() > 1 && !tool.is_interactive());
@@ -325,8 +379,9 @@ std::vector<Delivered> send_in_order(
                     tr("stopped at command {} of {}", all.size() + 1, list.commands.size())
                 );
             }
-            if (delivered.error().cause == Exit::refused) {
-                forget_list(list);  // `resume` must not send what the user has declined
+            if (delivered.error().cause == Exit::refused && send.is_final()) {
+                // `resume` must not send what the user has declined.
+                end_list(tool, list, done_before_stop(list, earlier, all));
             }
             throw delivered.error();
         }
@@ -537,9 +592,23 @@ void send_all(
     // Read and check all commands before sending the first one, so that an error in the last line
     // stops everything.
     KeptList list{.source = std::move(source), .commands = {}};
+    const auto earlier = options.is_final()
+                             ? list_continued_by(facts, list.source, essences_of(commands, facts))
+                             : std::nullopt;
+    std::vector<Unanswered> kept;
+    if (earlier) {
+        const Message note =
+            tr("this continues the unfinished list from {}: what was done counts once",
+               list.source);
+        tool.err << tool.text(note) << '\n';
+        kept = earlier->commands;
+    }
+    for (const Unanswered& each : kept) {
+        forget(each.command.id);  // or a further equal line would be taken for its repeat
+    }
     Repeats repeats(tool, remote, facts);
     for (const std::string_view json : commands) {
-        auto envelope = to_envelope(tool, remote, json, facts, options, repeats);
+        auto envelope = to_envelope(tool, remote, json, facts, options, kept, repeats);
         auto command = unwrap(Exit::usage, ledger::read_command(envelope.payload));
         list.commands.push_back({std::move(envelope), std::move(command)});
     }
@@ -547,14 +616,13 @@ void send_all(
         return save_for_others(tool, list.commands.front().envelope, options.envelope);
     }
     if (!options.dry_run) {
-        keep_list(tool, list);
+        keep_list(list, earlier);
     }
-    const auto all = send_in_order(tool, remote, list, options);
-    if (!options.dry_run) {
-        forget_list(list);
-        std::ranges::for_each(all, forget, &Delivered::id);
-    }
+    const auto all = send_in_order(tool, remote, list, earlier, options);
     print_outcomes(tool, all);
+    if (!options.dry_run) {
+        end_list(tool, list, applied_among(all));
+    }
     conclude(all);
 }
 
