@@ -2,7 +2,6 @@
 
 #include "node/version/version.h"
 #include "tools/cmd/manual/help_formatter.h"
-#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/founding/commands.h"
 #include "tools/cmd/tanji/reading/reading.h"
 #include "tools/cmd/tanji/replica/replica.h"

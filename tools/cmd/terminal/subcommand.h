@@ -158,6 +158,7 @@ void register_sale(Group& top);
 void register_refunds(Group& top);
 void register_till(Group& top);
 void register_sales(Group& top);
+void register_resume(Group& top);
 void register_vouchers(Group& top);
 void register_month(Group& top);
 void register_publish(Group& top);

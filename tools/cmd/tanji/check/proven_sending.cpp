@@ -2,11 +2,8 @@
 
 #include "ledger/log/command.h"
 #include "tools/cmd/tanji/check/node_trust.h"
-#include "tools/cmd/tanji/command/kept_lists.h"
-#include "tools/cmd/tanji/command/repeats.h"
 
 #include <algorithm>
-#include <ostream>
 #include <utility>
 
 namespace tanji::tools {
@@ -55,102 +52,6 @@ CliError unproven_outcome(const std::string& node, const CommandId& id, const Cl
     );
     unknown.reason = proof_failed;
     return unknown;
-}
-
-bool hands_over(const OutboxEntry& outbox_entry) {
-    const auto envelope = ledger::read_envelope(outbox_entry.body);
-    const auto command = ledger::read_command(envelope ? envelope->payload : Bytes());
-    return command && (command->type == "redemption.confirm" ||
-                       command->type == "redemption.refund" || command->type == "voucher.use");
-}
-
-// One run of `tanji resume`.
-class Resumption {
-public:
-    explicit Resumption(const CliContext& tool) : tool_(tool), remote_(tool) {}
-
-    void send_kept() {
-        const auto lists = load_lists();
-        for (const OutboxEntry& entry : load_outbox()) {
-            const auto has_it = [&](const KeptList& list) { return list.has(entry.id); };
-            if (std::ranges::none_of(lists, has_it)) {
-                send_unless_stale(entry);
-            }
-        }
-        for (const KeptList& list : lists) {
-            finish(list);
-        }
-    }
-
-    const std::vector<Delivered>& delivered() const { return delivered_; }
-    // Why something was not sent.
-    const std::vector<CliError>& skipped() const { return skipped_; }
-
-private:
-    void send(const OutboxEntry& entry) {
-        delivered_.push_back(
-            hands_over(entry) ? deliver_proven(tool_, remote_, entry, "", {})
-                              : deliver(tool_, remote_, entry, {})
-        );
-    }
-
-    void send_unless_stale(const OutboxEntry& entry) {
-        const auto kept = try_call([&] { return read_unanswered(entry.body); });  // not a batch
-        if (kept && would_undo_change(remote_, kept->command)) {
-            forget(entry.id);
-            skipped_.push_back(stale_revision(kept->command));
-            return;
-        }
-        send(entry);
-    }
-
-    void finish(const KeptList& list) {
-        if (list.is_partly_refused) {
-            skipped_.push_back(make_error(Exit::refused, correction_advice(list)));
-            return;
-        }
-        const auto is_outdated = [&](const Unanswered& each) {
-            return needs_signing_anew(remote_, each.command);
-        };
-        if (std::ranges::any_of(list.commands, is_outdated)) {
-            skipped_.push_back(make_error(
-                Exit::refused,
-                tr("the list from {} is not finished, and its remaining commands are out of date. "
-                   "Submit it again: what was done counts once. To give it up, delete {}",
-                   list.source,
-                   list.file().string())
-            ));
-            return;
-        }
-        for (const Unanswered& each : list.commands) {
-            send(pack(each.envelope));
-        }
-        end_list(tool_, list, applied_among(std::span(delivered_).last(list.commands.size())));
-    }
-
-    const CliContext& tool_;
-    Remote remote_;
-    std::vector<Delivered> delivered_;
-    std::vector<CliError> skipped_;
-};
-
-void resume(CliContext& tool) {
-    Resumption run(tool);
-    const auto sent = try_call([&] { run.send_kept(); });
-    if (!run.delivered().empty()) {
-        print_outcomes(tool, run.delivered());
-    }
-    for (const CliError& why : run.skipped()) {
-        tool.err << to_text(why, tool.language) << '\n';
-    }
-    unwrap(sent);
-    conclude(run.delivered());
-    if (!run.skipped().empty()) {
-        fail(Exit::refused, tr("not everything was sent"));
-    }
-    if (run.delivered().empty()) {
-        tool.log_info("the outbox is empty");
-    }
 }
 
 }  // namespace
@@ -236,12 +137,6 @@ void check_applied(const CliContext& tool, Remote& remote, const CommandId& comm
     if (!verified) {
         throw unproven_outcome(remote.url(), command, verified.error());
     }
-}
-
-void register_resume(Group& top) {
-    top.add("resume", "retry commands whose outcome is unknown")
-        .examples("tanji resume")
-        .run(resume);
 }
 
 }  // namespace tanji::tools

@@ -1,7 +1,6 @@
-// Sends the commands after which goods or money change hands, and `tanji resume`, which repeats
-// them. Their outcome counts only with a receipt that the ledger's pin verifies (node_trust.h).
-// Until then the command stays in the outbox, and a false proof is an unknown outcome, never a
-// refusal.
+// Sends the commands after which goods or money change hands. Their outcome counts only with a
+// receipt that the ledger's pin verifies (node_trust.h). Until then the command stays in the
+// outbox, and a false proof is an unknown outcome, never a refusal.
 
 #pragma once
 
@@ -46,7 +45,5 @@ std::optional<Delivered> send_proven(
 
 // For a command that a node only lists as applied. Fails unless its receipt says so.
 void check_applied(const CliContext& tool, Remote& remote, const CommandId& command);
-
-void register_resume(Group& top);
 
 }  // namespace tanji::tools

@@ -425,6 +425,18 @@ CliError why_not(const client::Redemption& redemption) {
     );
 }
 
+void check_not_refunded(const client::Redemption& redemption) {
+    if (redemption.refunded > 0) {
+        throw why_not(redemption);
+    }
+}
+
+void check_voucher_not_refunded(const JsonValue& voucher) {
+    if (amount_of(voucher, "points") == 0) {
+        fail(Exit::refused, tr("the voucher was refunded"), "redemption_state");
+    }
+}
+
 void register_sales(Group& top) {
     Subcommand command = top.add("sales", "list sales by day or month");
     command.examples(

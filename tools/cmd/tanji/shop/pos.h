@@ -74,4 +74,9 @@ std::string clock_text(TimeMs time);
 // `sold at 10:42 by till 2`, or why else the redemption cannot be handed over any more.
 CliError why_not(const client::Redemption& redemption);
 
+// A repeated command gets the ledger's first answer, which knows of no later refund. These refuse
+// one with `redemption_state`.
+void check_not_refunded(const client::Redemption& redemption);
+void check_voucher_not_refunded(const JsonValue& voucher);
+
 }  // namespace tanji::tools

@@ -195,7 +195,7 @@ void reprint_voucher(
 }
 
 // Sends the same bytes again, so that it is no second sale. Returns nothing if the ledger refused
-// them. Fails after a refund, because the ledger repeats its first answer, which knows of none.
+// them. Fails after a refund.
 std::optional<Delivered> ask_again(
     const CliContext& tool, PosSession& counter, const Sale& sale, const Unanswered& lost
 ) {
@@ -205,9 +205,7 @@ std::optional<Delivered> ask_again(
     if (!delivered.applied()) {
         return std::nullopt;
     }
-    if (redemption.refunded > 0) {
-        throw why_not(redemption);
-    }
+    check_not_refunded(redemption);
     if (tool.json) {
         print_outcomes(tool, {delivered});
     } else {

@@ -142,12 +142,6 @@ Known find_by_code(const CliContext& tool, Remote& remote, const std::string& co
     return known;
 }
 
-void check_not_refunded(const Known& known) {
-    if (amount_of(known.voucher, "points") == 0) {
-        fail(Exit::refused, tr("the voucher was refunded"), "redemption_state");
-    }
-}
-
 // Refuses a voucher that was used or refunded.
 void check_usable(const Known& known) {
     if (const std::uint64_t used = number_of(known.voucher, "used_at"); used != 0) {
@@ -157,7 +151,7 @@ void check_usable(const Known& known) {
         const Message when(at + by, at);
         fail(Exit::refused, tr_in("refusal", "used at {}", when), "voucher_used");
     }
-    check_not_refunded(known);
+    check_voucher_not_refunded(known.voucher);
 }
 
 void print_success(const CliContext& tool, const Known& known, const Message& state) {
@@ -242,7 +236,7 @@ void register_use_voucher(Group& vouchers) {
         }
         outcome_of(sent);
         if (sent) {
-            check_not_refunded(known);  // a repeat gets the first answer, which knows of no refund
+            check_voucher_not_refunded(known.voucher);
             print_success(tool, known, tr("used"));
         }
     });

@@ -1,0 +1,153 @@
+// `tanji resume`: sends the commands of the outbox again, and finishes interrupted lists. A sale
+// gets the checks of the till: its receipt is verified, and a refund since then ends it.
+
+#include "ledger/log/command.h"
+#include "tools/cmd/tanji/check/proven_sending.h"
+#include "tools/cmd/tanji/command/kept_lists.h"
+#include "tools/cmd/tanji/command/repeats.h"
+#include "tools/cmd/tanji/shop/pos.h"
+
+#include <algorithm>
+#include <ostream>
+
+namespace tanji::tools {
+namespace {
+
+bool hands_over(const OutboxEntry& outbox_entry) {
+    const auto envelope = ledger::read_envelope(outbox_entry.body);
+    const auto command = ledger::read_command(envelope ? envelope->payload : Bytes());
+    return command && (command->type == "redemption.confirm" ||
+                       command->type == "redemption.refund" || command->type == "voucher.use");
+}
+
+void check_sale_stands(const CliContext& tool, Remote& remote, const ledger::Command& command) {
+    if (command.type == "redemption.confirm") {
+        auto counter = open_pos(tool, remote);
+        const auto sale = parse_presented_code(text_of(command.body, "redemption"));
+        check_not_refunded(fetch_redemption(counter, sale.redemption));
+    } else if (command.type == "voucher.use") {
+        const std::string voucher = query_value(text_of(command.body, "voucher"));
+        check_voucher_not_refunded(remote.get_json("/v1/vouchers/" + voucher));
+    }
+}
+
+// One run of `tanji resume`.
+class Resumption {
+public:
+    explicit Resumption(const CliContext& tool) : tool_(tool), remote_(tool) {}
+
+    void send_kept() {
+        const auto lists = load_lists();
+        for (const OutboxEntry& entry : load_outbox()) {
+            const auto has_it = [&](const KeptList& list) { return list.has(entry.id); };
+            if (std::ranges::none_of(lists, has_it)) {
+                send_unless_stale(entry);
+            }
+        }
+        for (const KeptList& list : lists) {
+            finish(list);
+        }
+    }
+
+    const std::vector<Delivered>& delivered() const { return delivered_; }
+    // Why something was not sent, or does not count.
+    const std::vector<CliError>& failures() const { return failures_; }
+
+private:
+    void send(const OutboxEntry& entry) {
+        delivered_.push_back(
+            hands_over(entry) ? deliver_proven(tool_, remote_, entry, "", {})
+                              : deliver(tool_, remote_, entry, {})
+        );
+    }
+
+    void send_unless_stale(const OutboxEntry& entry) {
+        const auto kept = try_call([&] { return read_unanswered(entry.body); });  // not a batch
+        if (kept && would_undo_change(remote_, kept->command)) {
+            forget(entry.id);
+            failures_.push_back(stale_revision(kept->command));
+            return;
+        }
+        send(entry);
+        const Delivered& answer = delivered_.back();
+        if (kept && answer.applied() && flag_of(answer.outcome, "replayed")) {
+            retract_if_refunded(entry, kept->command);
+        }
+    }
+
+    void retract_if_refunded(const OutboxEntry& entry, const ledger::Command& command) {
+        const auto stands = try_call([&] { check_sale_stands(tool_, remote_, command); });
+        if (stands) {
+            return;
+        }
+        delivered_.pop_back();
+        const CliError& why = stands.error();
+        Message text = with_subject(entry.id.hex(), why.translatable());
+        if (why.code != "redemption_state") {
+            save_to_outbox(entry);
+            text =
+                tr("sale {} stays in the outbox, because it may have been refunded since: {}",
+                   entry.id.hex(),
+                   why.translatable());
+        }
+        failures_.push_back(make_error(why.cause, text, why.code));
+    }
+
+    void finish(const KeptList& list) {
+        if (list.is_partly_refused) {
+            failures_.push_back(make_error(Exit::refused, correction_advice(list)));
+            return;
+        }
+        const auto is_outdated = [&](const Unanswered& each) {
+            return needs_signing_anew(remote_, each.command);
+        };
+        if (std::ranges::any_of(list.commands, is_outdated)) {
+            failures_.push_back(make_error(
+                Exit::refused,
+                tr("the list from {} is not finished, and its remaining commands are out of date. "
+                   "Submit it again: what was done counts once. To give it up, delete {}",
+                   list.source,
+                   list.file().string())
+            ));
+            return;
+        }
+        for (const Unanswered& each : list.commands) {
+            send(pack(each.envelope));
+        }
+        end_list(tool_, list, applied_among(std::span(delivered_).last(list.commands.size())));
+    }
+
+    const CliContext& tool_;
+    Remote remote_;
+    std::vector<Delivered> delivered_;
+    std::vector<CliError> failures_;
+};
+
+void resume(CliContext& tool) {
+    Resumption run(tool);
+    const auto sent = try_call([&] { run.send_kept(); });
+    if (!run.delivered().empty()) {
+        print_outcomes(tool, run.delivered());
+    }
+    for (const CliError& why : run.failures()) {
+        tool.err << to_text(why, tool.language) << '\n';
+    }
+    unwrap(sent);
+    conclude(run.delivered());
+    if (!run.failures().empty()) {
+        fail(Exit::refused, tr("not everything succeeded"));
+    }
+    if (run.delivered().empty()) {
+        tool.log_info("the outbox is empty");
+    }
+}
+
+}  // namespace
+
+void register_resume(Group& top) {
+    top.add("resume", "retry commands whose outcome is unknown")
+        .examples("tanji resume")
+        .run(resume);
+}
+
+}  // namespace tanji::tools
