@@ -73,6 +73,7 @@ test('repairing times on day 40 is a correction, and the preview names the ride 
 });
 
 test('after an unmarked snapshot and a kill, outdated gate rides wait, and repeating the lost period releases them', async () => {
+  await metro.restart();  // or the snapshot's last sign of life may precede the clock's jump, and all its rows look like repeats
   const all = await people(6);
   const [misdated, unsent, old, tapped, withdrawn, newcomer] = all;
   const end = now() - DAY;
