@@ -193,13 +193,15 @@ class Sitting:
         closings = self.table("metro", month)[shop, "TJ"]["Closings"].split()
         self.clearing(shop, "paid", *closings, "--value", "0.98", "--reference", "bank")
         assert "is paid" in self.clearing(shop, "paid", *closings, "--value", "0.01", "--reference", "next", status=1)
-        said = self.clearing(shop, "paid", *closings, "--value", "0.98", "--reference", "bank", status=1)
-        assert "is already confirmed" in said, said
+        for named in (closings, closings[1:]):
+            said = self.clearing(shop, "paid", *named, "--value", "0.98", "--reference", "bank", status=1)
+            assert "is already confirmed" in said, said
         assert "is owed nothing" in self.clearing("ev", "paid", month, "--yes", "--with", shop, status=3)
         said = self.clearing(shop, "paid", month, "--yes", status=1)
         assert said.count("nothing_due") == 2 and "ev: close it first" in said, said
         self.clearing(shop, "close", month, files[1])
-        self.clearing(shop, "paid", month, "--with", "ev", "--value", "0.49")
+        # Another payer may use the same reference and amount.
+        self.clearing(shop, "paid", month, "--with", "ev", "--value", "0.49", "--reference", "bank")
 
     def flawed_lists(self, month, accounts):
         header, first, second = accounts[:3]

@@ -415,6 +415,18 @@ async function settleAsSuccessor(browser) {
   await row.locator('[data-sign]').click();
   await row.locator('.preview').getByText('相同附言和金额的款项已确认过').waitFor();
   await row.getByRole('button', { name: '返回修改' }).click();
+  // The demo has one closing, so the node's answer gets two more, which one transfer has paid.
+  await payer.page.route(/clearing\/months/, async (route) => {
+    const json = await (await route.fetch()).json();
+    const month = json.data.find((each) => each.closing === closing);
+    for (const value of ['4000', '6000']) json.data.push({ ...month, closing: value, payments: [{ leaf_index: 1, value, reference: 'B1' }] });
+    await route.fulfill({ json });
+  });
+  await row.locator('[name=reference]').fill('b1');
+  await row.locator('[data-pay] [name=value]').fill('0.01');
+  await row.locator('[data-pay] > button').click();
+  await row.locator('[data-pay]').getByText('相同附言和金额的款项已确认过').waitFor();
+  await payer.page.unroute(/clearing\/months/);
   await review((rest - 0.01).toFixed(2));
   await sign(payer, [`已收到${debtor.zh}`]);
   await row.getByText('已结清', { exact: true }).first().waitFor();

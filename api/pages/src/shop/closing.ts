@@ -13,8 +13,13 @@ import { type Act, Sign } from './act.js';
 import { weekMs } from './closing_file.js';
 import { type Names, bodyOf, closingText, companyName } from './month_words.js';
 import { checkLength } from './offer_form.js';
-import { checkUnconfirmed, unusedPaymentId } from './repeated_payments.js';
-import type { Till } from './till.js';
+import {
+  checkUnconfirmed,
+  confirmedError,
+  isConfirmed,
+  unusedPaymentId,
+} from './repeated_payments.js';
+import { type Till, readList } from './till.js';
 
 export interface Closing {
   till: Till;
@@ -119,6 +124,7 @@ const referenceBytesMax = 64;
 /** Only who is owed something confirms that it has come. */
 export function Pay({ till, month, names, done }: Closing): View {
   const [act, setAct] = useState<Act | null>(null);
+  const [isRepeat, setRepeat] = useState(false);
   const { run, fault } = useWork();
   const { payer, payee, value, paid, currency, closing } = month;
   const left = BigInt(value) - BigInt(paid);
@@ -144,7 +150,13 @@ export function Pay({ till, month, names, done }: Closing): View {
       const label = say('银行附言', 'Bank reference');
       const reference = checkLength(field('reference'), label, referenceBytesMax);
       const payment = { value: received, reference };
-      const id = await unusedPaymentId(month, payment, Boolean(field('instalment')));
+      const isInstalment = Boolean(field('instalment'));
+      const months = await readList<ClearingMonth>(till, `/v1/clearing/months?member=${till.shop}`);
+      if (!isInstalment && isConfirmed(month, payment, months)) {
+        setRepeat(true);
+        throw confirmedError();
+      }
+      const id = await unusedPaymentId(month, payment, isInstalment);
       const says = [
         say(
           `已收到${from} ${moneyText(received, currency)}。`,
@@ -186,7 +198,7 @@ export function Pay({ till, month, names, done }: Closing): View {
     <label>
       ${say('银行附言', 'Bank reference')} <input name="reference" required />
     </label>
-    ${BigInt(paid) > 0 && html`<label class="check">
+    ${(BigInt(paid) > 0 || isRepeat) && html`<label class="check">
       <input type="checkbox" name="instalment" />
       ${say(
         '分期付款：附言和金额与此前的一笔相同',

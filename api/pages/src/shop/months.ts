@@ -108,8 +108,9 @@ interface Reviewing {
   review: (batch: Batch) => void;
 }
 
-function Period(of: Reviewing & { period: string; months: ClearingMonth[] }): View {
-  const { till, names, review, period, months } = of;
+function Period(of: Reviewing & { period: string; all: ClearingMonth[] }): View {
+  const { till, names, review, period, all } = of;
+  const months = all.filter(({ month }) => month === period);
   const { isBusy, run, fault } = useWork();
   const unclosed = months.filter(({ state }) => state === 'over');
   const claims = months.filter((month) => month.payee === till.shop && dueOn(month));
@@ -124,7 +125,7 @@ function Period(of: Reviewing & { period: string; months: ClearingMonth[] }): Vi
     </button>`}
     ${till.mayManage && claims.some(({ closing }) => closing) && html`<button
       data-confirm-all=${period}
-      onClick=${() => review(confirmAll(till, claims, names))}
+      onClick=${() => review(confirmAll(till, claims, all, names))}
     >
       ${say('确认收款', 'Confirm payments')}
       <span class="unseen"> ${monthName(period)}</span>
@@ -225,7 +226,7 @@ function Statements({ till, version, done, names, review }: Payouts & Reviewing)
     ${periods.map((period) => {
       const its = months.filter(({ month }) => month === period);
       return html`<div key=${period}>
-        <${Period} ...${{ till, names, review, period }} months=${its} />
+        <${Period} ...${{ till, names, review, period }} all=${months} />
         <ul class="rows">${its.map(line)}</ul>
       </div>`;
     })}

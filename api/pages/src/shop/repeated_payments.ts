@@ -18,11 +18,37 @@ const keyOf = (reference: string): string =>
     .replace(/^[\u200b\u200e\u200f]+|[\u200b\u200e\u200f]+$/g, '')
     .replace(/[A-Z]/g, (letter) => letter.toLowerCase());
 
-/** Whether the payee has already confirmed such a payment. Another one must be called an instalment. */
-export const isConfirmed = (month: ClearingMonth, reference: string, value: string): boolean =>
-  month.payments.some((each) => keyOf(each.reference) === keyOf(reference) && each.value === value);
+const partiesOf = ({ payer, payee, currency }: ClearingMonth): string =>
+  `${payer} ${payee} ${currency}`;
 
-const confirmedError = (): Error =>
+/**
+ * Whether one of `months`, or several together, have got such a payment from the payer of `month`. A closing knows only
+ * its share of a transfer, so a transfer is any run of consecutive shares in which no closing occurs twice.
+ */
+export function isConfirmed(
+  month: ClearingMonth,
+  { value, reference }: Payment,
+  months: ClearingMonth[],
+): boolean {
+  const shares = months
+    .filter((each) => partiesOf(each) === partiesOf(month))
+    .flatMap(({ closing, payments }) => payments.map((share) => ({ ...share, closing })))
+    .filter((share) => keyOf(share.reference) === keyOf(reference))
+    .sort((a, b) => a.leaf_index - b.leaf_index);
+  return shares.some((_, first) => {
+    const closings = new Set<string | null>();
+    let sum = 0n;
+    for (const share of shares.slice(first)) {
+      if (closings.has(share.closing)) break;
+      closings.add(share.closing);
+      sum += BigInt(share.value);
+      if (sum === BigInt(value)) return true;
+    }
+    return false;
+  });
+}
+
+export const confirmedError = (): Error =>
   new Error(
     say(
       '相同附言和金额的款项已确认过。如果银行确实又收到一笔，请勾选“分期付款”。',
@@ -38,13 +64,12 @@ export async function checkUnconfirmed(id: string): Promise<void> {
   if ((await statusOf(id)) === 'applied') throw confirmedError();
 }
 
-/** The payment's first ID that the ledger lacks. Throws if it is confirmed, unless it is an instalment. */
+/** The payment's first ID that the ledger lacks. Throws if it has applied an earlier one, except for an instalment. */
 export async function unusedPaymentId(
   month: ClearingMonth,
   { value, reference }: Payment,
   isInstalment: boolean,
 ): Promise<string> {
-  if (!isInstalment && isConfirmed(month, reference, value)) throw confirmedError();
   for (let number = 0; ; number++) {
     const words = [month.closing, month.digest, value, number, keyOf(reference)];
     const id = sha256Hex(`tanji/payment@v1\n${words.join(' ')}`).slice(0, 32);

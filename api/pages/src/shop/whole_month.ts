@@ -115,9 +115,18 @@ export async function countersignAll(
 }
 
 /** Confirms the transfers of the payers' tables: each statement's whole cents, under its transfer's reference. */
-export function confirmAll(till: Till, claims: ClearingMonth[], names: Names): Batch {
+export function confirmAll(
+  till: Till,
+  claims: ClearingMonth[],
+  all: ClearingMonth[],
+  names: Names,
+): Batch {
   const referenceOf = (month: ClearingMonth): string => transferReference('TJ', month);
-  const repeats = claims.filter((each) => isConfirmed(each, referenceOf(each), `${dueOn(each)}`));
+  const repeats = claims.filter((each) => {
+    // A month's transfer pays its statements in all programmes, whose amounts may be equal.
+    const months = all.filter((other) => other === each || other.month !== each.month);
+    return isConfirmed(each, { reference: referenceOf(each), value: `${dueOn(each)}` }, months);
+  });
   const closed = claims.filter((each) => each.closing && !repeats.includes(each));
   const tasks = closed.map((month): Task => {
     const reference = referenceOf(month);

@@ -48,9 +48,10 @@ void check_closable(const SettledMonth& month) {
 
 // The closings that a payment names. Empty closings of other members are left out.
 std::vector<SettledMonth> find_closings(
-    AuthorisedReader& reader, const std::vector<std::string>& closings
+    const AuthorisedReader& reader,
+    const std::vector<SettledMonth>& months,
+    const std::vector<std::string>& closings
 ) {
-    auto months = read_months(reader, {});
     std::vector<SettledMonth> found;
     for (const std::string& closing : closings) {
         const auto month = std::ranges::find(months, closing, &SettledMonth::closing);
@@ -133,11 +134,6 @@ void confirm_new_payment(
 ) {
     Int128 owed = 0;
     for (const SettledMonth& month : months) {
-        if (!options.is_instalment) {
-            // Each of several closings knows only its share of a payment.
-            const auto amount = months.size() == 1 ? std::optional(value) : std::nullopt;
-            check_new_payment(month, options.reference, amount);
-        }
         owed += month.value - month.paid;
     }
     if (value > owed) {
@@ -457,12 +453,16 @@ void confirm_payment(CliContext& tool, const PaymentOptions& given) {
     const Draft draft{
         .type = "clearing.paid", .body = payment_body(options.closings, *value, options.reference)
     };
-    const auto months = find_closings(reader, options.closings);
+    const auto all = read_months(reader, {});
+    const auto months = find_closings(reader, all, options.closings);
     Remote& remote = reader.remote();
     if (options.send.is_final() && Repeats(tool, remote, fetch_ledger_info(remote)).has(draft)) {
         // The earlier command is sent. If another process has done that by now, this ID is taken.
         const CommandId first = payment_id({months.front(), *value, options.reference}, 0);
         return send_payment(tool, first, {options.closings, *value}, options);
+    }
+    if (!options.is_instalment) {
+        check_new_payment({months.front(), *value, options.reference}, months, all);
     }
     confirm_new_payment(tool, remote, months, *value, options);
 }

@@ -4,6 +4,11 @@
 #include "ledger/base/text.h"
 #include "tools/lib/table/encoding.h"
 
+#include <algorithm>
+#include <set>
+#include <span>
+#include <tuple>
+
 namespace tanji::tools {
 namespace {
 
@@ -26,12 +31,37 @@ std::string reference_key(const std::string& reference) {
 
 }  // namespace
 
+// A closing knows only its share of a transfer, and one transfer can take several commands. So it
+// is any run of consecutive shares in which no closing occurs twice.
 void check_new_payment(
-    const SettledMonth& month, const std::string& reference, std::optional<Amount> value
+    const ReceivedPayment& payment,
+    const std::vector<SettledMonth>& paid,
+    const std::vector<SettledMonth>& months
 ) {
-    for (const auto& [known, paid] : month.payments) {
-        if (reference_key(known) == reference_key(reference) && paid == value.value_or(paid)) {
-            fail_as_confirmed({.month = month, .value = paid, .reference = known});
+    const auto parties = [](const SettledMonth& month) {
+        return std::tie(month.payer, month.payee, month.currency);
+    };
+    std::vector<std::tuple<LeafIndex, std::string, Amount>> shares;
+    for (const SettledMonth& month : months) {
+        for (const ConfirmedShare& share : month.payments) {
+            if (reference_key(share.reference) == reference_key(payment.reference) &&
+                std::ranges::contains(paid, parties(month), parties)) {
+                shares.emplace_back(share.leaf, month.closing, share.value);
+            }
+        }
+    }
+    std::ranges::sort(shares);
+    for (auto first = shares.begin(); first != shares.end(); ++first) {
+        std::set<std::string> closings;
+        Int128 sum = 0;
+        for (const auto& [leaf, closing, value] : std::span(first, shares.end())) {
+            if (!closings.insert(closing).second) {
+                break;
+            }
+            sum += value;
+            if (sum == payment.value) {
+                fail_as_confirmed(payment);
+            }
         }
     }
 }

@@ -8,22 +8,24 @@
 #include "tools/cmd/tanji/month/settled.h"
 
 #include <cstdint>
-#include <optional>
 #include <string>
+#include <vector>
 
 namespace tanji::tools {
-
-// Fails as refused if the month has a payment with this reference, and with `value` if it is given.
-// References are equal if they differ only in blanks, letter case and width.
-void check_new_payment(
-    const SettledMonth& month, const std::string& reference, std::optional<Amount> value
-);
 
 struct ReceivedPayment {
     const SettledMonth& month;  // the first one that it pays
     Amount value = 0;
     std::string reference;
 };
+
+// Fails as refused if one of `months`, or several together, have got this payment from a payer of
+// `paid` to its payee. References are equal if they differ only in blanks, letter case and width.
+void check_new_payment(
+    const ReceivedPayment& payment,
+    const std::vector<SettledMonth>& paid,
+    const std::vector<SettledMonth>& months
+);
 
 // `number` counts the earlier commands for an equal payment.
 CommandId payment_id(const ReceivedPayment& payment, std::uint64_t number);

@@ -39,7 +39,11 @@ SettledMonth read_settled_month(const JsonValue& value) {
         ) = {.points = amount_of(owes[i], "points"), .value = amount_of(owes[i], "value")};
     }
     for (const JsonValue& payment : list_of(value, "payments")) {
-        month.payments.emplace_back(text_of(payment, "reference"), amount_of(payment, "value"));
+        month.payments.push_back({
+            .leaf = number_of(payment, "leaf_index"),
+            .reference = text_of(payment, "reference"),
+            .value = amount_of(payment, "value"),
+        });
     }
     return month;
 }

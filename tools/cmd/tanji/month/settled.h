@@ -30,6 +30,13 @@ constexpr Amount whole_cents(Amount micro) {
     return micro - micro % 10'000;
 }
 
+// What one confirmation has paid of one closing.
+struct ConfirmedShare {
+    LeafIndex leaf = 0;
+    std::string reference;
+    Amount value = 0;
+};
+
 struct SettledMonth {
     std::string programme;
     std::string month;                   // 2026-12
@@ -46,7 +53,7 @@ struct SettledMonth {
     TimeMs ends_at = 0;
     bool one_signature = false;  // is enough to close it
     std::string closing;
-    std::vector<std::pair<std::string, Amount>> payments = {};  // confirmed: reference and value
+    std::vector<ConfirmedShare> payments = {};
 
     Amount payable() const { return whole_cents(value); }
     Amount due() const { return whole_cents(value - paid); }

@@ -228,6 +228,14 @@ std::map<Hash, ledger::Envelope> received_closings(
     return received;
 }
 
+// A month's transfer pays its statements in all programmes, whose amounts may be equal.
+std::vector<SettledMonth> without_siblings(std::vector<SettledMonth> all, const SettledMonth& of) {
+    std::erase_if(all, [&](const SettledMonth& other) {
+        return other.month == of.month && other.programme != of.programme;
+    });
+    return all;
+}
+
 }  // namespace
 
 void close_month(CliContext& tool, const ClearingOptions& options) {
@@ -345,6 +353,7 @@ void confirm_month(CliContext& tool, const PaymentOptions& payment) {
             "nothing was confirmed: add --value {} if your bank has received it", exact_money(total)
         );
     }
+    const auto all = read_months(run.reader, {.month = {}, .programme = {}, .member = run.member});
     run.for_each(&SettledMonth::due, [&](const SettledMonth& month) -> std::string {
         if (month.due() == 0) {
             return "nothing_due";
@@ -355,7 +364,8 @@ void confirm_month(CliContext& tool, const PaymentOptions& payment) {
         }
         const auto reference = payment.reference.empty() ? reference_of(month) : payment.reference;
         if (!payment.is_instalment) {
-            check_new_payment(month, reference, month.due());
+            const ReceivedPayment rest{month, month.due(), reference};
+            check_new_payment(rest, {month}, without_siblings(all, month));
         }
         // Any ID will do, because this pays the whole rest, and the ledger refuses more.
         const std::string body = payment_body({month.closing}, month.due(), reference);
