@@ -149,7 +149,38 @@ describe('rebinding', () => {
     }
   });
 
-  test('an approval disputes an earlier recovery, and the ruling cancels the rebinding', async () => {
+  test("a request disputes the old login's recovery, which gains a stranger only a delay", async () => {
+    const holder = await personWithPhone({ cards: [] });
+    assert.equal(await recoverBy(holder, holder), 200);
+    const stranger = await applyFor(holder);
+    const { state, change } = await viewOf(holder);
+    assert.deepEqual([state, change.kind], ['frozen', 'disputed']);
+    assert.equal(await recoverBy(stranger, holder, { lost: true }), '403 not_signed');
+    await wallet.runJobs('notices', 'reviews');
+    await decide(`settle ${holder.account} --new-keys`, 'registry');
+    await wallet.runJobs('notices', 'reviews');
+    assert.deepEqual([(await viewOf(holder)).state, (await holder.logIn()).body.account], ['open', holder.account]);
+
+    const identified = await personWithPhone({ cards: [] });
+    await recoverByStaff(identified);
+    await applyFor(identified);
+    await wallet.runJobs('notices', 'reviews');
+    assert.equal((await viewOf(identified)).change.kind, 'recovery');
+  });
+
+  test('a key that staff have recovered replaces the login, even if the gateway was down all the while', async () => {
+    const old = await personWithPhone({ cards: [] });
+    await wallet.kill();
+    const found = await recoverByStaff(old);
+    await city.advance(86_400 + 60);
+    await wallet.start();
+    await wallet.runJobs('notices', 'reviews');
+    await found.wallet.adopt(old.account);
+    await gatewayOf(found).replaceLogin({ login: 'wechat', code: weChat.code(found.openid) });
+    assert.deepEqual([(await found.logIn()).body.account, (await old.logIn()).body.account], [old.account, null]);
+  });
+
+  test('after an approval, the ruling on an earlier recovery cancels the rebinding', async () => {
     const holder = await personWithPhone({ cards: [] });
     assert.equal(await recoverBy(holder, holder), 200);
     const impostor = await applyFor(holder);

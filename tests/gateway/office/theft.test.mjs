@@ -257,7 +257,7 @@ describe('a stolen phone', () => {
     assert.deepEqual(await casesAfter(0), []);
   });
 
-  test('a freeze on the command line voids the claim code too, even if the account is frozen already', async () => {
+  test('a freeze on the command line voids the claim code at once, even if the account is frozen already', async () => {
     const user = fresh();
     const { account } = await wallet.ok('/v1/users', { user, id_seen: true, policy: sha256(policyText), over_14: true });
     const freeze = () => city.tanji(`account freeze ${account} --instruction ${evidence}`, { by: 'wallet' });
@@ -266,9 +266,11 @@ describe('a stolen phone', () => {
     for (const report of [freeze, () => assert.rejects(freeze(), /account_frozen/)]) {
       const { code } = await wallet.ok('/v1/claim-codes', { user });
       await city.advance(2);
+      const claim = (await finder.ask('/claim', { code })).body;
       await report();
-      await catchUp();
-      assert.equal(refusal(await finder.ask('/claim', { code })), '404 claim_unknown');
+      const joining = { claim: code, policy: sha256(policyText), over_14: true };
+      await assert.rejects(finder.wallet.recover(account, claim.evidence, (envelope) => finder.cosign(envelope, joining)));
+      assert.deepEqual([finder.answer, await finder.ask('/claim', { code })].map(refusal), Array(2).fill('404 claim_unknown'));
     }
   });
 

@@ -50,15 +50,6 @@ Json show_rebinding(Gateway& gateway, Call& call) {
     });
 }
 
-Submission rebinding_freeze(Gateway& gateway, const Rebinding& rebinding, const std::string& name) {
-    const client::AccountFreeze freeze{rebinding.account, Hash::from_hex(gateway.mac({name}))};
-    return {
-        .body = gateway.node().command(random_id(), freeze.draft()),
-        .completion =
-            {.handler = "rebinding freeze", .note = json_object({{"case", rebinding.case_id}})},
-    };
-}
-
 Json approve_rebinding(Gateway& gateway, Call& call) {
     const std::string account = rebinding_in_path(gateway, call).account;
     FieldReader in = call.fields();

@@ -1,5 +1,6 @@
 #include "tools/gateway/users/login_changes.h"
 
+#include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "tools/gateway/core/ledger_reads.h"
 #include "tools/gateway/core/marks.h"
@@ -92,6 +93,19 @@ bool change_login(Gateway& gateway, const std::string& login, const std::string&
     return true;
 }
 
+// Whether a recovery is pending that the gateway has signed.
+bool is_recovered_by_login(Gateway& gateway, const client::AccountView& view) {
+    const auto is_brought = [&](const client::AccountView::Key& key) {
+        return !view.has_valid_key(key.public_key) &&
+               gateway.db().one(
+                   "SELECT until FROM recovered_keys WHERE account=$1 AND digest=$2 AND until=0",
+                   {view.account, gateway.mac({"recovered key", key.public_key})}
+               );
+    };
+    return view.change && view.change->kind == "recovery" &&
+           std::ranges::any_of(view.keys.value(), is_brought);
+}
+
 Json request_rebinding(Gateway& gateway, const Call& call) {
     const Session session = session_of(gateway, call.bearer);
     refuse_partner_login(session);
@@ -127,7 +141,11 @@ Json request_rebinding(Gateway& gateway, const Call& call) {
             "VALUES ($1, $2, 'asked', $3, $4)",
             {account, session.login, open_rebinding_case(gateway, account), now()}
         );
+        request_user_review(db, account);  // which repeats the next step, if that fails
     });
+    if (const auto view = read_account(gateway, account)) {
+        dispute_contested_recovery(gateway, *view);
+    }
     return find_rebinding(gateway, session.login).value().json();
 }
 
@@ -195,6 +213,26 @@ bool is_signed_by_staff(Gateway& gateway, const JsonValue& notice) {
     const std::string id = required_text(notice, "id");
     const std::int64_t leaf = parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0);
     return !read_entry(gateway, leaf).is_of_gateway;
+}
+
+// The recovery may be over before a review sees it, and its notice names no keys. They are those
+// that replace all earlier ones, a whole number of days after the notice.
+void note_keys_recovered_at(Gateway& gateway, const std::string& account, TimeMs time) {
+    const auto view = read_account(gateway, account);
+    if (!view) {
+        return;
+    }
+    for (const auto& key : view->keys.value()) {
+        const TimeMs from = key.from.value_or(0);
+        const auto outlasts = [from](const client::AccountView::Key& other) {
+            return other.from < from && (!other.until || other.until > from);
+        };
+        if (from > time && (from - time) % ms_per_day == 0 &&
+            std::ranges::none_of(view->keys.value(), outlasts)) {
+            const TimeS until = (from / ms_per_s) + recovered_key_seconds;
+            note_recovery_key(gateway, account, key.public_key, until);
+        }
+    }
 }
 
 // A restored backup may lack a cancellation, so each wait begins anew, and its holder is notified
@@ -295,6 +333,52 @@ void cancel_rebinding(Gateway& gateway, const std::string& account) {
     }
 }
 
+Submission rebinding_freeze(Gateway& gateway, const Rebinding& rebinding, const std::string& name) {
+    const client::AccountFreeze freeze{rebinding.account, Hash::from_hex(gateway.mac({name}))};
+    return {
+        .body = gateway.node().command(random_id(), freeze.draft()),
+        .completion =
+            {.handler = "rebinding freeze", .note = json_object({{"case", rebinding.case_id}})},
+    };
+}
+
+void report_other_recovery(Gateway& gateway, const client::AccountView& view) {
+    if (!view.change || view.change->kind != "recovery" ||
+        !older_rules::lets_first_recovery_win(gateway.node().rules())) {
+        return;
+    }
+    const NewCase fields{
+        .source = "alarm",
+        .kind = "recovery_contested",
+        .topic = "alarm recovery_contested " + view.account,
+        .account = view.account,
+        .due = view.change->at / ms_per_s,
+    };
+    gateway.db().transaction([&] {
+        const std::int64_t id = open_case(gateway.db(), fields).id;
+        const Message text =
+            tr("case {}: a second person claims an account whose recovery is pending. Stop that "
+               "recovery in time if it is a thief's",
+               id);
+        gateway.outbox().queue_chat(fmt::format("contested {}", id), Message("⚠ ") + text);
+    });
+}
+
+void dispute_contested_recovery(Gateway& gateway, const client::AccountView& view) {
+    if (!is_recovered_by_login(gateway, view)) {
+        return;
+    }
+    const auto rebinding = find_rebinding(gateway, view.account);
+    if (!rebinding || !is_pending_rebinding(rebinding)) {
+        return;
+    }
+    const std::string name = fmt::format("rebinding dispute {} {}", view.account, view.change->at);
+    if (gateway.outbox().queue(name, rebinding_freeze(gateway, *rebinding, name))) {
+        report_other_recovery(gateway, view);
+        gateway.outbox().deliver(name);
+    }
+}
+
 bool is_login_contested(Gateway& gateway, const client::AccountView& view) {
     return is_pending_rebinding(find_rebinding(gateway, view.account)) ||
            (view.state == "frozen" &&
@@ -316,10 +400,12 @@ void follow_decisions(Gateway& gateway, const JsonValue::Array& notices) {
     for (const JsonValue& notice : notices) {
         const std::string kind = required_text(notice, "kind");
         const std::string account = required_text(notice, "account");
-        const bool is_recovery = kind == "recovery";
+        const bool is_recovery = kind == "recovery" && is_signed_by_staff(gateway, notice);
+        if (is_recovery && user_of_account(gateway, account)) {
+            note_keys_recovered_at(gateway, account, required_number(notice, "time"));
+        }
         if ((!is_recovery && kind != "thawed" && kind != "settled") ||
-            !was_claimed_twice(gateway, account) ||
-            (is_recovery && !is_signed_by_staff(gateway, notice))) {
+            !was_claimed_twice(gateway, account)) {
             continue;
         }
         gateway.db().transaction([&] {

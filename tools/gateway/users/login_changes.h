@@ -50,6 +50,14 @@ void forget_login_changes(Gateway& gateway, const std::string& account);
 
 // Whether a rebinding is pending, or the freeze of a stopped one lasts.
 bool is_login_contested(Gateway& gateway, const client::AccountView& view);
+// The freeze for a rebinding. Staff get an alarm if the ledger refuses it.
+Submission rebinding_freeze(Gateway& gateway, const Rebinding& rebinding, const std::string& name);
+// A thief who has the login too may have begun the pending recovery. Under older rules a freeze
+// ends with it, and the gateway's key cannot stop it, so staff get a case.
+void report_other_recovery(Gateway& gateway, const client::AccountView& view);
+// Freezes the account if both a rebinding and the old login's recovery are pending. That disputes
+// the recovery, which would otherwise race the staff. REQUIRES: outside a transaction.
+void dispute_contested_recovery(Gateway& gateway, const client::AccountView& view);
 // Carries out the decisions among these notices, and can be repeated. REQUIRES: outside a
 // transaction, and before the cursor passes them.
 void follow_decisions(Gateway& gateway, const JsonValue::Array& notices);

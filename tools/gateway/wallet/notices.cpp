@@ -244,6 +244,14 @@ void note_change_of_keys(Gateway& gateway, const std::string& account, const std
     }
 }
 
+// Whoever has found the code would end the freeze.
+void void_claim_code_if_frozen(Database& db, const JsonValue& notice) {
+    if (required_text(notice, "kind") == "frozen") {
+        const TimeS time = required_number(notice, "time") / ms_per_s;
+        delete_older_claim_code(db, required_text(notice, "account"), time);
+    }
+}
+
 void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
     Database& db = gateway.db();
     const std::string account = required_text(notice, "account");
@@ -284,9 +292,7 @@ void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
         erase_user(gateway, user, required_number(notice, "time"));
         page.read_users(db, {account});
     }
-    if (kind == "frozen") {  // whoever has found the code would end the freeze
-        delete_older_claim_code(db, account, required_number(notice, "time") / ms_per_s);
-    }
+    void_claim_code_if_frozen(db, notice);
     note_change_of_keys(gateway, account, kind);
     tell_holder(gateway, user, notice);
     if (gateway.outbox().wants("notice." + kind)) {
@@ -525,6 +531,9 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
     const TimeS recovers =
         is_recovered && change->at != ledger::time_never ? change->at / ms_per_s : 0;
     const TimeS closes = view ? view->closed_at.value_or(0) / ms_per_s : 0;
+    if (view) {
+        dispute_contested_recovery(gateway, *view);
+    }
     const TimeS freeze_end = view ? renew_freeze(gateway, user, *view) : 0;
     TimeS next_review = next_review_of(std::max(closes, recovers), freeze_end);
     db.transaction([&] {
@@ -600,6 +609,19 @@ void review_users(Gateway& gateway) {
 }
 
 }  // namespace
+
+void follow_unread_freezes(Gateway& gateway) {
+    std::string after = notice_cursor_mark.read(gateway.db()).value_or("now");
+    for (bool is_caught_up = false; !is_caught_up;) {
+        const JsonValue page =
+            gateway.node().read("/v1/notices?limit=500&after=" + tools::query_value(after));
+        for (const JsonValue& notice : required_list(page, "notices")) {
+            void_claim_code_if_frozen(gateway.db(), notice);
+        }
+        after = required_text(page, "next");
+        is_caught_up = flag_of(page, "caught_up");
+    }
+}
 
 void delete_office_data(Gateway& gateway, const User& user) {
     release_phone(gateway, user);

@@ -4,10 +4,8 @@
 // can evade the daily limits. A row of `openings` allows each login and each phone number
 // one opening or claim at a time.
 
-#include "ledger/base/rules.h"
 #include "ledger/log/command.h"
 #include "tools/gateway/core/recovery.h"
-#include "tools/gateway/office/cases.h"
 #include "tools/gateway/users/credentials.h"
 #include "tools/gateway/users/freezes.h"
 #include "tools/gateway/users/login_changes.h"
@@ -78,11 +76,7 @@ std::string claim_digest(Gateway& gateway, std::string_view typed) {
     return gateway.mac({"claim", normal_claim_code(typed)});
 }
 
-// The account that a login may claim with this code.
-std::string claimed_account(Gateway& gateway, const Session& session, std::string_view code) {
-    need_signable(!session.login.empty());
-    refuse_partner_login(session);
-    need_no_account(gateway, session.login);
+std::string account_of_claim_code(Gateway& gateway, std::string_view code) {
     const auto row = gateway.db().one(
         "SELECT account FROM claims WHERE code=$1 AND expires>$2",
         {claim_digest(gateway, code), now()}
@@ -91,6 +85,16 @@ std::string claimed_account(Gateway& gateway, const Session& session, std::strin
         throw claim_unknown();
     }
     return row->text("account");
+}
+
+// The account that a login may claim with this code.
+std::string claimed_account(Gateway& gateway, const Session& session, std::string_view code) {
+    need_signable(!session.login.empty());
+    refuse_partner_login(session);
+    need_no_account(gateway, session.login);
+    account_of_claim_code(gateway, code);  // a guess must not cause reads at the node
+    follow_unread_freezes(gateway);
+    return account_of_claim_code(gateway, code);
 }
 
 bool is_keyless(const std::optional<client::AccountView>& account) {
@@ -311,31 +315,6 @@ void freeze_lost(Gateway& gateway, const CosignRequest& request) {
             throw;
         }
     }
-}
-
-// A thief who has the login too may have begun the pending recovery. Under older rules the freeze
-// ends with it, and the gateway's key cannot stop it, so staff get a case.
-void report_other_recovery(Gateway& gateway, const client::AccountView& view) {
-    if (!view.change || view.change->kind != "recovery" ||
-        !older_rules::lets_first_recovery_win(gateway.node().rules())) {
-        return;
-    }
-    const NewCase fields{
-        .source = "alarm",
-        .kind = "recovery_contested",
-        .topic = "alarm recovery_contested " + view.account,
-        .account = view.account,
-        .due = view.change->at / ms_per_s,
-    };
-    gateway.db().transaction([&] {
-        const std::int64_t id = open_case(gateway.db(), fields).id;
-        const Message text = tr(
-            "case {}: a phone was reported lost while another recovery of the account is pending. "
-            "Stop that one in time if it is a thief's",
-            id
-        );
-        gateway.outbox().queue_chat(fmt::format("contested {}", id), Message("⚠ ") + text);
-    });
 }
 
 bool is_being_recovered(const client::AccountView& view) {

@@ -38,6 +38,9 @@ void delete_claim_code(Database& db, const std::string& account);
 // Only an unused code that was made before that time.
 void delete_older_claim_code(Database& db, const std::string& account, TimeS time);
 void delete_pooling_data(Database& db, const std::string& account);
+// Voids claim codes for the freezes that the job `notices` has not read yet. Throws if the node
+// does not answer. REQUIRES: outside a transaction.
+void follow_unread_freezes(Gateway& gateway);
 // Deletes what the office knows of a closed account. REQUIRES: inside a transaction.
 void delete_office_data(Gateway& gateway, const User& user);
 

@@ -205,7 +205,7 @@ const gatewayAlarms = (): Record<string, Advice> => {
       ),
     ],
     recovery_contested: [
-      say('两部手机申请找回同一账户', 'Two phones have asked to recover one account'),
+      say('两人申请同一账户', 'Two people have asked for one account'),
       say(
         '先申请的可能是窃贼，工单到期时它就会获得账户。请在此之前，由保管指令密钥的同事用 tanji account object 阻止，再核实持有人身份。',
         'The first may be a thief’s, and gets the account when this case is due. Before then, have the keeper of the command key stop it with tanji account object, and identify the holder.',
