@@ -167,7 +167,9 @@ describe('a succession', () => {
     await until(async () => (await shop.sql('SELECT id FROM user_links')).length === 9, 'the takeover, without a daily job');
     const all = [stays, erases, withdrewEarly, withdrewLate, moved, movedTo];
     assert.deepEqual(await Promise.all(all.map(reasons)), [[null], [null], ['user'], ['user'], ['replaced'], [null]]);
-    assert.deepEqual(await Promise.all(all.map(messages)), [['link_inherited'], ['link_inherited'], [], [], [], []]);
+    // Whether the successor also tells of the erasure depends on when it reads that notice.
+    const told = await Promise.all(all.map(async (me) => (await messages(me)).filter((kind) => kind !== 'erased')));
+    assert.deepEqual(told, [['link_inherited'], ['link_inherited'], [], [], [], []]);
     const { text, rides } = (await stays.ask(`/links/${stays.links.metro}`)).body;
     assert.deepEqual([text, rides.unsent], [consentText, 0]);
     await until(() => hooks.of('shop', 'link.created').some(({ data }) => data.link === stays.links.metro));
