@@ -197,9 +197,9 @@ configure() {
     fi
 }
 
-# Allows each compiler 2 GB, because a laptop's container often has many cores and little memory.
+# Allows each compiler 3 GB, because a laptop's container often has many cores and little memory.
 build_jobs() {
-    awk -v most=$(($(nproc) + 1)) '/^MemTotal/ { fit = int($2 / 2e6); print (fit < 1 ? 1 : fit < most ? fit : most) }' /proc/meminfo
+    awk -v most=$(($(nproc) + 1)) '/^MemTotal/ { fit = int($2 / 3e6); print (fit < 1 ? 1 : fit < most ? fit : most) }' /proc/meminfo
 }
 
 # build PRESET [TARGET…]: in build/PRESET. It builds again if packages were upgraded meanwhile.
