@@ -5,9 +5,17 @@
 namespace tanji::gateway {
 namespace {
 
-bool has_two_claimants(Gateway& gateway, const std::optional<client::AccountView>& view) {
+// Holders must be able to withdraw and to ask for help while the node is down, or the operator
+// suspended. Then the gateway's own rows decide, which are some seconds behind the ledger.
+bool has_two_claimants(Gateway& gateway, const User& user) try {
+    const auto view = read_account(gateway, user.account);
     return view && ((view->change && view->change->kind == "disputed") ||
                     is_login_contested(gateway, *view));
+} catch (const Problem&) {
+    client::AccountView assumed;
+    assumed.account = user.account;
+    assumed.state = "frozen";
+    return user.is_disputed || is_login_contested(gateway, assumed);
 }
 
 }  // namespace
@@ -38,19 +46,18 @@ void need_right_to_withdraw(Gateway& gateway, const Call& call, const User& user
         return;
     }
     const std::string login = session_of(gateway, call.bearer).login;
-    const auto view = read_account(gateway, user.account);
-    if (login.empty() || login != user.login || has_two_claimants(gateway, view)) {
-        need_unfrozen(view);
+    if (login.empty() || login != user.login || has_two_claimants(gateway, user)) {
+        need_unfrozen(read_account(gateway, user.account));
     }
 }
 
 bool may_use_help(Gateway& gateway, const Call& call, const User& user) {
     const std::string login = session_of(gateway, call.bearer).login;
     const bool is_first_login = !login.empty() && !user.rests_on_key(login);
-    const auto view = read_account(gateway, user.account);
-    if (is_first_login && !has_two_claimants(gateway, view)) {
+    if (is_first_login && !has_two_claimants(gateway, user)) {
         return true;
     }
+    const auto view = read_account(gateway, user.account);
     // A suspended holder must be able to object.
     const bool is_frozen = view && view->state == "frozen" &&
                            (!view->suspended_until || view->frozen_until != view->suspended_until);
