@@ -92,6 +92,9 @@ file(GLOB releases CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/releas
 foreach(path ${releases})
     cmake_path(GET path PARENT_PATH name)
     add_story(end_to_end.released.${name} ${runner} ${scripts}/released.sh ${TANJI_PROGRAMS} ${name})
+    if(TANJI_ALL_TESTS)  # they mostly wait, so they take the slot that other stories leave
+        set_tests_properties(end_to_end.released.${name} PROPERTIES PROCESSORS 1 COST 900)
+    endif()
 endforeach()
 
 foreach(name certificate changes city custody_limits desk door drawn erase figures killed_leader lost_draw_key lying_till
