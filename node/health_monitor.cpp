@@ -216,6 +216,8 @@ api::Diagnostics HealthMonitor::diagnostics() const {
             diagnostics.warnings.push_back({.code = code, .message = std::move(message)});
         }
     };
+    warn("fork", dependencies_.cluster.fork());
+    warn("leader_unproven", dependencies_.cluster.diagnose_unproven_leader());
     warn("certificate", certificate_advice());
     warn("member", member_advice());
     warn("governors", governor_advice());

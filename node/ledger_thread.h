@@ -67,6 +67,7 @@ public:
     void apply(consensus::Index index, SealedBlockPtr block) override;
     LeaderDuty duty_for(const ledger::ParsedCommand& command, TimeMs now) const override;
     Status check_guards(const ledger::ParsedCommand& command, TimeMs now) const override;
+    std::uint64_t rules() const override { return ledger::rules_in_force(store_); }
     TimeMs time_of_next(TimeMs now) const override;
     void persist(const ledger::CheckpointCertificate& certificate) override;
     std::optional<ledger::BlockRow> row(BlockIndex block) const override;

@@ -124,7 +124,7 @@ void NodeAnchors::start() {
         .now = [&context] { return context.clock.now_ms(); },
         .store = dependencies_.store,
         .folder = context.directory.path,
-        .evidence = context.directory.path + "/evidence",
+        .evidence = context.directory.evidence(),
     };
     auto sources = timestamp_sources(context.config.timestamps, tools);
     add_witnesses(tools, sources);

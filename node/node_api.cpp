@@ -3,6 +3,7 @@
 #include "api/server/credentials.h"
 #include "node/build_info.h"
 #include "node/identity.h"
+#include "node/replica/admission.h"
 #include "node/setup/setup.h"
 #include "node/startup.h"
 #include "node/version/version.h"
@@ -114,6 +115,15 @@ api::AdmissionSettings NodeApi::gate_settings(const Dependencies& parts) const {
     gated.now = [&clock = parts.context.clock] { return clock.now_ms(); };
     gated.date = [&clock = parts.context.clock] {
         return clock.now_ms() + clock.ledger_ahead_ms();
+    };
+    gated.add_trouble = [&clock = parts.context.clock,
+                         forked_after = parts.forked_after](api::Response& response) {
+        if (const TimeMs ahead = clock.ledger_ahead_ms(); ahead > TimeQuorum::margin_ms) {
+            response.with("Tanji-Ledger-Ahead", std::to_string((ahead + ms_per_s - 1) / ms_per_s));
+        }
+        if (const BlockIndex block = forked_after(); block != 0) {
+            response.with("Tanji-Forked-After", std::to_string(block));
+        }
     };
     gated.token = [&service = parts.service](std::string_view bearer, TimeMs now) {
         return api::check_member_token(bearer, service.tokens(), now);

@@ -31,6 +31,7 @@ public:
         api::Operator& operating;
         api::AdminSources admin;
         std::function<bool()> is_quarantined;
+        std::function<BlockIndex()> forked_after;  // 0: there is no fork
         std::optional<api::ServerSettings> second_listener;
         std::vector<api::Route> more_routes;
     };

@@ -125,7 +125,7 @@ void Node::Parts::make_service() {
         .origin = identity.genesis.origin,
         .ledger = identity.genesis.ledger,
         .demo = options.demo,
-        .evidence_directory = context.directory.path + "/evidence",
+        .evidence_directory = context.directory.evidence(),
         .tokens_file = context.directory.path + "/tokens",
         .tokens_unreadable =
             [this](const std::string& why) {
@@ -196,23 +196,25 @@ std::expected<void, StartError> Node::Parts::start_api() {
         .context = context,
         .service = *service,
         .operating = *node_operator,
-        .admin = {
-            .diagnostics = [this] { return health_monitor->diagnostics(); },
-            .history = [this] { return health_monitor->history(); },
-            .block =
-                [this](std::optional<BlockIndex> asked) {
-                    return to_json(report_block(
-                        context.identity.node,
-                        program_version(),
-                        *log,
-                        *current_view->get(),
-                        noted_in(context.directory),
-                        asked
-                    ));
-                },
-            .ignore = std::bind_front(&NodeOperator::ignore, node_operator.get()),
-        },
+        .admin =
+            {
+                .diagnostics = [this] { return health_monitor->diagnostics(); },
+                .history = [this] { return health_monitor->history(); },
+                .block =
+                    [this](std::optional<BlockIndex> asked) {
+                        return to_json(report_block(
+                            context.identity.node,
+                            program_version(),
+                            *log,
+                            *current_view->get(),
+                            noted_in(context.directory),
+                            asked
+                        ));
+                    },
+                .ignore = std::bind_front(&NodeOperator::ignore, node_operator.get()),
+            },
         .is_quarantined = [this] { return is_quarantined(); },
+        .forked_after = [this] { return replica_observer.forked_after(); },
         .second_listener = options.second_listener,
         .more_routes = options.more_routes,
     });
@@ -560,6 +562,8 @@ void Node::Parts::make_members(
                 return is_quarantined() || snapshots->heard(from, std::move(message));
             },
         .needs_snapshot = [this](consensus::NodeId node) { snapshots->wanted_by(node); },
+        .prove_voters =
+            [this](auto from, const auto& note) { snapshots->prove_voters(from, note); },
         .on_records_message =
             [this](consensus::NodeId from, PeerMessage message) {
                 return is_quarantined() || records->heard(from, std::move(message));

@@ -4,6 +4,7 @@
 #include "ledger/base/rules.h"
 #include "ledger/erasure/erased_history.h"
 #include "ledger/snapshot/stored_records.h"
+#include "node/base/file.h"
 #include "node/node_parts.h"
 #include "node/replica/membership_change.h"
 #include "node/version/version.h"
@@ -82,7 +83,11 @@ std::expected<void, StartError> Node::Parts::start_replica(OpenedData data) {
     make_records();
     make_pruner();
     make_monitors();
-    replica_observer.set_evidence_directory(context.directory.path + "/evidence");
+    replica_observer.set_evidence_directory(context.directory.evidence());
+    replica_observer.set_repair_options({
+        .member = context.identity.entry.member,
+        .config_file = folder_of(context.config.node.genesis) + "/node.toml",
+    });
     replica_observer.call_nodes(names_of_nodes(*membership_history));
     auto replica = make_replica(superblock, *found, membership_history);
     measure_disk_space();

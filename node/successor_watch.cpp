@@ -15,21 +15,33 @@ namespace {
 
 static_assert(successor_file_max == ledger::successor_bytes_max);
 
-std::string about_successor_of(
-    const Hash& old, const ledger::Genesis& successor, const DataDirectory& directory
-) {
+std::string about_successor_of(const NodeContext& context, const ledger::Genesis& successor) {
+    const Hash& old = context.identity.genesis.ledger;
+    const DataDirectory& directory = context.directory;
+    const bool keeps_this_node = std::ranges::contains(
+        successor.nodes, context.identity.peer.public_key(), &ledger::GenesisNode::peer
+    );
+    const std::string advice =
+        keeps_this_node ? fmt::format(
+                              "Run `tanjid successor repair {} -c {}/node.toml`",
+                              directory.successor(),
+                              folder_of(context.config.node.genesis)
+                          )
+                        : fmt::format(
+                              "Stop this node, and run `tanjid end --for {} --data-dir {}`",
+                              directory.successor(),
+                              directory.path
+                          );
     const ledger::Succession* succession = successor.succession.get();
     while (succession->plan.cut.ledger != old) {
         succession = succession->before.succession.get();
     }
     return fmt::format(
-        "this ledger ended with block {} and goes on as {}, ledger {}. Stop this node, and run "
-        "`tanjid end --for {} --data-dir {}`",
+        "this ledger ended with block {} and goes on as {}, ledger {}. {}",
         succession->plan.cut.block,
         successor.origin,
         successor.ledger.hex(),
-        directory.successor(),
-        directory.path
+        advice
     );
 }
 
@@ -93,7 +105,7 @@ void SuccessorMonitor::consider() {
             LogLevel::error, "peers", "successor.not_kept", saved.error().detail
         );
     }
-    ended_(about_successor_of(genesis.ledger, *successor, context_.directory));
+    ended_(about_successor_of(context_, *successor));
 }
 
 }  // namespace tanji::node

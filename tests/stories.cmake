@@ -29,10 +29,10 @@ tests_named(essential audit forget import_corrections import_queue importing kil
     timestamps wallet gateway.story)
 # These have elections, kills or full disks, whose deadlines need a processor at once. But they mostly wait, so they
 # run beside other tests, one at a time.
-tests_named(with_elections alarms away backup chain chain_contradiction chain_move cluster collusion erasure horizon
-    joining kill_rounds large_state membership mixed newer_rules_in_use operate pages.killed_leader pages.operator
-    pages.pinned_till poison proxies purge_cycle race records rewritten rules_4 snapshot stopped timestamps trust
-    two_away wrong_time)
+tests_named(with_elections alarms away backup chain chain_contradiction chain_move cluster collusion erasure
+    gateway.trust.fork horizon joining kill_rounds large_state membership mixed newer_rules_in_use operate
+    pages.killed_leader pages.operator pages.pinned_till poison proxies purge_cycle race records rewritten rules_4
+    snapshot stopped timestamps trust two_away wrong_time)
 # Only `tools/test --long` runs these: the upgrades need an older release, and CI has PostgreSQL for the races and one
 # story.
 tests_named(long gateway_upgrade mixed gateway_postgresql.*)
@@ -43,7 +43,8 @@ tests_named(slow benchmark city_packs dockerfile installed kit_install manual_zh
     "gateway.(generated_clients|wallet_tasks)" "pages.(city|figures|story)")
 # The pages do not depend on the database, and generating clients is slow.
 tests_named(not_on_postgresql daily_run documents filing generated_clients horizon points recovery.growth
-    scenes wallet_app wallet_opening wallet_page wallet_tasks wechat "office.(decisions_page|staff_page|support_page|wallet_.*)")
+    scenes trust.fork wallet_app wallet_opening wallet_page wallet_tasks wechat
+    "office.(decisions_page|staff_page|support_page|wallet_.*)")
 
 # add_story(NAME COMMAND… [VARIABLES MODIFICATION…] [AFTER TEST…]). Stories start before the unit tests, as they take
 # longest.

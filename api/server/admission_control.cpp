@@ -331,6 +331,7 @@ void AdmissionControl::complete(Response& response, const Request* request) cons
     if (settings_.admin) {
         return;
     }
+    settings_.add_trouble(response);
     allow_origin(response, *request, settings_.cors_origins, settings_.has_public_routes);
     ask_to_reconnect(response, *request);
 }

@@ -69,6 +69,8 @@ struct AdmissionSettings {
     // The time in the header Date. Clients date their commands and grants by it, so it is never
     // before ledger time. Empty: `now`.
     std::function<TimeMs()> date = {};
+    // Adds the header fields that tell of this node's trouble, if it has any.
+    std::function<void(Response&)> add_trouble = [](Response&) {};
     // Whether this node is quarantined. It then answers diagnostic routes only.
     std::function<bool()> quarantined = [] { return false; };
     // Finds the member that a token belongs to. `bearer` is the text after "Bearer ".

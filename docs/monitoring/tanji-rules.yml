@@ -30,6 +30,20 @@ groups:
           summary: The ledger has a successor, and the node at {{ $labels.instance }} still has the old one.
           description: >-
             Run `tanjid status`. It names the successor, and the command that ends this node.
+      - alert: TanjiForked
+        expr: tanji_fork_last_common_block > 0
+        labels: {severity: page}
+        annotations:
+          summary: The ledger has forked after block {{ $value | printf "%.0f" }}, says the node at {{ $labels.instance }}.
+          description: Run `tanjid status`. It names the repair, and any member that signatures convict.
+      - alert: TanjiForkNeedsSuccessor
+        expr: tanji_fork_last_block_to_keep > 0
+        labels: {severity: page}
+        annotations:
+          summary: No majority shares the history of the node at {{ $labels.instance }}, so the ledger needs a successor.
+          description: >-
+            Agree with the other members who begins the file. Then run
+            `tanjid successor repair successor.json --until {{ $value | printf "%.0f" }} --key KEY`.
       - alert: TanjiQuarantined
         expr: >-
           tanji_ready_check{check="not_quarantined"} == 0
@@ -60,6 +74,7 @@ groups:
           tanji_ready_check{check="leader_known"} == 0
           unless on (instance, job) (max by (instance, job) (tanji_raft_peer_connected) == 0)
           unless on (instance, job) tanji_ledger_ended == 1
+          unless on (instance, job) tanji_fork_last_common_block > 0
         for: 30s
         labels: {severity: page}
         annotations:

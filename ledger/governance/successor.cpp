@@ -234,12 +234,9 @@ SuccessorPlan read_plan(JsonReader& in) {
     return plan;
 }
 
-// Each key of a node may occur only once, and must not be one of the old log keys.
+// Which old keys a node may keep depends on the state, so check_plan decides that.
 bool has_key_twice(const SuccessorPlan& plan) {
     std::set<PublicKey> keys;
-    for (const OldVoter& voter : plan.terms.voters) {
-        keys.insert(voter.log);
-    }
     std::set<std::string> members;
     return std::ranges::any_of(plan.nodes, [&](const GenesisNode& node) {
         return !keys.insert(parse_vkey(node.log)->key).second ||
@@ -428,7 +425,7 @@ Result<Succession> read_succession(ByteView file) {
         return bad_successor("it has the file of another ledger");
     }
     if (has_key_twice(succession.plan)) {
-        return bad_successor("a member or a key occurs twice, or is an old node's");
+        return bad_successor("a member or a key occurs twice");
     }
     if (const auto checked = succession.check_signatures(); !checked) {
         return bad_successor(checked.error().detail);

@@ -98,8 +98,15 @@ Status check_plan(const Reader& state, const SuccessorPlan& plan) {
     }
     std::set<PublicKey> taken;
     for (const NodeRow& node : membership_history.nodes) {
-        for (const PublicKey& key : keys_of_node(node)) {
-            taken.insert(key);
+        // After a fork, a voter may stay as it is. All that it signs names the ledger or origin.
+        const auto continues_it = [&](const GenesisNode& next) {
+            return next.member == node.member && next.peer == node.peer &&
+                   parse_vkey(next.log)->key == parse_vkey(node.log)->key &&
+                   parse_vkey(next.cosign)->key == parse_vkey(node.cosign)->key;
+        };
+        if (!membership_history.newest().membership.has_voter(node.node) ||
+            std::ranges::none_of(plan.nodes, continues_it)) {
+            taken.insert_range(keys_of_node(node));
         }
     }
     const auto is_taken = [&](const PublicKey& key) {

@@ -226,6 +226,28 @@ judge(const CertificateConflict& conflict, std::span<const NoteKey> known, const
     return signers_of_both(a.head, b.head, known);
 }
 
+// --- double-vote ---
+
+Result<std::vector<NoteKey>>
+judge(const DoubleVote& votes, std::span<const NoteKey> known, const CommandTest&) {
+    if (votes.a.candidate == votes.b.candidate) {
+        return no_proof("both votes are for one candidate");
+    }
+    const auto voter = std::ranges::find_if(known, [&](const NoteKey& key) {
+        return key.type == NoteKeyType::log && key_id(key.key) == votes.voter;
+    });
+    if (voter == known.end()) {
+        return no_proof("the voter {} is not a known log key", votes.voter.hex());
+    }
+    for (const DoubleVote::Vote& vote : {votes.a, votes.b}) {
+        const Bytes message = vote_message(votes.ledger, votes.term, vote.candidate);
+        if (!verify(voter->key, message, vote.signature)) {
+            return no_proof("the signature of a vote is invalid");
+        }
+    }
+    return std::vector{*voter};
+}
+
 std::string origin_of(std::string_view note) {
     return std::string(note.substr(0, note.find('\n')));
 }
@@ -239,8 +261,13 @@ std::string origin_of_proof(std::string_view proof) {
 
 constexpr std::string_view format = "tanji/evidence@v1";
 // In the order of the types in `Evidence`.
-constexpr std::array<std::string_view, 5> evidence_kinds{
-    "block-fork", "checkpoint-fork", "wrong-root", "leader-fault", "certificate-conflict"
+constexpr std::array<std::string_view, 6> evidence_kinds{
+    "block-fork",
+    "checkpoint-fork",
+    "wrong-root",
+    "leader-fault",
+    "certificate-conflict",
+    "double-vote"
 };
 constexpr std::size_t proof_text_max = 131'072;
 constexpr std::size_t signers_max = 16;
@@ -287,6 +314,14 @@ void write(JsonWriter& out, const CertificateConflict& conflict) {
     write_bytes(out, "leaf_a", conflict.leaf_a.view());
     out.member("b", conflict.b);
     write_bytes(out, "leaf_b", conflict.leaf_b.view());
+}
+
+void write(JsonWriter& out, const DoubleVote& votes) {
+    out.member("ledger", votes.ledger.hex()).member("term", votes.term);
+    out.member("voter", votes.voter.hex()).member("candidate_a", votes.a.candidate);
+    write_bytes(out, "a", votes.a.signature.view());
+    out.member("candidate_b", votes.b.candidate);
+    write_bytes(out, "b", votes.b.signature.view());
 }
 
 // --- reading ---
@@ -380,9 +415,31 @@ Evidence read_conflict(JsonReader& in, const JsonValue&) {
     return conflict;
 }
 
+DoubleVote::Vote read_vote(JsonReader& in, std::string_view candidate, std::string_view signature) {
+    DoubleVote::Vote vote;
+    vote.candidate = in.integer(candidate, 1, UINT32_MAX);
+    vote.signature = in.signature(signature);
+    return vote;
+}
+
+Evidence read_double_vote(JsonReader& in, const JsonValue&) {
+    DoubleVote votes;
+    votes.ledger = in.digest("ledger");
+    votes.term = in.integer("term", 1, json_integer_max);
+    votes.voter = in.fixed<KeyId>("voter");
+    votes.a = read_vote(in, "candidate_a", "a");
+    votes.b = read_vote(in, "candidate_b", "b");
+    return votes;
+}
+
 using ReadKind = Evidence (*)(JsonReader& in, const JsonValue& value);
 constexpr std::array<ReadKind, evidence_kinds.size()> readers{
-    read_block_fork, read_checkpoint_fork, read_wrong_root, read_leader_fault, read_conflict
+    read_block_fork,
+    read_checkpoint_fork,
+    read_wrong_root,
+    read_leader_fault,
+    read_conflict,
+    read_double_vote
 };
 
 }  // namespace
@@ -390,6 +447,13 @@ constexpr std::array<ReadKind, evidence_kinds.size()> readers{
 BlockFork fork_between(const BlockHeader& one, const BlockHeader& other) {
     return hash_of(one) < hash_of(other) ? BlockFork{.a = one, .b = other}
                                          : BlockFork{.a = other, .b = one};
+}
+
+Bytes vote_message(const Hash& ledger, std::uint64_t term, std::uint64_t candidate) {
+    Bytes bytes(ledger.view());
+    append_u64(bytes, term);
+    append_u64(bytes, candidate);
+    return dsse_message("application/vnd.tanji.vote", bytes);
 }
 
 Result<std::vector<NoteKey>> convict(
@@ -419,6 +483,9 @@ EvidenceSubject subject_of(const Evidence& evidence) {
     }
     if (const auto* fault = std::get_if<LeaderFault>(&evidence)) {
         return {.origin = {}, .ledger = fault->header.ledger};
+    }
+    if (const auto* votes = std::get_if<DoubleVote>(&evidence)) {
+        return {.origin = {}, .ledger = votes->ledger};
     }
     if (const auto* fork = std::get_if<CheckpointFork>(&evidence)) {
         return {.origin = origin_of(fork->a), .ledger = {}};

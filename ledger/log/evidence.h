@@ -67,10 +67,27 @@ struct CertificateConflict {
     Hash leaf_b;
 };
 
-using Evidence =
-    std::variant<BlockFork, CheckpointFork, WrongRoot, LeaderFault, CertificateConflict>;
+// What a node signs with its log key when it votes for that node as the leader of a term.
+Bytes vote_message(const Hash& ledger, std::uint64_t term, std::uint64_t candidate);
 
-// `block-fork`, `checkpoint-fork`, `wrong-root`, `leader-fault`, `certificate-conflict`
+// One node's votes for two candidates in one term.
+struct DoubleVote {
+    struct Vote {
+        std::uint64_t candidate = 0;
+        Signature signature;
+    };
+    Hash ledger;
+    std::uint64_t term = 0;
+    KeyId voter;  // its log key
+    Vote a;
+    Vote b;
+};
+
+using Evidence = std::
+    variant<BlockFork, CheckpointFork, WrongRoot, LeaderFault, CertificateConflict, DoubleVote>;
+
+// `block-fork`, `checkpoint-fork`, `wrong-root`, `leader-fault`, `certificate-conflict`,
+// `double-vote`
 std::string_view kind_of(const Evidence& evidence);
 
 std::string to_text(const Evidence& evidence);

@@ -127,6 +127,10 @@ asio::awaitable<void> Dialer::talk() {
     }
     const std::optional<Hello> answer = co_await greet();
     if (!answer) {
+        // After a fork, the successor's nodes keep their keys.
+        if (lane_ == Lane::control && connection->fault().code == "wrong_ledger") {
+            co_await ask_for_successor(std::move(endpoints));
+        }
         co_return;
     }
     connection->settle();
@@ -140,7 +144,7 @@ asio::awaitable<void> Dialer::talk() {
         [self = shared_from_this(), connection] { return self->watch(connection); },
         asio::detached
     );
-    co_await send_all();
+    co_await send_all(*negotiate_protocol(connections_.own_hello(lane_), *answer));
 }
 
 asio::awaitable<Dialer::Endpoints> Dialer::look_up() {
@@ -240,7 +244,7 @@ void Dialer::open_outbox() {
     });
 }
 
-asio::awaitable<void> Dialer::send_all() {
+asio::awaitable<void> Dialer::send_all(std::uint16_t protocol) {
     const auto connection = connection_;
     while (connection->is_open() && !stopped_) {
         std::vector<PeerMessage> batch = outbox_->take(batch_bytes);
@@ -252,6 +256,9 @@ asio::awaitable<void> Dialer::send_all() {
         }
         auto bytes = std::make_shared<Bytes>();
         for (PeerMessage& message : batch) {
+            if (!adapt_to_protocol(message, protocol)) {
+                continue;
+            }
             auto frame = encode_frame(std::move(message));
             if (frame) {
                 bytes->append(*frame);

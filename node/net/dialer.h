@@ -124,11 +124,10 @@ private:
     boost::asio::awaitable<Endpoints> look_up();
     // The other side's answer to the Hello; nothing if it was missing or invalid.
     boost::asio::awaitable<std::optional<Hello>> greet();
-    // Another program answers at this address. It may be a node of this ledger's successor, whose
-    // keys are not known here.
+    // Another program answers at this address. It may be a node of this ledger's successor.
     boost::asio::awaitable<void> ask_for_successor(Endpoints endpoints);
     void open_outbox();
-    boost::asio::awaitable<void> send_all();
+    boost::asio::awaitable<void> send_all(std::uint16_t protocol);
     // Watches for a refusal or the end of the connection. The other side sends nothing else here.
     boost::asio::awaitable<void> watch(std::shared_ptr<Connection> connection);
     void finish();

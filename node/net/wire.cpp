@@ -61,7 +61,12 @@ using Frames = std::tuple<
     Frame<Complaint, FrameType::complaint>,
     Frame<OverdueCommand, FrameType::overdue_command>,
     Frame<TimeQuery, FrameType::time_query>,
-    Frame<TimeReply, FrameType::time_reply>>;
+    Frame<TimeReply, FrameType::time_reply>,
+    Frame<LeaderQuery, FrameType::leader_query>,
+    Frame<LeaderReply, FrameType::leader_reply>,
+    Frame<HistoryQuery, FrameType::history_query>,
+    Frame<HistoryReply, FrameType::history_reply>,
+    Frame<ForkReport, FrameType::fork_report>>;
 
 template <typename Visit>
 void for_each_frame(Visit visit) {
@@ -138,7 +143,7 @@ std::optional<Lane> lane_of_type(std::uint8_t type) {
         return Lane::greeting;
     }
     if (type >= static_cast<std::uint8_t>(FrameType::pre_vote) &&
-        type <= static_cast<std::uint8_t>(FrameType::time_reply)) {
+        type <= static_cast<std::uint8_t>(FrameType::fork_report)) {
         return Lane::control;
     }
     if (type >= static_cast<std::uint8_t>(FrameType::append) &&
@@ -195,6 +200,18 @@ std::optional<std::uint16_t> negotiate_protocol(const Hello& own, const Hello& t
     const std::uint16_t newest = std::min(own.protocol_max, theirs.protocol_max);
     const std::uint16_t oldest = std::max(own.protocol_min, theirs.protocol_min);
     return oldest <= newest ? std::optional(newest) : std::nullopt;
+}
+
+// Protocol 9 has added signed votes, and the frames from `leader_query` to `fork_report`.
+bool adapt_to_protocol(PeerMessage& message, std::uint16_t protocol) {
+    if (protocol == protocol_newest) {
+        return true;
+    }
+    if (auto* raft_message = std::get_if<RaftMessage>(&message)) {
+        raft_message->votes.clear();
+    }
+    const FrameType type = frame_type_of(message);
+    return type < FrameType::leader_query || type > FrameType::fork_report;
 }
 
 std::optional<Bytes> encode_frame(PeerMessage message) {

@@ -20,7 +20,7 @@
 namespace tanji::node {
 
 inline constexpr std::uint16_t protocol_oldest = 8;
-inline constexpr std::uint16_t protocol_newest = 8;
+inline constexpr std::uint16_t protocol_newest = 9;
 inline constexpr std::string_view first_release_of_oldest_protocol = "0.7.0";
 
 // What a connection carries. `greeting` is the handshake at the start of every connection.
@@ -62,6 +62,11 @@ enum class FrameType : std::uint8_t {
     complaint = 45,
     time_query = 46,
     time_reply = 47,
+    leader_query = 48,
+    leader_reply = 49,
+    history_query = 50,
+    history_reply = 51,
+    fork_report = 52,
     append = 64,
     forward = 65,
     fetch_chunk = 66,
@@ -94,6 +99,7 @@ inline constexpr std::size_t refusals_frame_bytes = 60'000;  // all texts of a F
 inline constexpr std::size_t code_frame_bytes = 32;
 inline constexpr std::size_t message_frame_bytes = 200;
 inline constexpr std::size_t program_frame_bytes = 64;
+inline constexpr std::size_t votes_per_frame = 30;  // both lists of a joint phase
 inline constexpr std::size_t peers_per_frame = 64;
 inline constexpr std::size_t address_frame_bytes = 256;
 inline constexpr std::size_t contract_frame_bytes = 20;
@@ -147,6 +153,9 @@ std::size_t approximate_size(PeerMessage& message);
 
 // Whether receivers accept that node in a PeerList: they check its number and its address.
 bool is_listable(const ListedPeer& peer);
+
+// Removes what that protocol lacks. False if it lacks the whole message.
+bool adapt_to_protocol(PeerMessage& message, std::uint16_t protocol);
 
 // Encodes a whole frame. Returns nothing when the message exceeds a limit, because every receiver
 // would refuse it.

@@ -80,6 +80,11 @@ void fields(Archive& archive, ListedPeer& peer) {
 }
 
 template <typename Archive>
+void fields(Archive& archive, SignedVote& vote) {
+    archive(vote.voter, vote.signature);
+}
+
+template <typename Archive>
 void fields(Archive& archive, ProvenLeaf& leaf) {
     archive(leaf.leaf, text_of(leaf.text, leaf_frame_bytes));
     archive(counted<std::uint8_t>(leaf.path, path_frame_hashes));
@@ -141,6 +146,11 @@ void added_later(BinaryReader& archive, const Value& value, Field&& field) {
 // --- Messages of the consensus layer
 
 template <typename Archive>
+void votes_of(Archive& archive, RaftMessage& with) {
+    added_later(archive, with.votes, list<std::uint8_t>(with.votes, votes_per_frame));
+}
+
+template <typename Archive>
 void fields(Archive& archive, consensus::Position& position) {
     archive(position.term, position.index);
 }
@@ -178,8 +188,9 @@ void fields(Archive& archive, consensus::Vote& m, RaftMessage& with) {
 }
 
 template <typename Archive>
-void fields(Archive& archive, consensus::VoteReply& m, RaftMessage& /*with*/) {
+void fields(Archive& archive, consensus::VoteReply& m, RaftMessage& with) {
     archive(m.term, Flag{m.granted});
+    votes_of(archive, with);
 }
 
 template <typename Archive>
@@ -188,6 +199,7 @@ void fields(Archive& archive, consensus::Append& m, RaftMessage& with) {
     fields(archive, m.prev);
     archive(Raw<32>{m.prev_hash}, m.commit, list<std::uint16_t>(with.blocks, blocks_per_frame));
     m.count = with.blocks.size();
+    votes_of(archive, with);
 }
 
 template <typename Archive>
@@ -200,6 +212,7 @@ void fields(Archive& archive, consensus::AppendReply& m, RaftMessage& /*with*/) 
 template <typename Archive>
 void fields(Archive& archive, consensus::Heartbeat& m, RaftMessage& with) {
     archive(m.term, m.commit, m.read, with.clock);
+    votes_of(archive, with);
 }
 
 template <typename Archive>
@@ -247,6 +260,31 @@ void fields(Archive& /*archive*/, TimeQuery& /*has none*/) {}
 template <typename Archive>
 void fields(Archive& archive, TimeReply& m) {
     archive(m.clock, m.last_block);
+}
+
+template <typename Archive>
+void fields(Archive& /*archive*/, LeaderQuery& /*has none*/) {}
+
+template <typename Archive>
+void fields(Archive& archive, LeaderReply& m) {
+    archive(m.term, m.leader, m.membership);
+}
+
+template <typename Archive>
+void fields(Archive& archive, HistoryQuery& m) {
+    archive(m.block);
+}
+
+template <typename Archive>
+void fields(Archive& archive, HistoryReply& m) {
+    archive(m.block, m.hash, m.committed);
+}
+
+template <typename Archive>
+void fields(Archive& archive, ForkReport& m) {
+    archive(counted<std::uint16_t>(m.header, header_frame_bytes));
+    archive(list<std::uint8_t>(m.votes, votes_per_frame));
+    archive(m.committed, m.commit_term, m.last_term, m.maybe_certified);
 }
 
 template <typename Archive>

@@ -89,6 +89,11 @@ const ledger::MembershipHistory& PeerMessenger::newest_memberships() const {
                                                                       : *membership_history_;
 }
 
+std::shared_ptr<const ledger::MembershipHistory> PeerMessenger::proven_memberships() const {
+    const std::lock_guard lock(mutex_);
+    return &newest_memberships() == proven_.get() ? proven_ : nullptr;
+}
+
 std::vector<consensus::NodeId> PeerMessenger::others() const {
     const std::lock_guard lock(mutex_);
     std::vector<consensus::NodeId> others;

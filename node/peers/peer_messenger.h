@@ -78,6 +78,9 @@ public:
         std::function<bool(consensus::NodeId from, PeerMessage message)> on_snapshot_message;
         // Called when that follower needs a snapshot.
         std::function<void(consensus::NodeId node)> needs_snapshot;
+        // As Transport::prove_voters. Must not block.
+        std::function<void(consensus::NodeId from, const std::string& note)> prove_voters =
+            [](consensus::NodeId, const std::string&) {};
         // Handles a RecordsQuery or RecordsReply. Returns false when too many are waiting.
         std::function<bool(consensus::NodeId from, PeerMessage message)> on_records_message =
             [](consensus::NodeId, const PeerMessage&) { return true; };
@@ -122,6 +125,10 @@ public:
     void disconnect_peer(consensus::NodeId node) override;
     void needs_snapshot(consensus::NodeId node) override { dependencies_.needs_snapshot(node); }
     bool is_connected(consensus::NodeId node) const override;
+    void prove_voters(consensus::NodeId from, const std::string& note) override {
+        dependencies_.prove_voters(from, note);
+    }
+    std::shared_ptr<const ledger::MembershipHistory> proven_memberships() const override;
     std::map<consensus::NodeId, TimeMs> ignored() const { return dependencies_.options.ignored(); }
     void close_ignored();
     std::vector<PeerStatus> status() const;

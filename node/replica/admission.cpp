@@ -25,7 +25,6 @@ std::unexpected<AdmissionError> inadmissible(
 
 constexpr std::string_view transfer_type = "application/vnd.tanji.transfer-now";
 constexpr std::size_t terms_max = 64;
-constexpr TimeMs time_query_timeout_ms = 10'000;
 
 constexpr std::string_view membership_unknown = "membership_unknown";
 
@@ -275,17 +274,8 @@ void Admission::remember_leader(const ledger::BlockHeader& header) {
     }
 }
 
-void TimeQuorum::asked(consensus::NodeId voter, TimeMs now) {
-    Peer& peer = peers_[voter];
-    if (has_passed(peer.updated_at, margin_ms, now)) {
-        peer = {};
-    }
-    peer.updated_at = now;
-    peer.silent_since = peer.silent_since.value_or(now);
-}
-
 void TimeQuorum::heard(consensus::NodeId from, const TimeReply& reply, TimeMs now) {
-    peers_[from] = {.reply = reply, .updated_at = now};
+    peers_[from] = {.reply = reply, .heard_at = now};
 }
 
 bool TimeQuorum::allow(
@@ -296,13 +286,11 @@ bool TimeQuorum::allow(
             return true;
         }
         const auto found = peers_.find(voter);
-        if (found == peers_.end() || has_passed(found->second.updated_at, margin_ms, now)) {
+        if (found == peers_.end() || has_passed(found->second.heard_at, margin_ms, now)) {
             return false;
         }
         const Peer& peer = found->second;
-        const bool is_silent = now - peer.silent_since.value_or(now) >= time_query_timeout_ms;
-        return peer.reply.clock >= time - margin_ms || peer.reply.last_block >= time ||
-               (is_silent && time <= now + ms_per_day);
+        return peer.reply.clock >= time - margin_ms || peer.reply.last_block >= time;
     };
     const auto faulty_max = (std::ssize(voters) - 1) / 3;
     const bool is_sole_voter = voters.size() == 1 && voters.front() == self_;

@@ -89,10 +89,7 @@ private:
 // good. Its sender can evade the check above by calling it committed, or by giving it an older
 // term. Such blocks are also honest if this node's clock is behind, or if most clocks once were
 // ahead. So f + 1 voters must have reached that time, of which at least one is honest. The sender
-// counts only if it votes.
-//
-// A voter that does not answer may hold the block, and then the others may be unable to go on
-// without it. So it counts for a lead of up to a day, which passes by itself.
+// counts only if it votes, and a voter that does not answer confirms nothing.
 class TimeQuorum {
 public:
     // A block may be this far ahead of a clock. A voter's last block has no such margin, or a
@@ -101,7 +98,6 @@ public:
 
     explicit TimeQuorum(consensus::NodeId self) : self_(self) {}
 
-    void asked(consensus::NodeId voter, TimeMs now);
     void heard(consensus::NodeId from, const TimeReply& reply, TimeMs now);
     // Whether a block of `sender` may advance ledger time to `time`.
     bool allow(
@@ -114,8 +110,7 @@ public:
 private:
     struct Peer {
         TimeReply reply;
-        TimeMs updated_at = 0;  // by a question or an answer; the entry counts for a minute
-        std::optional<TimeMs> silent_since = {};
+        TimeMs heard_at = 0;  // the answer counts for a minute
     };
     consensus::NodeId self_;
     std::map<consensus::NodeId, Peer> peers_;

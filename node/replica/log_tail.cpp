@@ -88,6 +88,11 @@ std::optional<TimeMs> LogTail::time_of(consensus::Index index, const consensus::
     return std::nullopt;
 }
 
+std::optional<Hash> LogTail::hash_at(consensus::Index index) const {
+    const auto known = times_.find(index);
+    return known != times_.end() ? std::optional(Hash{.bytes = known->second.hash}) : std::nullopt;
+}
+
 const RecentBlocks::CachedBlock* RecentBlocks::find(consensus::Index index) const {
     if (index < first_ || index >= first_ + cache_.size()) {
         return nullptr;

@@ -77,6 +77,8 @@ public:
     Bytes header_at(const consensus::Position& claimed) const;
     // Known for the last applied block and all blocks after it.
     std::optional<TimeMs> time_of(consensus::Index index, const consensus::Hash& hash) const;
+    // Likewise.
+    std::optional<Hash> hash_at(consensus::Index index) const;
     // The time of the newest block.
     TimeMs last_time() const { return last_time_; }
 

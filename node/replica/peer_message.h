@@ -1,7 +1,7 @@
 // All messages between nodes, as plain values (docs/consensus.md, "Between members"): Raft, command
-// forwarding, ReadIndex, cosigning, divergence search, snapshot transfer, peer discovery, anchoring
-// and liveness. Raft messages also carry what the consensus layer does not have: blocks and the
-// candidate's last header. node/net/wire.h encodes them.
+// forwarding, ReadIndex, cosigning, the search for divergence and forks, snapshot transfer, peer
+// discovery, anchoring and liveness. Raft messages also carry what the consensus layer does not
+// have: blocks, the candidate's last header, and signed votes. node/net/wire.h encodes them.
 
 #pragma once
 
@@ -24,6 +24,14 @@ namespace tanji::node {
 
 using BlockBytes = std::shared_ptr<const Bytes>;  // header and body
 
+// A node's signature of ledger::vote_message().
+struct SignedVote {
+    consensus::NodeId voter = 0;
+    Signature signature;
+
+    bool operator==(const SignedVote&) const = default;
+};
+
 // For Append: the blocks, in order. For PreVote and Vote: the signed header at the claimed
 // position.
 struct RaftMessage {
@@ -31,6 +39,41 @@ struct RaftMessage {
     std::vector<BlockBytes> blocks;
     Bytes last_header;
     TimeMs clock = 0;  // for Heartbeat and HeartbeatReply: the sender's clock
+    // For a granted VoteReply: that vote. For Append and Heartbeat: those that elected the sender.
+    std::vector<SignedVote> votes = {};
+};
+
+// Whether only the leader of its term may send it.
+inline bool is_from_leader(const RaftMessage& raft_message) {
+    return std::holds_alternative<consensus::Append>(raft_message.message) ||
+           std::holds_alternative<consensus::Heartbeat>(raft_message.message);
+}
+
+// Asks whom a node follows (election_proofs.h). It also sends its newest certificate.
+struct LeaderQuery {};
+struct LeaderReply {
+    consensus::Term term = 0;
+    consensus::NodeId leader = 0;  // 0: none
+    std::uint64_t membership = 0;  // the newest in its log
+};
+
+// For comparing two logs (fork_watch.h).
+struct HistoryQuery {
+    consensus::Index block = 0;
+};
+struct HistoryReply {
+    consensus::Index block = 0;  // as in the query, or the last one of a shorter log
+    Hash hash;                   // zero: it is from before a snapshot
+    consensus::Index committed = 0;
+};
+// The sender's first block that differs from the receiver's.
+struct ForkReport {
+    Bytes header;
+    std::vector<SignedVote> votes;  // for its leader; empty if the sender has restarted since
+    consensus::Index committed = 0;
+    consensus::Term commit_term = 0;  // the sender's term when it learned of that commit
+    consensus::Term last_term = 0;    // of its last block
+    consensus::Index maybe_certified = 0;
 };
 
 // Commands in stored form, on their way to the leader.
@@ -257,6 +300,11 @@ using PeerMessage = std::variant<
     Complaint,
     OverdueCommand,
     TimeQuery,
-    TimeReply>;
+    TimeReply,
+    LeaderQuery,
+    LeaderReply,
+    HistoryQuery,
+    HistoryReply,
+    ForkReport>;
 
 }  // namespace tanji::node

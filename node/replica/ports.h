@@ -76,6 +76,12 @@ public:
     // That follower needs blocks that are pruned here. Called again until it has a snapshot.
     virtual void needs_snapshot(consensus::NodeId) {}
     virtual bool is_connected(consensus::NodeId) const { return true; }
+    // If unknown voters made that certificate, asks its sender for the decisions that lead to them.
+    virtual void prove_voters(consensus::NodeId, const std::string&) {}
+    // Memberships that are proven but not applied here. Null if there are none.
+    virtual std::shared_ptr<const ledger::MembershipHistory> proven_memberships() const {
+        return nullptr;
+    }
 };
 
 // What a follower expects of the leader for a forwarded command.
@@ -98,6 +104,8 @@ public:
     virtual LeaderDuty duty_for(const ledger::ParsedCommand&, TimeMs) const {
         return LeaderDuty::none;
     }
+    // The rules version in force after the applied blocks.
+    virtual std::uint64_t rules() const = 0;
     // The time for the next block, at most `now` (Ledger::time_of_next).
     virtual TimeMs time_of_next(TimeMs now) const { return now; }
     // Stores a certificate, so that views can find it. Then calls Replica::certified().
@@ -133,6 +141,28 @@ enum class Quarantine : std::uint8_t {
     succeeded,  // the governors have founded a successor of this ledger
 };
 
+// Voters have other blocks than this node, and no election can reconcile them (fork_watch.h).
+struct Fork {
+    enum class Repair : std::uint8_t {
+        replace_dissenters,  // a majority has this node's history
+        replace_this_node,   // a majority has another one
+        successor,
+    };
+    using Nodes = std::vector<consensus::NodeId>;
+
+    BlockIndex last_common = 0;
+    Nodes dissenters;  // they have other blocks
+    Nodes culprits;    // they have signed two blocks or two votes, of which there is evidence
+    Nodes silent;      // voters whose history is unknown
+    Repair repair = Repair::successor;
+    // Only for a successor: the last block here that may be certified, and the nodes whose history
+    // may be certified further. The successor has to continue theirs.
+    BlockIndex last_to_keep = 0;
+    Nodes ahead;
+
+    bool operator==(const Fork&) const = default;
+};
+
 // Receives events that are worth a metric, a log line or an evidence file.
 class Observer {
 public:
@@ -156,6 +186,8 @@ public:
     // Files to write: evidence against a node, and a report on where two nodes differ.
     virtual void evidence(const ledger::Evidence& evidence) = 0;
     virtual void divergence(const std::string& report) = 0;
+    // A fork has begun, changed or, if empty, ended. The report has each branch's header and votes.
+    virtual void forked(const std::optional<Fork>&, const std::string&) {}
 };
 
 struct Ports {

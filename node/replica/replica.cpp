@@ -52,6 +52,24 @@ Replica::Replica(
       ignored_leader_(settings_.ignore_leader_ms),
       certification_(settings_.certify, std::move(identity), last_cosigned, ports),
       membership_(settings_.membership_history, raft_, tail_, certification_.cosigner_set()),
+      elections_({
+          .self = settings_.raft.self,
+          .ledger = ledger_,
+          .log_key = log_key_,
+          .raft = raft_,
+          .tail = tail_,
+          .cosigner_set = certification_.cosigner_set(),
+          .ports = ports,
+      }),
+      forks_({
+          .self = settings_.raft.self,
+          .tick_ms = settings_.tick_ms,
+          .raft = raft_,
+          .tail = tail_,
+          .cosigner_set = certification_.cosigner_set(),
+          .elections = elections_,
+          .ports = ports,
+      }),
       known_rules_(settings_.raft.self, settings_.rules),
       clocks_(settings_.max_skew_ms),
       leader_watch_(
@@ -91,6 +109,7 @@ void Replica::tick() {
     waiters_.expire(now);
     forwarding_.expire(now);
     reading_.expire(now);
+    watch_for_forks();
     if (is_quarantined()) {
         return;
     }
@@ -122,6 +141,19 @@ void Replica::tick() {
     if (!blocked_.empty()) {
         // The ledger will read them from the disk. Otherwise a long wait would fill the memory.
         tail_.applied(std::min(status.committed, status.durable));
+    }
+}
+
+void Replica::watch_for_forks() {
+    if (quarantine_ == Quarantine::removed || quarantine_ == Quarantine::succeeded) {
+        return;
+    }
+    forks_.tick();
+    if (const auto& fork = forks_.fork(); fork && fork->repair == Fork::Repair::replace_this_node) {
+        quarantine(
+            Quarantine::conflict,
+            fmt::format("most voters have other blocks after block {}", fork->last_common)
+        );
     }
 }
 
@@ -310,6 +342,7 @@ void Replica::send(const consensus::Send& send) {
         raft_message.last_header = tail_.header_at(stands->last);
     }
     raft_message.clock = ports_.clock.now_ms();
+    elections_.attach(send.to, raft_message);
     ports_.wire.send(send.to, std::move(raft_message));
 }
 
@@ -389,6 +422,7 @@ void Replica::send_with_blocks(
     raft_message.message = std::move(message);
     raft_message.blocks = std::move(blocks);
     raft_message.clock = ports_.clock.now_ms();
+    elections_.attach(to, raft_message);
     ports_.wire.send(to, std::move(raft_message));
 }
 

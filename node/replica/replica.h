@@ -7,15 +7,16 @@
 //   1. submit() accepts it, or applies backpressure if the backlog is full.
 //   2. It is forwarded to the leader, and retried until it is applied or times out (forwarding.h).
 //   3. The leader batches commands into a signed block and proposes it (block_builder.h).
-//   4. Followers validate the block before Raft sees it (admission.h).
+//   4. Followers verify the leader's election (election_proofs.h) and validate the block
+//      (admission.h) before Raft sees it.
 //   5. The committed block is applied, and the voters cosign the new tree head (certification.h).
 //      If a client waits for that, followers commit early and cosign without a request.
 //
 // Every client is answered exactly once. It gets an outcome only after the block is committed and
 // applied here; after a timeout it may safely send the same bytes again. Reads can be linearizable
 // (linearizable_reads.h). A node that was removed, or that enough voters contradict, quarantines
-// itself: it stops voting, acknowledging and cosigning. replica_peers.cpp has the handlers of peer
-// messages.
+// itself: it stops voting, acknowledging and cosigning. It still takes part in the search for forks
+// (fork_watch.h). replica_peers.cpp has the handlers of peer messages.
 
 #pragma once
 
@@ -25,6 +26,8 @@
 #include "node/replica/certification.h"
 #include "node/replica/clock_skew.h"
 #include "node/replica/disk_space.h"
+#include "node/replica/election_proofs.h"
+#include "node/replica/fork_watch.h"
 #include "node/replica/forwarding.h"
 #include "node/replica/leader_watch.h"
 #include "node/replica/linearizable_reads.h"
@@ -182,6 +185,8 @@ public:
     std::size_t overdue() const;
     // What this node accuses the leader of, as a constant text. Empty if nothing.
     std::string_view complaint() const { return leader_watch_.complaint(); }
+    // The node that claims to lead, but whose election this one cannot verify. 0: none.
+    consensus::NodeId doubted_leader() const { return elections_.doubted(); }
     // False while this node has a leader, but has waited too long for it to confirm any read.
     bool can_read() const { return !reading_.is_overdue() || complaint().empty(); }
 
@@ -207,6 +212,7 @@ private:
     void notice(const consensus::Notice& notice);
     void on_role_change();
     void on_clock_check(TimeMs now);
+    void watch_for_forks();
     void contradicted(const consensus::Notice& notice);
     void report_fork(const consensus::Notice& notice);
     void unauthorised(const ledger::BlockHeader& header);
@@ -248,6 +254,8 @@ private:
     IgnoredLeader ignored_leader_;
     Certification certification_;
     MembershipChange membership_;
+    ElectionProofs elections_;
+    ForkWatch forks_;
     KnownRules known_rules_;
     ClockSkewMonitor clocks_;
     Forwarding forwarding_;

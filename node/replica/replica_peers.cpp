@@ -77,6 +77,14 @@ std::optional<Error> refusal_at(const ForwardReply& reply, std::uint32_t command
     return why;
 }
 
+bool is_about_differences(const PeerMessage& message) {
+    return std::holds_alternative<RootQuery>(message) ||
+           std::holds_alternative<LeafQuery>(message) ||
+           std::holds_alternative<HistoryQuery>(message) ||
+           std::holds_alternative<HistoryReply>(message) ||
+           std::holds_alternative<ForkReport>(message);
+}
+
 // REQUIRES: the command came back.
 bool may_still_end(const Forwarding& forwarding, const Waiters::Key& command, TimeMs now) {
     return !has_passed(forwarding.refused_since(command), refusal_may_end_ms, now);
@@ -120,7 +128,7 @@ void Replica::received(
     const RaftMessage& raft_message,
     const Admitted<std::vector<SealedBlockPtr>>& admitted
 ) {
-    if (is_quarantined()) {
+    if (is_quarantined() || !elections_.admit(from, raft_message)) {
         return;
     }
     const TimeMs now = ports_.clock.now_ms();
@@ -253,6 +261,12 @@ Admitted<void> Replica::check_time_quorum(
             membership = *block->ref.membership;  // may_follow() refuses an undecided one
         }
     }
+    // This node no longer talks to the voters that a proven membership has replaced.
+    if (const auto proven = ports_.wire.proven_memberships();
+        proven && proven->newest().membership.number > membership.number &&
+        consensus::is_voter(membership, self)) {
+        membership = to_consensus(proven->newest().membership);
+    }
     const TimeMs time = blocks.back()->decoded.header.time_ms;
     if (!consensus::is_voter(membership, self) ||
         time_quorum_.allow(time, from, membership.voters, now)) {
@@ -260,7 +274,6 @@ Admitted<void> Replica::check_time_quorum(
     }
     for (const consensus::NodeId voter : membership.voters) {
         if (voter != self && voter != from) {
-            time_quorum_.asked(voter, now);
             ports_.wire.send(voter, TimeQuery{});
         }
     }
@@ -289,9 +302,7 @@ void Replica::refuse(consensus::NodeId from, const consensus::Append& append) {
 }
 
 void Replica::received(consensus::NodeId from, const PeerMessage& message) {
-    const bool asks_where_it_differs =
-        std::holds_alternative<RootQuery>(message) || std::holds_alternative<LeafQuery>(message);
-    if (is_quarantined() && !asks_where_it_differs) {
+    if (is_quarantined() && !is_about_differences(message)) {
         return;
     }
     std::visit(
@@ -339,10 +350,25 @@ void Replica::received(consensus::NodeId from, const PeerMessage& message) {
                     reading_.heard(reply);
                 }
             },
+            [&](const CosignRequest& request) {
+                if (from == raft_.status().leader) {
+                    certification_.received(from, request);
+                }
+            },
+            [&](const LeaderQuery& query) {
+                elections_.received(from, query);
+                certification_.greet(from);
+            },
             // Other parts of the node handle the rest, outside the event loop.
             [&](const auto& other) {
                 if constexpr (requires { certification_.received(from, other); }) {
                     certification_.received(from, other);
+                }
+                if constexpr (requires { elections_.received(from, other); }) {
+                    elections_.received(from, other);
+                }
+                if constexpr (requires { forks_.received(from, other); }) {
+                    forks_.received(from, other);
                 }
             },
         },

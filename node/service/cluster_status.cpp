@@ -92,6 +92,7 @@ ClusterStatus::Seen ClusterStatus::look() {
                 .rules_known = replica.rules_known(),
                 .overdue = replica.overdue(),
                 .complaint = replica.complaint(),
+                .doubted_leader = replica.doubted_leader(),
             };
         },
         timeout
@@ -260,6 +261,9 @@ std::string ClusterStatus::diagnose_no_leader() const {
     if (has_ended()) {
         return "this ledger has ended";
     }
+    if (const BlockIndex block = dependencies_.observer.forked_after(); block != 0) {
+        return fmt::format("the ledger has forked after block {}", block);
+    }
     const std::string missing = missing_voters(others());
     const std::string cause = diagnose_isolation();
     if (missing.empty() || cause.empty()) {
@@ -276,6 +280,18 @@ std::string ClusterStatus::diagnose_stall() {
         return {};
     }
     return fmt::format("the leader {} (node {}) {}", leader->member, leader->node, seen.complaint);
+}
+
+std::string ClusterStatus::diagnose_unproven_leader() {
+    const Seen seen = look();
+    if (seen.doubted_leader == 0 || seen.status.leader != 0 || !quarantine().empty()) {
+        return {};
+    }
+    return fmt::format(
+        "node {} claims to lead, but shows no majority of the voters that this node knows. If the "
+        "voters have changed, copy alliance.json from a ready node",
+        seen.doubted_leader
+    );
 }
 
 api::ClusterState ClusterStatus::state() {

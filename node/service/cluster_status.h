@@ -75,6 +75,8 @@ public:
     api::ClusterState state();
     // Why this node is quarantined, as a sentence. Empty if it is not. Does not wait.
     std::string quarantine() const { return dependencies_.observer.quarantine().message; }
+    // Where the ledger has forked, and the repair. Empty if it has not. Does not wait.
+    std::string fork() const { return has_ended() ? "" : dependencies_.observer.fork_advice(); }
     // The other nodes, and why this one cannot communicate with them. Does not wait.
     struct Other {
         std::uint64_t node = 0;
@@ -93,6 +95,8 @@ public:
     std::string diagnose_isolation() const;
     // Names the leader that this node complains of. Empty if there is none. Waits like state().
     std::string diagnose_stall();
+    // Names the node whose election this one cannot verify, while it has no leader. Waits too.
+    std::string diagnose_unproven_leader();
     // Updates the metrics of peers and cosigners.
     void measure();
 
@@ -105,6 +109,7 @@ private:
         std::map<consensus::NodeId, std::uint16_t> rules_known;  // 0: not said
         std::size_t overdue = 0;
         std::string_view complaint;
+        consensus::NodeId doubted_leader = 0;
     };
     Seen look();
     api::ClusterState state_of(const Seen& seen);

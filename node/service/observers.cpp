@@ -66,6 +66,7 @@ constexpr std::array<std::string_view, 10> cosign_results{
 };
 
 constexpr std::string_view divergence_file = "divergence.json";
+constexpr std::string_view fork_file = "fork.json";
 
 std::string_view name_of(Quarantine reason) {
     switch (reason) {
@@ -259,7 +260,7 @@ void ReplicaObserver::set_evidence_directory(std::string folder) {
     folder_ = std::move(folder);
     std::error_code none;
     for (const auto& entry : std::filesystem::directory_iterator(folder_, none)) {
-        if (entry.path().filename() == divergence_file) {
+        if (entry.path().filename() == divergence_file || entry.path().filename() == fork_file) {
             continue;
         }
         files_.insert(entry.path().filename().string());
@@ -273,10 +274,10 @@ void ReplicaObserver::set_evidence_directory(std::string folder) {
     }
 }
 
-ReplicaObserver::Fork ReplicaObserver::fork_of(const ledger::BlockFork& blocks) {
+ReplicaObserver::BlockPair ReplicaObserver::fork_of(const ledger::BlockFork& blocks) {
     auto first = std::pair(blocks.a.leader, blocks.a.term);
     auto second = std::pair(blocks.b.leader, blocks.b.term);
-    return first < second ? Fork(first, second) : Fork(second, first);
+    return first < second ? BlockPair(first, second) : BlockPair(second, first);
 }
 
 // Keeps one fork for each pair of leaders and terms. More forks by the same dishonest leader prove
@@ -309,6 +310,31 @@ void ReplicaObserver::evidence(const ledger::Evidence& evidence) {
 
 void ReplicaObserver::divergence(const std::string& report) {
     persist(std::string(divergence_file), report);
+}
+
+void ReplicaObserver::forked(const std::optional<Fork>& fork, const std::string& report) {
+    const std::string advice = fork ? node::fork_advice(*fork, names_, repair_options_) : "";
+    {
+        const std::lock_guard lock(mutex_);
+        fork_advice_ = advice;
+    }
+    forked_after_ = fork ? fork->last_common : 0;
+    metrics_.set(Gauge::fork_last_common_block, static_cast<double>(forked_after_));
+    const BlockIndex to_keep = fork && fork->ahead.empty() ? fork->last_to_keep : 0;
+    metrics_.set(Gauge::fork_last_block_to_keep, static_cast<double>(to_keep));
+    if (!fork) {
+        logger_.log_message(
+            LogLevel::info, "replica", "ledger.reunited", "all voters have one history again"
+        );
+        return;
+    }
+    logger_.log_message(LogLevel::error, "replica", "ledger.forked", advice);
+    persist(std::string(fork_file), report);
+}
+
+std::string ReplicaObserver::fork_advice() const {
+    const std::lock_guard lock(mutex_);
+    return fork_advice_;
 }
 
 void ReplicaObserver::persist(const std::string& name, const std::string& text) {

@@ -9,6 +9,7 @@
 #include "ledger/state/store/store.h"
 #include "ledger/view.h"
 #include "node/replica/ports.h"
+#include "node/service/fork_advice.h"
 #include "node/storage/directory.h"
 #include "node/telemetry/logging.h"
 #include "node/telemetry/metrics.h"
@@ -66,6 +67,8 @@ public:
     // Sets the folder for evidence. It gets at most `evidence_files_max` files, and one for each
     // fork. REQUIRES: called before the event loop runs.
     void set_evidence_directory(std::string folder);
+    // REQUIRES: the same.
+    void set_repair_options(RepairOptions options) { repair_options_ = std::move(options); }
     // Sets the names of nodes for metric labels. REQUIRES: called before the event loop runs, or on
     // its thread.
     void call_nodes(std::map<consensus::NodeId, NodeName> names) { names_ = std::move(names); }
@@ -76,6 +79,10 @@ public:
         std::string message;
     };
     QuarantineReason quarantine() const;
+    // What to do about a fork; empty if there is none. Any thread may call.
+    std::string fork_advice() const;
+    // The last common block of a fork; 0 if there is none. Any thread may call.
+    BlockIndex forked_after() const { return forked_after_; }
 
     void sealed(std::size_t commands, std::size_t bytes) override;
     void certified(TreeSize size, std::optional<TimeMs> took) override;
@@ -88,25 +95,29 @@ public:
     void root_mismatch(consensus::NodeId node) override;
     void evidence(const ledger::Evidence& evidence) override;
     void divergence(const std::string& report) override;
+    void forked(const std::optional<Fork>& fork, const std::string& report) override;
 
 private:
     // The leaders and terms of two blocks.
-    using Fork = std::pair<std::pair<KeyId, std::uint64_t>, std::pair<KeyId, std::uint64_t>>;
+    using BlockPair = std::pair<std::pair<KeyId, std::uint64_t>, std::pair<KeyId, std::uint64_t>>;
 
     std::string_view member_of(consensus::NodeId node) const;
-    static Fork fork_of(const ledger::BlockFork& blocks);
+    static BlockPair fork_of(const ledger::BlockFork& blocks);
     void persist(const std::string& name, const std::string& text);
 
     Metrics& metrics_;
     Logger& logger_;
     std::string folder_;
-    std::set<Fork> forks_;         // forks that already have a file
+    std::set<BlockPair> forks_;    // forks that already have a file
     std::set<std::string> files_;  // names of the evidence files
     std::map<consensus::NodeId, NodeName> names_;
     consensus::NodeId leader_ = 0;  // last known leader
     bool leaderless_ = true;        // as last logged
     mutable std::mutex mutex_;
     QuarantineReason quarantine_;
+    std::string fork_advice_;
+    std::atomic<BlockIndex> forked_after_ = 0;
+    RepairOptions repair_options_;
 };
 
 }  // namespace tanji::node

@@ -245,6 +245,11 @@ Status write_alliance(const std::string& path, const Hash& ledger, const Allianc
     return write_file(path, text, secret_mode, Existing::replace);
 }
 
+std::string AllianceFetch::Offer::subject() const {
+    return reply.manifest.empty() ? "the newest membership"
+                                  : fmt::format("membership {}", manifest.membership);
+}
+
 void AllianceFetch::offered(consensus::NodeId from, const ManifestReply& offer, TimeMs now) {
     const auto manifest = ledger::decode_manifest(offer.manifest);
     auto newest = newest_checkpoint(offer);
@@ -268,6 +273,22 @@ void AllianceFetch::offered(consensus::NodeId from, const ManifestReply& offer, 
                 dependencies_.send(peer, ManifestQuery{.block = offer.block});
             }
         }
+    }
+    if (!asked_) {
+        ask_next(now);
+    }
+}
+
+void AllianceFetch::certified(consensus::NodeId from, const std::string& note, TimeMs now) {
+    auto newest = ledger::checkpoint_in(note);
+    if (!newest || newest->size == 0) {
+        return;
+    }
+    Offer& offer = offers_[from];
+    if (offer.reply.manifest.empty()) {
+        offer.reply.note = note;
+        offer.newest = std::move(*newest);
+        offer.heard = now;
     }
     if (!asked_) {
         ask_next(now);
@@ -411,8 +432,11 @@ Status AllianceFetch::finish() const {
         );
     }
     const CosignerSet voters = cosigner_set_of(asked_->history.membership_history());
-    TRY(check_offer(asked_->offer.reply, voters));
-    if (is_of_unknown_voters(asked_->offer.reply, voters)) {
+    const ManifestReply& offer = asked_->offer.reply;
+    if (!offer.manifest.empty()) {
+        TRY(check_offer(offer, voters));
+    }
+    if (is_of_unknown_voters(offer, voters) || !is_certified_by(offer.note, voters)) {
         return tanji::refuse(
             ErrorCode::internal,
             "the voters of membership {} did not make its newest certificate",
@@ -432,11 +456,7 @@ void AllianceFetch::refuse(const std::string& why, TimeMs now) {
     alarm_once(
         failed,
         "alliance.refused",
-        fmt::format(
-            "it does not prove who takes part in membership {}: {}",
-            failed.offer.manifest.membership,
-            why
-        )
+        fmt::format("it does not prove who takes part in {}: {}", failed.offer.subject(), why)
     );
     ask_next(now);
 }
@@ -446,10 +466,7 @@ void AllianceFetch::tick(TimeMs now) {
         alarm_once(
             *asked_,
             "alliance.no_answer",
-            fmt::format(
-                "it offers a snapshot, but does not say who takes part in membership {}",
-                asked_->offer.manifest.membership
-            )
+            "it does not say who takes part in " + asked_->offer.subject()
         );
         asked_.reset();
     }
@@ -462,8 +479,8 @@ void AllianceFetch::tick(TimeMs now) {
 void AllianceFetch::alarm_once(
     const Asked& about, std::string_view event, const std::string& message
 ) {
-    if (std::exchange(alarmed_[about.node], about.offer.manifest.membership) !=
-        about.offer.manifest.membership) {
+    const std::string subject = about.offer.subject();
+    if (std::exchange(alarmed_[about.node], subject) != subject) {
         dependencies_.alarm(about.node, event, message);
     }
 }
@@ -476,8 +493,8 @@ std::string AllianceFetch::waits_for() const {
                               return each.second.manifest.membership;
                           })->second;
     return fmt::format(
-        "a proof of who takes part since membership {}, {}",
-        newest.manifest.membership,
+        "a proof of who takes part since {}, {}",
+        newest.subject(),
         asked_ ? fmt::format("asked of node {}", asked_->node) : "which no node has given yet"
     );
 }

@@ -102,8 +102,8 @@ Result<AllianceHistory> follow_alliance(StoredAlliance stored, const ledger::Gen
 // The file is synced when this returns. Refused if the decisions are too long for it.
 Status write_alliance(const std::string& path, const Hash& ledger, const AllianceHistory& history);
 
-// Learns the membership when snapshots are offered by voters that are not known here. Each node
-// that offers one has to prove it: it sends the leaves that changed the consortium, with their
+// Learns the membership when unknown voters offer a snapshot, or have elected the leader. Each node
+// that names them has to prove it: it sends the leaves that changed the consortium, with their
 // inclusion proofs in the tree of its newest certificate. They have to lead from genesis to the
 // voters that made it, and the known voters have to vouch for that certificate (signers.h). A node
 // that sends nothing or something wrong is skipped, and the next one is asked.
@@ -130,6 +130,8 @@ public:
 
     // A snapshot of an unknown membership.
     void offered(consensus::NodeId from, const ManifestReply& offer, TimeMs now);
+    // A certificate of unknown voters. It counts as an offer without a snapshot.
+    void certified(consensus::NodeId from, const std::string& note, TimeMs now);
     void received(consensus::NodeId from, const AllianceReply& page, TimeMs now);
     void tick(TimeMs now);
 
@@ -143,6 +145,8 @@ private:
         ledger::Checkpoint newest;  // of the newest certificate, whose signatures are not checked
         TimeMs heard = 0;
         TimeMs tried = 0;  // when that node was last asked; 0: never
+
+        std::string subject() const;
     };
     struct Asked {
         consensus::NodeId node = 0;
@@ -169,7 +173,7 @@ private:
     std::map<consensus::NodeId, Offer> offers_;  // the last one of each node
     std::optional<Asked> asked_;
     TimeMs ask_again_ = 0;
-    std::map<consensus::NodeId, std::uint64_t> alarmed_;  // the last membership
+    std::map<consensus::NodeId, std::string> alarmed_;  // the last subject
 };
 
 }  // namespace tanji::node

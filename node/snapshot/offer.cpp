@@ -108,12 +108,14 @@ std::optional<ManifestReply> offer_of(
 
 // Both certificates count. After a node has left, fewer voters make one. If all of them signed the
 // newest one, it is also valid by the rule from before.
+bool is_certified_by(const std::string& note, const CosignerSet& cosigner_set) {
+    return has_quorum(ledger::check_note(note, cosigner_set.pinned));
+}
+
 bool is_of_unknown_voters(const ManifestReply& offer, const CosignerSet& cosigner_set) {
     const auto manifest = ledger::decode_manifest(offer.manifest);
     const bool is_newer = manifest && manifest->membership > cosigner_set.membership;
-    const auto is_by_known = [&](const std::string& note) {
-        return has_quorum(ledger::check_note(note, cosigner_set.pinned));
-    };
+    const auto is_by_known = [&](const auto& note) { return is_certified_by(note, cosigner_set); };
     return is_newer ||
            (!offer.newest.empty() && !(is_by_known(offer.note) && is_by_known(offer.newest)));
 }

@@ -39,6 +39,8 @@ std::optional<ManifestReply> offer_of(
     const SnapshotFolder& folder, const ledger::SnapshotManifest& manifest, const ledger::View& view
 );
 
+bool is_certified_by(const std::string& note, const CosignerSet& cosigner_set);
+
 // Whether this node does not know the sender's membership: the snapshot has a newer membership, or
 // one of its certificates is not by the voters known here. A peer has to prove it (AllianceFetch).
 bool is_of_unknown_voters(const ManifestReply& offer, const CosignerSet& cosigner_set);

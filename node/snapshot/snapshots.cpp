@@ -320,6 +320,16 @@ void Snapshots::wanted_by(consensus::NodeId node) {
     }
 }
 
+void Snapshots::prove_voters(consensus::NodeId from, std::string note) {
+    if (exchange_.waiting() < waiting_max) {
+        exchange_.post([this, from, note = std::move(note)] {
+            if (!is_certified_by(note, cosigner_set_)) {
+                alliance_.certified(from, note, dependencies_.clock.now_ms());
+            }
+        });
+    }
+}
+
 // Offers the newest snapshot that a certificate covers.
 void Snapshots::offer(consensus::NodeId node) {
     const TimeMs now = dependencies_.clock.now_ms();
@@ -435,7 +445,10 @@ void Snapshots::learn(
         cosigner_set_ = std::move(proven);
     }
     dependencies_.learned(from, history);
-    fetch_.received(from, offer, dependencies_.view()->head().block, dependencies_.clock.now_ms());
+    if (!offer.manifest.empty()) {
+        const BlockIndex applied = dependencies_.view()->head().block;
+        fetch_.received(from, offer, applied, dependencies_.clock.now_ms());
+    }
 }
 
 bool Snapshots::can_offer() const {

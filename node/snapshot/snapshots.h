@@ -90,6 +90,8 @@ public:
     BlockIndex oldest() const;
     // That follower needs blocks that are pruned here.
     void wanted_by(consensus::NodeId node);
+    // As Transport::prove_voters.
+    void prove_voters(consensus::NodeId from, std::string note);
     // A message about snapshots. Returns false when too many are waiting.
     bool heard(consensus::NodeId from, PeerMessage message);
     // Replaces the voters whose answers count, unless newer ones are proven.

@@ -30,6 +30,7 @@ struct DataDirectory {
     std::string ledger() const { return path + "/ledger"; }
     std::string snapshots() const { return path + "/snapshots"; }
     std::string anchors() const { return path + "/anchors"; }
+    std::string evidence() const { return path + "/evidence"; }
     std::string reserve() const { return path + "/reserve"; }
     std::string keys() const { return path + "/keys"; }
     std::string archive() const { return path + "/archive"; }

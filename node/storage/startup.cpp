@@ -82,7 +82,8 @@ std::expected<SuperblockFile, StartError> open_superblock(
     if (superblock->current().has_ended()) {
         return ask_operator(
             "this node has ended: `tanjid end` promised that it signs nothing more, because a "
-            "successor of the ledger takes over. Nothing is lost. Start the new node instead"
+            "successor of the ledger takes over. Nothing is lost. Start the new node instead, or "
+            "after a fork repeat `tanjid successor repair`"
         );
     }
     return std::move(*superblock);

@@ -45,6 +45,8 @@ namespace tanji::node {
         "Start of the first year without an event key. 0: the ledger has none")                    \
     gauge(backup_timestamp_seconds, "Time of the last backup by `tanjid backup`. 0: none")         \
     gauge(erasure_late, "1 if an erasure is incomplete after 7 days")                              \
+    gauge(fork_last_common_block, "The last block before a fork. 0: there is no fork")             \
+    gauge(fork_last_block_to_keep, "`--until` of the successor that repairs a fork, if any")       \
     gauge(ledger_ended, "1 if this ledger has a successor")
 
 // Values that only grow.

@@ -102,5 +102,18 @@ INSTANTIATE_TEST_SUITE_P(
     Wrong, ClockVotes, testing::Values(300'001, -300'001, 400 * ms_per_day, -400 * ms_per_day)
 );
 
+TEST(ClockVote, LedgerTimeThatIsAheadIsNoNodesClock) {
+    constexpr TimeMs hour = 3'600'000;
+    ClockVote vote;
+    vote.set_node_clock("own", true, 23 * hour, 23 * hour);
+    EXPECT_TRUE(vote.state().is_confirmed);
+    EXPECT_EQ(vote.offset(), 0);
+    EXPECT_EQ(vote.state().ledger_lead_ms, 23 * hour);
+
+    vote.set_node_clock("own", true, 25 * hour, 25 * hour);
+    EXPECT_FALSE(vote.state().is_confirmed);
+    EXPECT_TRUE(vote.state().is_ledger_far_ahead());
+}
+
 }  // namespace
 }  // namespace tanji::gateway

@@ -298,7 +298,22 @@ TEST(Successor, ProvesItselfToAnOldNode) {
     EXPECT_EQ(refused.error().code, ErrorCode::signatures_insufficient);
 }
 
-TEST(Successor, TheNodesOfTheOldLedgerCannotComeBackInIt) {
+TEST(Successor, AVoterMayKeepAllItsKeysForItsMember) {
+    AllianceWorld alliance;
+    Succession succession = plan_after(alliance);
+    const NodeRow old = *alliance.view()->membership_history().node(3);
+    GenesisNode& kept = succession.plan.nodes.front();
+    kept.log = old.log;
+    kept.cosign = old.cosign;
+    kept.peer = old.peer;
+    ASSERT_NE(kept.member, old.member);
+    EXPECT_FALSE(check_plan(alliance.store(), succession.plan));
+    kept.member = old.member;
+    EXPECT_TRUE(check_plan(alliance.store(), succession.plan));
+    EXPECT_TRUE(read_succession(to_file(succession)));
+}
+
+TEST(Successor, ANewNodeTakesNoSingleKeyOfAnOldOne) {
     AllianceWorld alliance;
     Succession succession = plan_after(alliance);
     const NodeRow old = AllianceWorld::row_of(3, "metro");

@@ -340,6 +340,17 @@ void Judge::applied(
     }
 }
 
+void Judge::saw_fork(NodeId node, const node::Fork& fork) {
+    if (is_strict() && !weather_.canary) {
+        blame("C15", fmt::format("node {} reports a fork after block {}", node, fork.last_common));
+    }
+    for (const NodeId culprit : fork.culprits) {
+        if (is_honest(culprit)) {
+            blame("C15", fmt::format("node {} accuses the honest node {}", node, culprit));
+        }
+    }
+}
+
 void Judge::saw_event(NodeId node, std::string_view event, const std::string& message) {
     static const std::set<std::string_view> alarming = {
         "two_leaders",

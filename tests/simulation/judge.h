@@ -19,7 +19,7 @@ namespace tanji::simulation {
 
 using consensus::Term;
 
-// Checks everything that happens, with the rules C1 to C14 of tests/simulation/README.md. Keeps the
+// Checks everything that happens, with the rules C1 to C15 of tests/simulation/README.md. Keeps the
 // first error.
 class Judge {
 public:
@@ -48,6 +48,7 @@ public:
     void kept(NodeId node, const ledger::CheckpointCertificate& certificate);
     void quarantined(NodeId node, node::Quarantine reason, const std::string& message);
     void saw_evidence(NodeId node, const ledger::Evidence& evidence);
+    void saw_fork(NodeId node, const node::Fork& fork);
     void saw_event(NodeId node, std::string_view event, const std::string& message);
 
     // At the end

@@ -113,6 +113,11 @@ Life::Life(const Story& story, const std::string& trace_file)
               },
           .executed = std::bind_front(&Life::check_block, this),
           .start = [this](NodeId node) { nemesis_.start(node); },
+          .view_of =
+              [this](NodeId from, NodeId) {
+                  const Member& member = *members_.at(from - 1);
+                  return member.is_up() ? member.view() : nullptr;
+              },
       },
       nemesis_(world_, members_),
       council_(alliance_->genesis()) {

@@ -222,6 +222,7 @@ void Member::start() {
     ));
     world_.judge.restarted(node_, disk_, status);
     quarantined_ = replica_->is_quarantined();  // it was removed before this start
+    fork_.reset();
     turned_away_.clear();
     banned_until_.clear();
     greeted_.clear();

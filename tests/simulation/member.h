@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ledger/base/rules.h"
 #include "ledger/ledger.h"
 #include "ledger/snapshot/snapshot.h"
 #include "ledger/verify/audit/signers.h"
@@ -60,6 +61,8 @@ struct World {
         executed;
     std::function<void(NodeId)> start;  // starts the process of a node that is down
     std::int64_t later_ms = 0;          // days that were skipped, for all clocks
+    // The ledger of the first node, if the second can reach it. Otherwise null.
+    std::function<std::shared_ptr<const ledger::View>(NodeId, NodeId)> view_of = {};
 };
 
 // One node: the real event loop, core, certification and ledger, with a simulated disk, clock and
@@ -86,6 +89,8 @@ public:
     const ledger::Head& head() const { return ledger_->head(); }
     std::shared_ptr<const ledger::View> view() const { return ledger_->view(); }
     bool is_quarantined() const { return quarantined_; }
+    // As this process has last reported it.
+    const std::optional<node::Fork>& fork() const { return fork_; }
     // The nodes and memberships according to its ledger.
     ledger::MembershipHistory known_memberships() const;
     // The newest membership in its log.
@@ -160,6 +165,10 @@ public:
     void fence_peer(NodeId node, consensus::Incarnation incarnation) override;
     void disconnect_peer(NodeId node) override;
     void needs_snapshot(NodeId node) override;
+    void prove_voters(NodeId from, const std::string& note) override;
+    std::shared_ptr<const ledger::MembershipHistory> proven_memberships() const override;
+    // All nodes run this program, so they demand proofs of election under any rules.
+    std::uint64_t rules() const override { return newest_rules; }
     void apply(Index index, node::SealedBlockPtr block) override;
     Status check_guards(const ledger::ParsedCommand& command, TimeMs now) const override;
     node::LeaderDuty duty_for(const ledger::ParsedCommand& command, TimeMs now) const override;
@@ -179,6 +188,7 @@ public:
     void quarantined(node::Quarantine reason, const std::string& message) override;
     void evidence(const ledger::Evidence& evidence) override;
     void divergence(const std::string& report) override;
+    void forked(const std::optional<node::Fork>& fork, const std::string& report) override;
 
 private:
     SimDisk::Found open_disk_and_ledger();
@@ -198,6 +208,7 @@ private:
     void prune();
     bool checks(const SnapshotPtr& offered);
     Status check(const SimSnapshot& offered);
+    Status follow_voters(const SimSnapshot& offered);
     Status follow_voters(const SimSnapshot& offered, const ledger::Confirmation& confirmation);
     void load(const SimSnapshot& snapshot);
     void install(const SnapshotPtr& snapshot);
@@ -245,6 +256,7 @@ private:
     mutable node::Holdover holdover_;  // of this process
     node::DiskSpace space_ = node::DiskSpace::enough;
     bool quarantined_ = false;
+    std::optional<node::Fork> fork_;
     struct Work {
         Index index = 0;
         node::SealedBlockPtr block;

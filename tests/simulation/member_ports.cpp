@@ -371,6 +371,14 @@ void Member::evidence(const ledger::Evidence& evidence) {
     world_.judge.saw_evidence(node_, evidence);
 }
 
+void Member::forked(const std::optional<node::Fork>& fork, const std::string& report) {
+    trace("fork " + report);
+    fork_ = fork;
+    if (fork) {
+        world_.judge.saw_fork(node_, *fork);
+    }
+}
+
 void Member::divergence(const std::string& report) {
     trace("divergence " + report);
     if (world_.judge.is_strict()) {

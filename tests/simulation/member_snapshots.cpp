@@ -266,6 +266,27 @@ Status Member::check(const SimSnapshot& offered) {
         auto manifest = node::check_offer(offered.reply, *cosigner_set_);
         return manifest ? Status() : tanji::refusal(manifest);
     }
+    return follow_voters(offered);
+}
+
+// Like Snapshots::prove_voters.
+void Member::prove_voters(NodeId from, const std::string& note) {
+    post(1'000, [this, from, note] {
+        SimSnapshot certificate;
+        certificate.reply.note = note;
+        certificate.view = world_.view_of ? world_.view_of(from, node_) : nullptr;
+        const auto& known = proven_memberships() ? proven_cosigner_set_ : cosigner_set_;
+        if (certificate.view && !node::is_certified_by(note, *known)) {
+            static_cast<void>(follow_voters(certificate));  // the next certificate repeats this
+        }
+    });
+}
+
+std::shared_ptr<const ledger::MembershipHistory> Member::proven_memberships() const {
+    return &newest_memberships(*membership_history_) == proven_.get() ? proven_ : nullptr;
+}
+
+Status Member::follow_voters(const SimSnapshot& offered) {
     Status proven = follow_voters(offered, {});
     if (!proven && proven.error().detail.contains("node.confirmed_policy")) {
         // A hand-over certificate is missing, so the operator asks other members for their policy.
@@ -295,7 +316,11 @@ Status Member::follow_voters(const SimSnapshot& offered, const ledger::Confirmat
             },
         .confirmation = confirmation,
     });
-    follow.offered(node_, offered.reply, now_ms());
+    if (offered.reply.manifest.empty()) {
+        follow.certified(node_, offered.reply.note, now_ms());
+    } else {
+        follow.offered(node_, offered.reply, now_ms());
+    }
     for (; !asked.empty(); asked.pop_front()) {
         follow.received(node_, node::alliance_page(*offered.view, asked.front()), now_ms());
     }

@@ -95,7 +95,7 @@ bool Recovery::awaits_absent_voter() {
         const NodeList known = member(node).membership().voters;
         return !has_latest(node) && count_in(known, has_latest) <= (known.size() - 1) / 3;
     };
-    return latest > now + ms_per_day && std::ranges::any_of(core_, refuses);
+    return latest > now && std::ranges::any_of(core_, refuses);
 }
 
 bool Recovery::has_all(NodeId node) {
@@ -132,6 +132,15 @@ Recovery::Excuse Recovery::mend() {
     cut_off(draw);
     wake();
     return excuse;
+}
+
+void Recovery::mend_all() {
+    nemesis_.freeze();
+    clients_.stop();
+    Draw draw(world_.seed, "core");
+    core_ = draw_core(draw, true);
+    world_.network.mend(core_);
+    wake();
 }
 
 // Cuts off all other nodes for good: they cannot hear the core, cannot be heard, or both. Such a

@@ -26,6 +26,8 @@ public:
     };
     // Ends the faults. Returns a reason if nothing can be required of the core.
     Excuse mend();
+    // Ends the faults for all nodes.
+    void mend_all();
     void ask_everybody();
     // Called once a second. Does what the handbook tells an operator to do.
     void help();
@@ -33,7 +35,7 @@ public:
     std::string missing();
     // Whether a node of the core does not know any node that could lead.
     bool has_strangers() const { return !helped_; }
-    // Whether a node of the core refuses a block that is over a day ahead, because too few of the
+    // Whether a node of the core refuses a block that is ahead of its clock, because too few of the
     // voters that it knows can confirm that time (docs/consensus.md, "Limits").
     bool awaits_absent_voter();
 

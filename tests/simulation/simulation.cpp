@@ -2,6 +2,7 @@
 
 #include "tests/simulation/liar.h"
 #include "tests/simulation/recovery.h"
+#include "tests/simulation/usurper.h"
 
 #include <fstream>
 #include <memory>
@@ -71,13 +72,20 @@ public:
               .judge = judge_,
               .seed = plan.seed,
               .trace = {},
-              .ttl_of = [this](NodeId node) { return members_.at(node - 1)->life(); },
+              .ttl_of = [this](NodeId node
+                        ) { return node <= members_.size() ? members_.at(node - 1)->life() : 0; },
               .changing = {},
               .offer = [this](
                            NodeId from, NodeId to, const SnapshotPtr& snapshot
                        ) { offer(from, to, snapshot); },
               .executed = {},
               .start = [this](NodeId node) { nemesis_.start(node); },
+              .view_of =
+                  [this](NodeId from, NodeId to) {
+                      const Member& member = *members_.at(from - 1);
+                      return member.is_up() && network_.connects(from, to) ? member.view()
+                                                                           : nullptr;
+                  },
           },
           nemesis_(world_, members_),
           clients_(world_, members_),
@@ -97,6 +105,9 @@ public:
         if (weather_.lie != Lie::none) {
             liar_ = std::make_unique<Liar>(world_, *members_.at(weather_.liar - 1));
         }
+        if (weather_.usurper != 0) {
+            usurper_ = std::make_unique<Usurper>(world_, *members_.at(weather_.usurper - 1));
+        }
         for (NodeId node = 1; node <= alliance_.size(); ++node) {
             nemesis_.start(node);
         }
@@ -104,8 +115,8 @@ public:
 
     Verdict run() {
         safety();
-        if (!judge_.has_fault() && judge_.is_strict()) {
-            liveness();
+        if (!judge_.has_fault()) {
+            judge_.is_strict() ? liveness() : await_fork_reports();
         }
         finish();
         Verdict verdict = {
@@ -195,6 +206,36 @@ private:
         );
     }
 
+    // Whether an honest voter has applied another block than this node.
+    bool has_forked(const Member& member) const {
+        return std::ranges::any_of(members_, [&](const auto& other) {
+            if (!other->is_up() || !judge_.is_honest(other->id()) ||
+                other->id() > weather_.voters) {
+                return false;
+            }
+            const Index block = std::min(member.head().block, other->head().block);
+            return member.row(block)->hash != other->row(block)->hash;
+        });
+    }
+
+    void await_fork_reports() {
+        recovery_.mend_all();
+        pass(second);
+        std::vector<const Member*> forked;
+        for (const auto& member : members_) {
+            if (member->is_up() && judge_.is_honest(member->id()) && has_forked(*member)) {
+                forked.push_back(member.get());
+            }
+        }
+        forked_nodes_ = forked.size();
+        pass(forked.empty() ? 0 : seconds_to_recover * second);
+        for (const Member* member : forked) {
+            if (member->is_up() && !member->fork()) {
+                judge_.blame("C15", fmt::format("node {} reports no fork", member->id()));
+            }
+        }
+    }
+
     void finish() {
         if (!judge_.has_fault()) {
             judge_.replay();
@@ -249,6 +290,10 @@ private:
             counts["answers"] += asked.end == Asked::End::answered ? 1U : 0U;
             counts["unknown outcomes"] += asked.end == Asked::End::unknown ? 1U : 0U;
         }
+        counts["nodes that reported a fork"] += forked_nodes_;
+        counts["runs with a fork"] += forked_nodes_ > 0 ? 1U : 0U;
+        counts["runs with a usurper"] += usurper_ ? 1U : 0U;
+        counts["claims without an election"] += usurper_ ? usurper_->claims() : 0;
         if (weather_.lie != Lie::none) {
             ++counts["liar: " + name_of(weather_.lie)];
             counts["lies told"] += liar_->told();
@@ -268,6 +313,8 @@ private:
     Governance governance_;
     Recovery recovery_;
     std::unique_ptr<Liar> liar_;
+    std::unique_ptr<Usurper> usurper_;
+    std::uint64_t forked_nodes_ = 0;
     std::ofstream trace_;
     Recovery::Excuse excuse_ = Recovery::Excuse::none;
     std::uint64_t recovered_in_ = 0;

@@ -104,9 +104,8 @@ public:
         }
         EXPECT_GT(term(), 1'000 * static_cast<consensus::Term>(founded_ms));
     }
-    // The faulty leader sends all others a block that is dated a year ahead, and calls it
-    // committed.
-    void postdate() {
+    // The faulty leader sends all others a block that is dated ahead, and calls it committed.
+    void postdate(TimeMs by = 365 * ms_per_day) {
         const consensus::Position last = victim->replica().status().last;
         const consensus::Position next = {.term = term(), .index = last.index + 1};
         const consensus::BlockRequest request = {
@@ -116,7 +115,7 @@ public:
         };
         node::BlockBuilder builder(alliance_.ledger(), alliance_.keys(faulty->id()).log);
         node::RaftMessage lie;
-        lie.blocks = {builder.seal(request, founded_ms + (365 * ms_per_day), {})->bytes};
+        lie.blocks = {builder.seal(request, founded_ms + by, {})->bytes};
         lie.message = consensus::Append{term(), last, request.slot.prev, 1, next.index, {}};
         for (const auto& member : members_) {
             faulty->send_raw(member->id(), std::make_shared<const node::PeerMessage>(lie));
@@ -253,6 +252,21 @@ TEST(Stalls, OneVoterCannotMoveLedgerTimeAhead) {
         EXPECT_LT(cluster.victim->head().time, founded_ms + ms_per_day);
         cluster.expect_sales();
     }
+}
+
+TEST(Stalls, AnAbsentVoterConfirmsNoTime) {
+    StalledCluster cluster(4, 1);
+    Member& absent = cluster.bystander();
+    absent.crash();
+    for (int attempt = 0; attempt < 40; ++attempt) {
+        cluster.postdate(23 * ms_per_day / 24);
+        cluster.run(second / 2);
+    }
+    cluster.faulty->crash();
+    cluster.restart(absent);
+    cluster.run(27 * second);
+    EXPECT_LT(cluster.victim->head().time, founded_ms + 120'000);
+    cluster.expect_sales();
 }
 
 TEST(Stalls, AnAbsentVoterFollowsATimeThatTheOthersReached) {

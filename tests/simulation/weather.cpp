@@ -128,6 +128,10 @@ Weather draw_weather(std::uint64_t seed) {
         weather.time_server_ppm = server.between(1'000, 20'000);
         weather.time_server_ms = static_cast<std::int64_t>(server.between(3'000, two_days_ms));
     }
+    if (Draw claims(seed, "claims");
+        claims.chance(300'000) && weather.lie == Lie::none && weather.voters >= 3) {
+        weather.usurper = claims.between(1, weather.voters + weather.learners);
+    }
     return weather;
 }
 
@@ -138,7 +142,8 @@ std::string Weather::text() const {
         "skew {} | clocks {} drift {} jump {}/{} server {}/{} | transfer {} | questions {} burst "
         "{} accounts {} "
         "| "
-        "inflight {} appends {}x{} | certify {}/{} | lie {} by {} | decide {} spares {}{}{} | "
+        "inflight {} appends {}x{} | certify {}/{} | lie {} by {} usurper {} | decide {} spares "
+        "{}{}{} | "
         "snapshot {} keep {}{}",
         voters,
         learners,
@@ -180,6 +185,7 @@ std::string Weather::text() const {
         refresh_ms,
         name_of(lie),
         liar,
+        usurper,
         decide_ppm,
         spares,
         harsh ? " harsh" : "",

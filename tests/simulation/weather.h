@@ -76,6 +76,7 @@ struct Weather {
 
     Lie lie = Lie::none;
     std::uint64_t liar = 0;
+    std::uint64_t usurper = 0;  // the node that claims terms without an election; 0: none
 
     // Membership
     std::uint64_t decide_ppm = 0;  // governance changes the membership

@@ -46,7 +46,8 @@ export const memberKey = (member) => likeSdk(new Key(read(`${member}/member/${me
 export const envelope = (key, kind, payload) => envelopeOf(key, `application/vnd.tanji.${kind}+json`, payload);
 export const command = (key, type, body, { v = 1, id = fresh() } = {}) =>
   envelope(key, 'command', { type, v, ledger: city.ledger, id, not_after: now() + 300_000, salt: fresh(), body });
-export const send = (...words) => request(`${node}/v1/commands?until=certified`, { body: command(...words) });
+export const submit = (body) => request(`${node}/v1/commands?until=certified`, { body });
+export const send = (...words) => submit(command(...words));
 
 export function readAs(key, account, path) {
   const text = JSON.stringify({ ledger: city.ledger, account, scope: ['account', 'history', 'records'], not_after: now() + 300_000 });

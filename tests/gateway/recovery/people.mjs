@@ -6,7 +6,7 @@ import { base64, fresh, sha256 } from '../machine.mjs';
 import { weChat } from '../stand_ins.mjs';
 import { codeOf } from '../totp.mjs';
 import { metro, wallet } from './gateways.mjs';
-import { DAY, advance, city, command, dayOf, envelope, freshKey, now, ok, readAs, send } from './node.mjs';
+import { DAY, advance, city, command, dayOf, envelope, freshKey, now, ok, readAs, send, submit } from './node.mjs';
 
 /** The reward for 10 km. */
 export const coffeePrice = 467;
@@ -69,14 +69,21 @@ export class Citizen {
     return available - shortfall;
   }
 
-  /** Reserves coffees. Returns the purchase's ID and its pickup code. */
-  async reserve(quantity = 1, changes = {}) {
+  /** The ID of a purchase of coffees, its pickup code, and the command that reserves it. */
+  order(quantity = 1, changes = {}) {
     const id = fresh();
     const code = Buffer.concat([Buffer.from(id, 'hex'), randomBytes(10)]);
     const pickup = sha256(Buffer.concat([Buffer.from('tanji/commit@v1\npickup\n'), code]));
     const order = { account: this.account, offer: 'cafe.coffee', quantity, points: `${coffeePrice * quantity}` };
-    ok(await send(this.key, 'redemption.reserve', { ...order, hold_s: 900, instruction: null, pickup, box: null, ...changes }, { v: 2, id }));
-    return { id, code: `TJ${base32(code)}` };
+    const body = { ...order, hold_s: 900, instruction: null, pickup, box: null, ...changes };
+    return { id, code: `TJ${base32(code)}`, envelope: command(this.key, 'redemption.reserve', body, { v: 2, id }) };
+  }
+
+  /** Reserves coffees. Returns the purchase's ID and its pickup code. */
+  async reserve(quantity, changes) {
+    const { id, code, envelope: reservation } = this.order(quantity, changes);
+    ok(await submit(reservation));
+    return { id, code };
   }
 }
 

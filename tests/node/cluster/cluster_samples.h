@@ -43,6 +43,12 @@ inline consensus::TimeoutNow sample_transfer() {
     return transfer;
 }
 
+inline SignedVote sample_vote() {
+    SignedVote vote{.voter = 3, .signature = {}};
+    vote.signature.bytes.fill(0x5a);
+    return vote;
+}
+
 inline PeerMessage sample_append(std::vector<BlockBytes> blocks) {
     consensus::Append append;
     append.term = 7;
@@ -187,6 +193,13 @@ inline std::vector<std::pair<std::string, PeerMessage>> sample_messages() {
     all.emplace_back("time_query", TimeQuery{});
     all.emplace_back("time_reply", TimeReply{.clock = 7, .last_block = 6});
     all.emplace_back("overdue_command", OverdueCommand{.command = "one"});
+    all.emplace_back("leader_query", LeaderQuery{});
+    all.emplace_back("leader_reply", LeaderReply{.term = 7, .leader = 2, .membership = 5});
+    all.emplace_back("history_query", HistoryQuery{.block = 42});
+    all.emplace_back(
+        "history_reply", HistoryReply{.block = 42, .hash = filled_hash(0x33), .committed = 40}
+    );
+    all.emplace_back("fork_report", ForkReport{"header", {sample_vote()}, 40, 6, 7, 39});
     return all;
 }
 

@@ -97,7 +97,30 @@ std::map<std::string, std::string> golden() {
     all["time_reply"] = "000000112f" + u64(7) + u64(6);
     all["overdue_command"] = "0000000846000000036f6e65";
     all["durable"] = "000000312c" + u64(7) + u64(42) + hex_times("11", 32);
+    // Protocol 9 has added these.
+    all["leader_query"] = "0000000130";
+    all["leader_reply"] = "0000001931" + u64(7) + u64(2) + u64(5);
+    all["history_query"] = "0000000932" + u64(42);
+    all["history_reply"] = "0000003133" + u64(42) + hex_times("33", 32) + u64(40);
+    all["fork_report"] =
+        "0000007234" + header + "01" + u64(3) + signature + u64(40) + u64(6) + u64(7) + u64(39);
     return all;
+}
+
+TEST(ClusterWire, APeerOfProtocol8GetsNoVotesAndNoNewFrames) {
+    for (auto [name, message] : sample_messages()) {
+        const bool is_new =
+            name.starts_with("leader_") || name.starts_with("history_") || name == "fork_report";
+        if (name == "append" || name == "heartbeat" || name == "vote_reply") {
+            std::get<RaftMessage>(message).votes = {test::sample_vote()};
+            ASSERT_TRUE(adapt_to_protocol(message, protocol_newest));
+            const Bytes frame = frame_of(message);
+            EXPECT_TRUE(to_hex(frame).ends_with("01" + u64(3) + hex_times("5a", 64))) << name;
+            EXPECT_EQ(frame_of(decode_message(type_of(frame), body_of(frame)).value()), frame);
+        }
+        EXPECT_EQ(adapt_to_protocol(message, 8), !is_new) << name;
+        EXPECT_EQ(to_hex(frame_of(message)), golden().at(name)) << name;
+    }
 }
 
 TEST(ClusterWire, EveryMessageHasTheBytesOfItsDescription) {
@@ -114,7 +137,7 @@ TEST(ClusterWire, AHelloHasTheBytesOfItsDescription) {
         to_hex(encode_frame(test::sample_hello())),
         "0000006301"
         "0008"
-        "0008"
+        "0009"
         "02" +
             hex_times("55", 32) + u64(2) + u64(3) + "0102030405060708" + u64(7) + u64(42) + u64(1) +
             "0001" + "0a74616e6a696420302e31"

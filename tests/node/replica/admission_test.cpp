@@ -199,16 +199,10 @@ TEST(TimeQuorum, ASenderWithoutAVoteDoesNotCount) {
     EXPECT_FALSE(quorum.allow(tomorrow, 5, {1, 2, 3, 4}, noon)) << "one member may run both";
 }
 
-TEST(TimeQuorum, ASilentVoterCountsForAtMostADay) {
-    constexpr TimeMs later = noon + 10'000;
-    const std::vector<consensus::NodeId> four = {1, 2, 3, 4};
+TEST(TimeQuorum, ASilentVoterConfirmsNothing) {
     TimeQuorum quorum(4);
-    quorum.asked(2, noon);
-    EXPECT_FALSE(quorum.allow(noon + ms_per_day, 1, four, later - 1));
-    EXPECT_TRUE(quorum.allow(later + ms_per_day, 1, four, later));
-    EXPECT_FALSE(quorum.allow(later + ms_per_day + 1, 1, four, later));
-    quorum.heard(2, {.clock = later}, later);
-    EXPECT_FALSE(quorum.allow(noon + ms_per_day, 1, four, later));
+    quorum.heard(3, {.clock = noon}, noon);
+    EXPECT_FALSE(quorum.allow(noon + TimeQuorum::margin_ms + 1, 1, {1, 2, 3, 4}, noon));
 }
 
 TEST_F(AdmissionTest, ATermHasOnlyOneLogKey) {

@@ -1,4 +1,5 @@
 #include "ledger/base/json.h"
+#include "ledger/base/rules.h"
 #include "ledger/log/evidence.h"
 #include "node/replica/certification.h"
 #include "tests/node/replica/small_alliance.h"
@@ -103,6 +104,7 @@ protected:
         kept_.push_back(certificate);
     }
     std::optional<ledger::BlockRow> row(BlockIndex block) const override { return own_.row(block); }
+    std::uint64_t rules() const override { return newest_rules; }
     Hash root_at(TreeSize size) const override { return own_.root_at(size); }
     Hash leaf_at(LeafIndex index) const override { return own_.leaves()[index]; }
     std::vector<Hash> consistency(TreeSize from, TreeSize to) const override {

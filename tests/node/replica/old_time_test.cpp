@@ -29,12 +29,9 @@ TEST_F(StaleBlockTime, ANodeHearsTheClocksOfLeadersWhoseBlocksItRefuses) {
         ASSERT_EQ(events_.back(), "time_ahead");
         for (int beat = 0; beat < beats && others_ == 0; ++beat) {
             now_ += 100;
-            const RaftMessage raft_message = {
-                .message = consensus::Heartbeat{.term = term, .commit = 1, .read = 0},
-                .blocks = {},
-                .last_header = {},
-                .clock = now_ + ahead,
-            };
+            RaftMessage raft_message =
+                message_of_2(consensus::Heartbeat{.term = term, .commit = 1});
+            raft_message.clock = now_ + ahead;
             replica_->received(2, 1, raft_message, test::SealedBlocks());
             replica_->tick();
             settle();
@@ -45,8 +42,7 @@ TEST_F(StaleBlockTime, ANodeHearsTheClocksOfLeadersWhoseBlocksItRefuses) {
 
 TEST_F(StaleBlockTime, AFollowerAsksTheOthersBeforeItBlamesItsOwnClock) {
     start();
-    RaftMessage heartbeat;
-    heartbeat.message = consensus::Heartbeat{.term = 1, .commit = 1, .read = 0};
+    RaftMessage heartbeat = message_of_2(consensus::Heartbeat{.term = 1, .commit = 1, .read = 0});
     for (int beat = 0; beat < 300; ++beat) {
         now_ += 100;
         heartbeat.clock = now_ - ms_per_day;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ledger/base/rules.h"
 #include "node/replica/replica.h"
 #include "node/setup/setup.h"
 #include "tools/cmd/demo/alliance.h"
@@ -39,20 +40,25 @@ protected:
         genesis_header_ = genesis.substr(0, ledger::header_bytes);
         genesis_ = ref_of(ledger::decode_block(genesis, {})->header, genesis.size());
         last_ = genesis_;
+        written_ = {genesis_};
     }
 
     // Starts the node's event loop with the membership of its ledger.
-    void start() {
+    void start() { start({genesis_}, genesis_header_); }
+    // The same with the blocks that it has written, if none was replaced.
+    void restart() { start(written_, last_written_header_); }
+    void start(const std::vector<consensus::BlockRef>& log, const Bytes& last_header) {
         const consensus::Membership membership =
             to_consensus(membership_history_.newest().membership);
         consensus::RestoredState restored;
-        restored.log = {genesis_};
-        restored.marked = consensus::id_of(genesis_);
+        restored.log = log;
+        restored.term = log.back().at.term;
+        restored.marked = consensus::id_of(log.back());
         restored.membership = membership;
         restored.applied = 1;
         ReplicaSettings settings;
         settings.last_block_time = start_ms;
-        settings.last_header = genesis_header_;
+        settings.last_header = last_header;
         settings.times = {{.index = 1, .hash = genesis_.hash, .time = start_ms}};
         settings.membership_history =
             std::make_shared<const ledger::MembershipHistory>(membership_history_);
@@ -76,7 +82,13 @@ protected:
     }
 
     // The ports
-    void write(DiskWrite write) override { unwritten_ = write.token; }
+    void write(DiskWrite write) override {
+        unwritten_ = write.token;
+        for (const SealedBlockPtr& block : write.blocks) {
+            written_.push_back(block->ref);
+            last_written_header_ = block->bytes->substr(0, ledger::header_bytes);
+        }
+    }
     void persist_head(const CosignedHead&) override {}
     void read(consensus::Index, std::uint64_t, std::uint64_t, Read) override {}
     void send(consensus::NodeId to, PeerMessage message) override {
@@ -85,6 +97,7 @@ protected:
     void fence_peer(consensus::NodeId, consensus::Incarnation) override {}
     void disconnect_peer(consensus::NodeId node) override { hung_up_.push_back(node); }
     void apply(consensus::Index, SealedBlockPtr) override {}
+    std::uint64_t rules() const override { return newest_rules; }
     void persist(const ledger::CheckpointCertificate&) override {}
     std::optional<ledger::BlockRow> row(BlockIndex) const override { return {}; }
     Hash root_at(TreeSize) const override { return {}; }
@@ -130,11 +143,30 @@ protected:
         last_ = block->ref;
         return block;
     }
+    std::vector<SignedVote> votes_for(
+        consensus::NodeId candidate,
+        consensus::Term term,
+        const std::vector<consensus::NodeId>& voters
+    ) const {
+        const Bytes vote = ledger::vote_message(alliance_.genesis.ledger, term, candidate);
+        std::vector<SignedVote> votes;
+        for (const consensus::NodeId voter : voters) {
+            votes.push_back({.voter = voter, .signature = alliance_.nodes[voter - 1].log.sign(vote)}
+            );
+        }
+        return votes;
+    }
+    // With its signed vote, or with the votes of all nodes for it.
+    RaftMessage message_of_2(const consensus::Message& message) const {
+        RaftMessage made = {.message = message, .blocks = {}, .last_header = {}, .clock = now_ms()};
+        const consensus::Term term = consensus::term_of(message);
+        made.votes = is_from_leader(made)
+                         ? votes_for(2, term, membership_history_.membership(1)->membership.voters)
+                         : votes_for(1, term, {2});
+        return made;
+    }
     void says(const consensus::Message& message, const SealedBlocks& blocks = {}) {
-        const RaftMessage raft_message = {
-            .message = message, .blocks = {}, .last_header = {}, .clock = now_ms()
-        };
-        replica_->received(2, 1, raft_message, blocks);
+        replica_->received(2, 1, message_of_2(message), blocks);
         settle();
     }
     void sends(consensus::Term term, consensus::Index commit, const SealedBlocks& blocks) {
@@ -165,6 +197,8 @@ protected:
     Bytes genesis_header_;
     consensus::BlockRef genesis_;
     consensus::BlockRef last_;
+    std::vector<consensus::BlockRef> written_;
+    Bytes last_written_header_;
     std::unique_ptr<Replica> replica_;
     std::optional<consensus::Token> unwritten_;
     std::vector<std::pair<consensus::NodeId, PeerMessage>> sent_;

@@ -1,5 +1,6 @@
 #include "node/replica/replica.h"
 
+#include "ledger/base/rules.h"
 #include "ledger/ledger.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "ledger/state/execution/tree_store.h"
@@ -97,6 +98,7 @@ protected:
     void apply(consensus::Index, SealedBlockPtr block) override {
         unapplied_.push_back(std::move(block));
     }
+    std::uint64_t rules() const override { return newest_rules; }
     void persist(const ledger::CheckpointCertificate& certificate) override {
         certificates_.push_back(certificate);
     }

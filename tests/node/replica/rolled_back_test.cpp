@@ -1,3 +1,4 @@
+#include "ledger/base/rules.h"
 #include "node/replica/replica.h"
 #include "node/setup/founding.h"
 #include "node/setup/setup.h"
@@ -77,6 +78,7 @@ protected:
         turned_away_.emplace(node, incarnation);
     }
     void apply(consensus::Index, SealedBlockPtr) override {}
+    std::uint64_t rules() const override { return newest_rules; }
     void persist(const ledger::CheckpointCertificate&) override {}
     std::optional<ledger::BlockRow> row(BlockIndex) const override { return std::nullopt; }
     Hash root_at(TreeSize) const override { return {}; }
@@ -118,6 +120,8 @@ protected:
         for (const consensus::Message& message : std::exchange(answers_, {})) {
             RaftMessage raft_message;
             raft_message.message = message;
+            const Bytes vote = ledger::vote_message(alliance_.genesis.ledger, term_of(message), 1);
+            raft_message.votes = {{.voter = 2, .signature = alliance_.nodes[1].log.sign(vote)}};
             replica_->received(2, 1, raft_message, std::vector<SealedBlockPtr>{});
         }
         replica_->run();

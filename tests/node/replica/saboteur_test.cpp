@@ -80,9 +80,7 @@ TEST_F(Saboteur, ALearnerChecksTheTimeOfItsLogBeforeItVotes) {
 
     // A timely joint block replaces that log, and a query arrives before it is written.
     last_ = genesis_;
-    const RaftMessage message = {
-        .message = after_genesis(4), .blocks = {}, .last_header = {}, .clock = now_
-    };
+    const RaftMessage message = message_of_2(after_genesis(4));
     replica_->received(2, 1, message, test::SealedBlocks{seal(4, joint.number, joint)});
     replica_->received(3, TimeQuery{});
     EXPECT_EQ(std::get<TimeReply>(sent_.back().second).last_block, now_);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "ledger/base/json.h"
+#include "ledger/base/rules.h"
 #include "ledger/ledger.h"
 #include "ledger/state/execution/tree_store.h"
 #include "ledger/state/store/schema.h"
@@ -168,6 +169,7 @@ public:
             loop_->post([this](Replica&) { apply_what_waits(); });
         }
     }
+    std::uint64_t rules() const override { return newest_rules; }
     void persist(const ledger::CheckpointCertificate& certificate) override {
         store_->write({{ledger::schema::certificate(certificate.size), certificate.note}});
         view_.changed();

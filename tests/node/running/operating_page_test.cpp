@@ -113,6 +113,8 @@ TEST_F(Measured, EveryMetricOfThePageHasAPlausibleValue) {
         "tanji_commands_in_flight",
         "tanji_commands_overdue",
         "tanji_erasure_late",
+        "tanji_fork_last_block_to_keep",
+        "tanji_fork_last_common_block",
         "tanji_governors_end_timestamp_seconds",
         "tanji_invariant_violations_total",
         "tanji_ledger_ahead_seconds",

@@ -129,7 +129,9 @@ int begin_successor(InitOptions& options, const ledger::Genesis& successor) {
         );
     }
     options.request.fill = [&options, successor](const DataDirectory& directory, const auto&) {
-        auto filled = fill_successor(options.from, successor, directory);
+        auto filled = fill_successor(options.from, successor, directory).and_then([&] {
+            return copy_folder(DataDirectory{options.from}.archive(), directory.archive());
+        });
         if (!filled) {
             static_cast<void>(remove_folder(directory.snapshots()));  // the first error counts
         }

@@ -7,7 +7,6 @@
 #include <utility>
 
 namespace tanji::node {
-namespace {
 
 Result<LogIdentity> read_log_identity(const DataDirectory& directory) {
     const auto file = read_file(directory.identity(), 4'096);
@@ -26,8 +25,6 @@ Result<LogIdentity> read_log_identity(const DataDirectory& directory) {
     }
     return LogIdentity{.ledger = *ledger, .node = *node->integer()};
 }
-
-}  // namespace
 
 Result<StoppedNode> open_stopped_node(const std::string& data_dir, std::string_view command) {
     const DataDirectory directory = {.path = data_dir};

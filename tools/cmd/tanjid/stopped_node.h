@@ -21,6 +21,9 @@ struct StoppedNode {
     std::unique_ptr<ledger::Store> ledger;
 };
 
+// Opens nothing, so the node may be running.
+Result<LogIdentity> read_log_identity(const DataDirectory& directory);
+
 // Refuses with `bad_request` if there is no node, or if it is running. `command` names what needs a
 // stopped node.
 Result<StoppedNode> open_stopped_node(const std::string& data_dir, std::string_view command);

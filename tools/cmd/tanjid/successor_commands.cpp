@@ -1,6 +1,7 @@
 // `tanjid successor` and `tanjid end`: the command lines of the offline signing ceremony that
 // replaces a ledger after a permanent loss of quorum (successor_file.h). Members pass one file
 // around, and each step prints who still has to sign. A complete file gets no more signatures.
+// After a fork, `repair` does all of a member's steps (fork_repair.h).
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/time.h"
@@ -10,11 +11,13 @@
 #include "node/storage/directory.h"
 #include "tools/cmd/tanjid/commands.h"
 #include "tools/cmd/tanjid/config_commands.h"
+#include "tools/cmd/tanjid/fork_repair.h"
 #include "tools/cmd/tanjid/successor_file.h"
 
 #include <ctime>
 #include <iostream>
 #include <memory>
+#include <thread>
 
 #include <CLI/CLI.hpp>
 #include <fmt/ranges.h>
@@ -36,6 +39,7 @@ struct SuccessorOptions {
     std::vector<std::string> copies;
     std::string data_dir = "/var/lib/tanji";
     std::string log_key;
+    ConfigSelection config;
 };
 
 using ledger::Succession;
@@ -288,6 +292,153 @@ int run_end_node(const SuccessorOptions& options) {
     return was_complete ? 0 : save_successor(*succession, options.file);
 }
 
+// Its owner passes the file on, whereas the node's files belong to the service.
+Status write_for_repair(
+    const Succession& succession, const std::string& file, const Config& config, Existing existing
+) {
+    const std::string path = absolute_path(file);
+    create_for_owner_of(folder_of(path));
+    const Status written = write_file(path, to_file(succession), public_mode, existing);
+    create_for_owner_of(config.node.data_dir);
+    return written;
+}
+
+// A node ends only for a plan that another governor has signed. So two members that begin a file
+// each can still agree on one.
+Status sign_repair(Succession& succession, const SuccessorOptions& options, const Config& config) {
+    if (!options.key.empty()) {
+        TRY_ASSIGN(const auto key, read_key(options.key));
+        TRY(sign_successor(succession, key, false));
+    }
+    const std::size_t signers = succession.signed_by().size();
+    if (signers >= std::min<std::size_t>(2, succession.plan.terms.signatures) &&
+        succession.ends.size() < succession.plan.terms.ends) {
+        const std::string& key = options.key.empty() ? config.keys.log : options.key;
+        TRY(end_node(succession, {config.node.data_dir}, key));
+    }
+    return {};
+}
+
+// Adds what this member can give, until the file has come back complete.
+Result<Succession> complete_repair(
+    Succession succession, const SuccessorOptions& options, const Config& config
+) {
+    const std::string plan = to_text(succession.plan);
+    std::string shown;
+    while (true) {
+        // The file may be half copied.
+        succession = read_successor_at(options.file).value_or(succession);
+        if (to_text(succession.plan) != plan) {
+            return refuse(
+                ErrorCode::bad_request, "{} now has another plan: repeat this command", options.file
+            );
+        }
+        if (const std::string before = to_file(succession); !succession.check_complete()) {
+            TRY(sign_repair(succession, options, config));
+            if (to_file(succession) != before) {
+                TRY(write_for_repair(succession, options.file, config, Existing::replace));
+            }
+        }
+        if (succession.check_complete()) {
+            return succession;
+        }
+        if (std::exchange(shown, to_file(succession)) != to_file(succession)) {
+            print_successor(succession);
+            fmt::print(
+                "\nSend {} to the next member, which runs the command that its `tanjid status` "
+                "prints.\nWaiting until the complete file is back in its place. You may interrupt "
+                "this, and repeat the command then.\n\n",
+                options.file
+            );
+            std::fflush(stdout);
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(500));
+    }
+}
+
+Result<Succession> begin_repair(const SuccessorOptions& options, const Config& config) {
+    if (options.until == 0 || options.key.empty()) {
+        return refuse(
+            ErrorCode::bad_request,
+            "there is no file {}: get it from the member that began it, or begin it with --until "
+            "and --key",
+            options.file
+        );
+    }
+    const DataDirectory directory{config.node.data_dir};
+    TRY(stop_node(directory));
+    TRY_ASSIGN(auto succession, plan_repair(directory, options.until));
+    TRY(sign_repair(succession, options, config));
+    TRY(write_for_repair(succession, options.file, config, Existing::refuse));
+    return succession;
+}
+
+Result<Succession> join_repair(const SuccessorOptions& options, const Config& config) {
+    TRY_ASSIGN(auto succession, read_successor_at(options.file));
+    if (!succession.check_complete()) {
+        const DataDirectory directory{config.node.data_dir};
+        TRY(stop_node(directory));
+        TRY(check_repair(directory, succession, options.until));
+    }
+    return succession;
+}
+
+void print_repaired(
+    const ledger::Genesis& successor, const SuccessorOptions& options, const Config& config
+) {
+    fmt::print(
+        "ledger      {0}\n\n"
+        "This node now belongs to the successor. Send {1} to all other members, and compare the "
+        "ledger ID with two of them. Then:\n"
+        "  start the node   tanjid start -c {2}\n"
+        "     with systemd  systemctl start tanjid\n"
+        "  each gateway     tanji-gateway recover --ledger {0}\n"
+        "  each `tanji`     tanji trust add {1}\n"
+        "Tills and wallets in a browser ask once to confirm that ID. Move the node's old backup "
+        "away, so that a new one begins.\n",
+        successor.ledger.hex(),
+        options.file,
+        options.config.file
+    );
+    if (!config.chain.contract.empty()) {
+        fmt::print("A contract serves one ledger, so one member runs `tanjid chain deploy`.\n");
+    }
+    if (!config.witnesses.ask.empty()) {
+        fmt::print("Each witness runs `tanjid witness follow {}`.\n", options.file);
+    }
+    if (successor.nodes.size() < successor.succession->plan.terms.voters.size()) {
+        fmt::print("Only {} nodes vote now, so add another one soon.\n", successor.nodes.size());
+    }
+}
+
+Status repair(const SuccessorOptions& options, const Config& config) {
+    if (!options.key.empty()) {
+        TRY(read_key(options.key));  // before the node is stopped
+    }
+    TRY_ASSIGN(
+        auto succession,
+        exists(options.file) ? join_repair(options, config) : begin_repair(options, config)
+    );
+    TRY_ASSIGN(succession, complete_repair(std::move(succession), options, config));
+    TRY_ASSIGN(const auto successor, ledger::read_genesis(to_file(succession)));
+    if (const DataDirectory directory{config.node.data_dir}; !is_installed(directory, successor)) {
+        TRY(stop_node(directory));
+        TRY(install_successor(config, successor));
+    }
+    print_successor(succession);
+    print_repaired(successor, options, config);
+    return {};
+}
+
+int run_successor_repair(const SuccessorOptions& options) {
+    const auto loaded = configured(options.config);
+    if (!loaded) {
+        return loaded.error();
+    }
+    const Status repaired = repair(options, loaded->config);
+    return repaired ? 0 : log_message(exit_configuration, repaired.error().detail);
+}
+
 void take_successor_file(CLI::App& command, SuccessorOptions& options) {
     command.add_option("FILE", options.file, "the successor file")->required();
 }
@@ -333,9 +484,17 @@ void add_successor(CLI::App& app, int& status) {
     const auto shared_options = std::make_shared<SuccessorOptions>();
     SuccessorOptions& options = *shared_options;
     auto* sub = app.add_subcommand(
-        "successor", "go on after all disks or a majority of the nodes were lost"
+        "successor", "go on after a fork, or after the loss of a majority of the nodes"
     );
     sub->require_subcommand(1);
+    auto* repair = sub->add_subcommand(
+        "repair", "after a fork: stop this node, sign the successor file, and switch to it"
+    );
+    take_successor_file(*repair, options);
+    repair->add_option("--until", options.until, "the last block to keep, from `tanjid status`");
+    repair->add_option("--key", options.key, "governor key of the member, if it has one");
+    add_config_options(*repair, options.config);
+    repair->callback([&status, shared_options] { status = run_successor_repair(*shared_options); });
     add_successor_plan(*sub, shared_options, status);
     auto* sign = sub->add_subcommand("sign", "sign the successor file as a governor");
     take_successor_file(*sign, options);

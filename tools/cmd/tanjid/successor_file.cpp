@@ -244,6 +244,34 @@ Status take_members(
     return {};
 }
 
+void keep_voters(
+    ledger::SuccessorPlan& plan,
+    const ledger::Reader& state,
+    const std::vector<ledger::Evidence>& evidence
+) {
+    const ledger::MembershipHistory history = ledger::read_membership_history(state);
+    ledger::Genesis made;
+    made.origin = plan.origin;
+    for (const ledger::OldVoter& voter : plan.terms.voters) {
+        const ledger::NodeRow& node = *history.node(voter.node);
+        const std::array log = {*ledger::parse_vkey(node.log)};
+        const auto convicts = [&](const ledger::Evidence& each) {
+            return subject_of(each).ledger == history.ledger && convict(each, log).has_value();
+        };
+        if (std::ranges::none_of(evidence, convicts)) {
+            add_node(
+                made,
+                {.member = node.member,
+                 .address = node.address,
+                 .log = voter.log,
+                 .cosign = ledger::parse_vkey(node.cosign)->key,
+                 .peer = node.peer}
+            );
+        }
+    }
+    plan.nodes = std::move(made.nodes);
+}
+
 Result<std::vector<KeyId>> read_key_ids(const std::vector<std::string>& texts) {
     std::vector<KeyId> ids;
     for (const std::string& text : texts) {
@@ -321,7 +349,7 @@ Status begin_log(
 }  // namespace
 
 Result<ledger::Succession> plan_successor(const PlanRequest& request) {
-    if (!ledger::is_note_name(request.origin)) {
+    if (!request.origin.empty() && !ledger::is_note_name(request.origin)) {
         return refuse(
             ErrorCode::bad_request,
             "--origin `{}` is not the name of a log: it has no space and no plus sign, like "
@@ -335,16 +363,22 @@ Result<ledger::Succession> plan_successor(const PlanRequest& request) {
     succession.before = old->genesis();
     ledger::SuccessorPlan& plan = succession.plan;
     plan.cut = old->cut();
-    plan.origin = request.origin;
+    plan.origin =
+        request.origin.empty()
+            ? fmt::format("{}/after-{}", first_genesis(old->genesis()).origin, plan.cut.block)
+            : request.origin;
     plan.time = std::max(request.now, plan.cut.time);
     plan.reason = request.reason;
     TRY_ASSIGN(auto revoked, read_key_ids(request.revoked));
     plan.revoked = std::move(revoked);
     plan.terms = ledger::successor_terms(old->state(), plan.cut.time, plan.revoked);
-    auto status = check_reachable(plan.terms);
-    status = status ? take_members(plan, old->state(), request.member_files) : status;
-    status = status ? ledger::check_plan(old->state(), plan) : status;
-    TRY(status);
+    TRY(check_reachable(plan.terms));
+    if (request.member_files.empty()) {
+        keep_voters(plan, old->state(), request.evidence);
+    } else {
+        TRY(take_members(plan, old->state(), request.member_files));
+    }
+    TRY(ledger::check_plan(old->state(), plan));
     const std::size_t longest =
         to_text(succession).size() + leaf_bytes_of_signature * plan.terms.governors.size();
     if (longest > ledger::escaped_payload_bytes_max) {
@@ -390,7 +424,7 @@ Result<std::string> sign_successor(
 }
 
 Result<std::uint64_t> end_node(
-    ledger::Succession& succession, const DataDirectory& directory, const std::string& log_key
+    ledger::Succession& succession, const DataDirectory& directory, const std::string& key_file
 ) {
     const auto lock = DirectoryLock::take(directory);
     if (!lock) {
@@ -422,9 +456,11 @@ Result<std::uint64_t> end_node(
         const auto marked = record_end(file, superblock, digest);
         return marked ? Result<std::uint64_t>(superblock.node) : std::unexpected(marked.error());
     }
-    TRY_ASSIGN(const auto key, read_key(log_key));
-    if (key.public_key() != voter->log) {
-        return refuse(ErrorCode::bad_request, "{} is not the log key of this node", log_key);
+    TRY_ASSIGN(const auto key, read_key(key_file));
+    const ledger::MemberKey as_governor = {.member = voter->member, .key = key.public_key()};
+    if (key.public_key() != voter->log &&
+        !std::ranges::contains(own->plan.terms.governors, as_governor)) {
+        return refuse(ErrorCode::bad_request, "{} is not the log key of this node", key_file);
     }
     TRY(record_end(file, superblock, digest));
     put_sorted(
@@ -501,7 +537,6 @@ Status fill_successor(
         );
     }
     old->state().flush();
-    TRY(copy_folder(from + "/archive", directory.archive()));
     // New nodes take this snapshot.
     const auto snapshot =
         SnapshotFolder(directory.snapshots()).make(old->state(), blocks, 1, [] { return true; });

@@ -9,6 +9,7 @@
 #include "ledger/base/result.h"
 #include "ledger/base/time.h"
 #include "ledger/governance/successor.h"
+#include "ledger/log/evidence.h"
 #include "node/storage/directory.h"
 
 #include <string>
@@ -19,12 +20,14 @@ namespace tanji::node {
 struct PlanRequest {
     std::string from;      // a backup, or a stopped node's data directory
     BlockIndex until = 0;  // the last block to keep; 0: the last one that is left
-    std::string origin;
+    std::string origin;    // empty: derived from the old one
     std::string reason;
-    std::vector<std::string> member_files;  // of `tanjid init --keys-only`, one for each new node
-    std::vector<std::string> revoked;       // ids of keys that were revoked after the last block
-    std::string scratch;                    // a folder for a copy of the state
+    // Of `tanjid init --keys-only`, one for each new node. Without any, the voters keep their keys.
+    std::vector<std::string> member_files;
+    std::vector<std::string> revoked;  // ids of keys that were revoked after the last block
+    std::string scratch;               // a folder for a copy of the state
     TimeMs now = 0;
+    std::vector<ledger::Evidence> evidence = {};  // voters that it convicts are not kept
 };
 Result<ledger::Succession> plan_successor(const PlanRequest& request);
 
@@ -36,9 +39,9 @@ Result<std::string> sign_successor(
 
 // Ends the stopped node in this directory. With a complete file, any node of a ledger before can
 // end, and signs nothing. Returns the number of the node. Refused if it has ended for another
-// successor.
+// successor. `key_file` has its log key, or a governor key of its member.
 Result<std::uint64_t> end_node(
-    ledger::Succession& succession, const DataDirectory& directory, const std::string& log_key
+    ledger::Succession& succession, const DataDirectory& directory, const std::string& key_file
 );
 
 // Adds the signatures of a copy that others signed. Refused if the copy has another plan. If both

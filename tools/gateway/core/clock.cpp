@@ -1,6 +1,7 @@
 #include "tools/gateway/core/clock.h"
 
 #include "api/http/exchange.h"
+#include "ledger/base/text.h"
 #include "tools/gateway/core/clock_vote.h"
 #include "tools/lib/base/format.h"
 
@@ -32,6 +33,11 @@ std::optional<TimeMs> offset_of_date(const tools::Reply& reply) {
     return (timegm(&parts) * ms_per_s) - api::steady_ms();
 }
 
+TimeMs ledger_lead_of(const tools::Reply& reply) {
+    return TimeMs{parse_int<std::uint32_t>(reply.field("tanji-ledger-ahead")).value_or(0)} *
+           ms_per_s;
+}
+
 }  // namespace
 
 TimeMs own_clock_offset() {
@@ -53,7 +59,7 @@ tools::Caught<tools::Reply> send_and_read_clock(
     }
     const std::scoped_lock guard(clock_vote_mutex);
     clock_vote.set_own_clock(before);
-    clock_vote.set_node_clock(node, is_trusted, offset);
+    clock_vote.set_node_clock(node, is_trusted, offset, reply ? ledger_lead_of(*reply) : 0);
     return reply;
 }
 
@@ -61,6 +67,11 @@ TimeMs clock_ms() {
     const TimeMs offset = confirmed_time_scopes > 0 ? read_clock_vote(&ClockVote::confirmed_offset)
                                                     : read_clock_vote(&ClockVote::offset);
     return api::steady_ms() + offset;
+}
+
+TimeMs ledger_clock_ms() {
+    const ClockState state = clock_state();
+    return clock_ms() + (state.is_ledger_far_ahead() ? 0 : state.ledger_lead_ms);
 }
 
 TimeS now() {

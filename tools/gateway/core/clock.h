@@ -3,6 +3,10 @@
 // tie, a trusted node decides. Jobs delete what is old and mark days as done, so they run only on a
 // confirmed clock, and one wrong clock, here or at a node, destroys nothing. Requests go on with
 // the time of two nodes that agree, or else of a trusted one. Any thread may call these functions.
+//
+// If ledger time is ahead of a node's clock, Date shows the former, and Tanji-Ledger-Ahead the
+// difference. That dates only commands and grants. But a ledger that is over a day ahead could
+// refuse rides for good, so then it counts as the node's clock, and jobs pause.
 
 #pragma once
 
@@ -17,8 +21,10 @@ namespace tanji::gateway {
 // If two clocks differ by more than this, one of them is wrong.
 inline constexpr TimeMs clock_tolerance_ms = 300'000;
 
-// For all that the gateway signs or stores. A confirmed clock gives the later of its own time and
-// the nodes'.
+// The time by which the ledger judges a command.
+TimeMs ledger_clock_ms();
+// For all else that the gateway signs or stores. A confirmed clock gives the later of its own time
+// and the nodes'.
 TimeMs clock_ms();
 TimeS now();
 // For the expiry of tokens and API keys, which no single clock may hasten or delay. While this
@@ -36,6 +42,9 @@ struct ClockState {
     bool is_confirmed = true;
     TimeMs lead_ms = 0;  // of this machine, before the nodes' time
     bool rests_on_one_node = false;
+    TimeMs ledger_lead_ms = 0;  // of ledger time, before the nodes' clocks
+
+    bool is_ledger_far_ahead() const { return ledger_lead_ms > ms_per_day; }
 };
 ClockState clock_state();
 // How far a node's clock is ahead of the gateway's time, if by more than the tolerance either way.

@@ -31,22 +31,26 @@ NodeClocks agreeing_clocks(const NodeClocks& clocks) {
 }
 
 // That of a trusted node, or else the median, which one node cannot move forward.
-std::optional<TimeMs> offset_of_group(NodeClocks group) {
-    std::ranges::sort(group, {}, &NodeClock::offset);
+std::optional<TimeMs> value_of_group(NodeClocks group, TimeMs NodeClock::* value) {
+    std::ranges::sort(group, {}, value);
     if (const auto trusted = std::ranges::find_if(group, &NodeClock::is_trusted);
         trusted != group.end()) {
-        return trusted->offset;
+        return (*trusted).*value;
     }
-    return group.size() > 1 ? std::optional(group[(group.size() - 1) / 2].offset) : std::nullopt;
+    return group.size() > 1 ? std::optional(group[(group.size() - 1) / 2].*value) : std::nullopt;
 }
 
 }  // namespace
 
 void ClockVote::set_node_clock(
-    const std::string& node, bool is_trusted, std::optional<TimeMs> offset
+    const std::string& node, bool is_trusted, std::optional<TimeMs> offset, TimeMs ledger_lead
 ) {
     if (offset) {
-        nodes_[node] = {.offset = *offset, .is_trusted = is_trusted};
+        nodes_[node] = {
+            .offset = *offset - (ledger_lead > ms_per_day ? 0 : ledger_lead),
+            .is_trusted = is_trusted,
+            .ledger_lead = ledger_lead,
+        };
     } else if (nodes_.contains(node)) {
         nodes_[node].is_answering = false;
     }
@@ -76,7 +80,8 @@ void ClockVote::count_votes() {
     state_.is_confirmed = voters.empty() || 2 * supporters.size() > voters.size() ||
                           (2 * supporters.size() == voters.size() && wins_tie);
     const NodeClocks winners = state_.is_confirmed ? supporters : agreeing_clocks(voters);
-    nodes_offset_ = offset_of_group(winners);
+    nodes_offset_ = value_of_group(winners, &NodeClock::offset);
+    state_.ledger_lead_ms = value_of_group(winners, &NodeClock::ledger_lead).value_or(0);
     state_.rests_on_one_node = winners.size() < 2;
     const TimeMs fallback = state_.is_confirmed ? own_ : voters.front().offset;
     state_.lead_ms = own_ - nodes_offset_.value_or(fallback);

@@ -18,10 +18,16 @@ public:
         TimeMs offset = 0;
         bool is_trusted = false;
         bool is_answering = true;
+        TimeMs ledger_lead = 0;
     };
 
-    // `offset` is nothing if the node did not answer.
-    void set_node_clock(const std::string& node, bool is_trusted, std::optional<TimeMs> offset);
+    // `offset` is that of the header Date, and nothing if the node did not answer.
+    void set_node_clock(
+        const std::string& node,
+        bool is_trusted,
+        std::optional<TimeMs> offset,
+        TimeMs ledger_lead = 0
+    );
     // A jump takes effect at once. A slow drift is judged with the next reply.
     void set_own_clock(TimeMs offset);
 

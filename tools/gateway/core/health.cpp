@@ -66,6 +66,13 @@ Message lost_quorum(const NodePool& nodes) {
     );
 }
 
+// The last common block of a fork that the first trusted node reports, or 0.
+BlockIndex forked_after(const NodePool& nodes) {
+    tools::Remote node({.nodes = nodes.first_trusted(), .timeout_s = 0, .read_retry_s = 0});
+    const auto reply = tools::try_call([&] { return node.get("/livez"); });
+    return reply ? parse_int<BlockIndex>(reply->field("tanji-forked-after")).value_or(0) : 0;
+}
+
 }  // namespace
 
 std::string host_name() {
@@ -75,6 +82,11 @@ std::string host_name() {
 }
 
 Problem clock_wrong() {
+    if (clock_state().is_ledger_far_ahead()) {
+        return {
+            503, "clock_wrong", tr("ledger time is more than a day ahead of the nodes' clocks")
+        };
+    }
     return {
         503,
         "clock_wrong",
@@ -180,6 +192,15 @@ void Health::watch_nodes(Gateway& gateway) {
     const bool is_due =
         !nodes.can_serve && streak.is_faulty && streak.checks + 1 >= checks_to_settle;
     const Message quorum = is_due ? lost_quorum(gateway.nodes()) : Message();
+    const BlockIndex fork = is_due || nodes.has_trusted ? forked_after(gateway.nodes()) : 0;
+    follow(
+        gateway,
+        "ledger_forked",
+        fork != 0,
+        tr("the ledger has forked after block {}. The node's operator runs `tanjid status`, which "
+           "prints the repair",
+           fork)
+    );
     follow(
         gateway,
         "node_missing",
@@ -201,9 +222,24 @@ void Health::watch_nodes(Gateway& gateway) {
 
 void Health::watch_clocks(Gateway& gateway) {
     const auto minutes = [](TimeMs lead) { return std::abs(lead) / (60 * ms_per_s); };
-    const bool is_wrong = gateway.nodes().is_clock_wrong();
-    const TimeMs lead = clock_state().lead_ms;
+    const bool is_unconfirmed = gateway.nodes().is_clock_wrong();
+    const ClockState clock = clock_state();
+    const bool is_wrong = is_unconfirmed && !clock.is_ledger_far_ahead();
+    const TimeMs lead = clock.lead_ms;
     const std::string machine = host_name();
+    follow(
+        gateway,
+        "ledger_ahead",
+        clock.ledger_lead_ms > clock_tolerance_ms,
+        clock.is_ledger_far_ahead()
+            ? tr("ledger time is {} minutes ahead of the nodes' clocks, so jobs pause. Tell the "
+                 "nodes' operators",
+                 minutes(clock.ledger_lead_ms))
+            : tr("ledger time is {} minutes ahead of the nodes' clocks, so open orders have "
+                 "expired "
+                 "early. It stands still until the clocks catch up",
+                 minutes(clock.ledger_lead_ms))
+    );
     follow(
         gateway,
         "clock_ahead",

@@ -62,7 +62,7 @@ NodeClient::NodeClient(NodePool& pool, std::string key_file)
 void NodeClient::connect() {
     using tools::Cause;
     key_ = tools::require_private(tools::load_key(key_file_));
-    tools::use_ledger_clock(clock_ms);
+    tools::use_ledger_clock(ledger_clock_ms);
     pool_.probe_all();
     tools::Remote remote = anonymous();
     ledgers_.back() = tools::fetch_ledger_info(remote);

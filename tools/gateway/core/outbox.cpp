@@ -477,7 +477,7 @@ std::optional<Answer> Outbox::send_command(const Row& row, Reach reach) {
     const std::uint64_t not_after = number_of(payload, "not_after");
     Answer answer;
     // Sending an expired command that the ledger lacks would log a refusal and use up its id.
-    if (std::cmp_less_equal(not_after, clock_ms())) {
+    if (std::cmp_less_equal(not_after, ledger_clock_ms())) {
         const std::string target = fmt::format("/v1/commands/{}?not_after={}", id, not_after);
         constexpr std::array<std::string_view, 2> fields{"status", "leaf_index"};
         answer =

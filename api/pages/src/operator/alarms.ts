@@ -115,12 +115,13 @@ export function alarmsOf({ seen, isAnswering }: Watch): Alarm[] {
     .map(({ code, detail }) => ({ code: code as Code, detail }));
   const those = (wanted: Code): Alarm[] => told.filter(({ code }) => code === wanted);
   return [
+    ...those('fork'),
     ...failures(seen.status),
     ...those('contradiction'),
     ...(ownFault(others(seen.status)) ? [] : away(seen)),
     ...those('voters').map(({ code }) => ({ code })), // the title says it
     ...warnings(seen),
-    ...told.filter(({ code }) => code !== 'contradiction' && code !== 'voters'),
+    ...told.filter(({ code }) => !['fork', 'contradiction', 'voters'].includes(code)),
   ];
 }
 

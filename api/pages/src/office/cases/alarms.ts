@@ -69,6 +69,8 @@ const gatewayAlarms = (): Record<string, Advice> => {
     recovery_open: [say('数据恢复尚未完成', 'The recovery is not complete'), recover],
     node_diverged: [say('一个节点的记录不一致', 'One node has different entries'), askNodes],
     ledger_diverged: [say('节点缺少已确认的记录', 'The nodes lack confirmed entries'), askNodes],
+    ledger_forked: [say('账本出现分叉', 'The ledger has forked'), askNodes],
+    ledger_ahead: [say('账本时间超前', 'Ledger time is ahead of the clocks'), askNodes],
     counters_unsaved: [say('网关无法写入文件', 'The gateway cannot write a file'), retries],
     clock_ahead: [say('网关时钟偏快', 'The gateway’s clock is ahead'), clock],
     clock_behind: [say('网关时钟偏慢', 'The gateway’s clock is behind'), clock],

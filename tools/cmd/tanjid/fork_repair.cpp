@@ -1,0 +1,292 @@
+#include "tools/cmd/tanjid/fork_repair.h"
+
+#include "ledger/governance/successor_state.h"
+#include "ledger/ledger.h"
+#include "ledger/log/evidence.h"
+#include "node/base/file.h"
+#include "node/permissions/permissions.h"
+#include "node/setup/setup.h"
+#include "tools/cmd/tanjid/stopped_node.h"
+#include "tools/cmd/tanjid/successor_file.h"
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <filesystem>
+#include <ranges>
+#include <thread>
+
+#include <fcntl.h>
+#include <fmt/ranges.h>
+#include <unistd.h>
+
+namespace tanji::node {
+namespace {
+
+constexpr std::chrono::seconds stop_timeout(90);
+constexpr TimeMs plan_lead_max_ms = 60'000;
+constexpr std::string_view repair_command = "a repair";
+
+// What describes the old ledger, or holds its personal data where no erasure would reach it.
+constexpr std::array old_ledger_files = {
+    "alliance.json",
+    "chain/accounts",
+    "chain/notes",
+    "cut",
+    "erased",
+    "executing",
+    "ignored.json",
+    "joining.json",
+    "last-backup",
+    "old-records",
+    "peers.json",
+    "records",
+    "report",
+    "unread",
+};
+
+// What the stopped node knows about a cut.
+struct OwnHistory {
+    bool has_cut = false;
+    TreeSize certified = 0;
+};
+
+OwnHistory own_history(const StoppedNode& node, const ledger::Cut& cut) {
+    const ledger::BlockReader blocks = [&](BlockIndex index) {
+        return node.log->block(index).value_or(std::nullopt);
+    };
+    const auto block = blocks(cut.block).value_or(node.log->base().value_or(""));
+    const auto header = ledger::decode_header(ByteView(block).substr(0, ledger::header_bytes));
+    const auto certificate = ledger::Ledger(*node.ledger, blocks).view()->certificate();
+    return {
+        .has_cut = header && ledger::hash_of(*header) == cut.block_hash,
+        .certified = certificate ? certificate->size : 0,
+    };
+}
+
+// Returns whether the node has the cut's block.
+Result<bool> check_keeps_certified(const StoppedNode& node, const ledger::Cut& cut) {
+    if (cut.ledger != node.who.ledger) {
+        return refuse(ErrorCode::wrong_ledger, "the file continues ledger {}", cut.ledger.hex());
+    }
+    const OwnHistory own = own_history(node, cut);
+    if (own.certified > cut.size) {
+        return refuse(
+            ErrorCode::bad_request,
+            "a successor that ends with block {} would lose {} certified entries: plan one from a "
+            "later block",
+            cut.block,
+            own.certified - cut.size
+        );
+    }
+    return own.has_cut;
+}
+
+Result<bool> check_keeps_certified(const DataDirectory& directory, const ledger::Cut& cut) {
+    TRY_ASSIGN(const auto node, open_stopped_node(directory.path, repair_command));
+    return check_keeps_certified(node, cut);
+}
+
+// A leader's or voter's contradicting signatures. Other evidence can name a deceived node.
+std::vector<ledger::Evidence> read_contradictions(const DataDirectory& directory) {
+    std::vector<ledger::Evidence> found;
+    std::error_code none;
+    for (const auto& file : std::filesystem::directory_iterator(directory.evidence(), none)) {
+        const auto text = read_file(file.path(), ledger::evidence_bytes_max).value_or(std::nullopt);
+        const auto evidence = ledger::read_evidence(text.value_or(""));
+        if (evidence && (std::holds_alternative<ledger::BlockFork>(*evidence) ||
+                         std::holds_alternative<ledger::DoubleVote>(*evidence))) {
+            found.push_back(*evidence);
+        }
+    }
+    return found;
+}
+
+Result<ledger::Succession> own_plan(const DataDirectory& directory, BlockIndex until, TimeMs time) {
+    return plan_successor({
+        .from = directory.path,
+        .until = until,
+        .origin = {},
+        .reason = "the ledger forked",
+        .member_files = {},
+        .revoked = {},
+        .scratch = directory.path + "/successor.state",
+        .now = time,
+        .evidence = read_contradictions(directory),
+    });
+}
+
+std::vector<std::string> members_of(const ledger::SuccessorPlan& plan) {
+    return {std::from_range, plan.nodes | std::views::transform(&ledger::GenesisNode::member)};
+}
+
+Status check_foreign_history(const ledger::Succession& own, const ledger::Succession& offered) {
+    if (offered.plan.terms != own.plan.terms) {
+        return refuse(
+            ErrorCode::bad_request, "the file names other governors than this node knows"
+        );
+    }
+    const std::size_t needed = std::max<std::size_t>((own.plan.terms.voters.size() + 2) / 3, 1);
+    if (offered.signed_by().size() < needed) {
+        return refuse(
+            ErrorCode::signatures_insufficient,
+            "this node lacks block {} of the file, and cannot check it: let {} other members sign "
+            "first",
+            offered.plan.cut.block,
+            needed
+        );
+    }
+    return {};
+}
+
+Result<NodeIdentity> identity_in(const ledger::Genesis& successor, const StoppedNode& node) {
+    const std::vector<ledger::OldVoter>& voters = successor.succession->plan.terms.voters;
+    const auto old = std::ranges::find(voters, node.who.node, &ledger::OldVoter::node);
+    const auto number =
+        old != voters.end() ? node_with_log_key(successor.file, old->log).value_or(0) : 0;
+    if (number == 0) {
+        return refuse(
+            ErrorCode::bad_request,
+            "the successor does not keep this node: end it with `tanjid end`, and join with a new "
+            "one"
+        );
+    }
+    return NodeIdentity{.ledger = successor.ledger, .node = number, .log_key = key_id(old->log)};
+}
+
+// The folder gets its final name only when it is complete.
+Status build_node(
+    const DataDirectory& directory, const ledger::Genesis& successor, const std::string& built
+) {
+    NodeIdentity identity;
+    bool has_cut = false;
+    {
+        TRY_ASSIGN(const auto node, open_stopped_node(directory.path, repair_command));
+        TRY(ledger::check_founded_by(*node.ledger, successor));
+        TRY_ASSIGN(has_cut, check_keeps_certified(node, successor.succession->plan.cut));
+        TRY_ASSIGN(identity, identity_in(successor, node));
+    }
+    const ScratchDirectory scratch(built + ".new");
+    const DataDirectory fresh{scratch.path()};
+    TRY_ASSIGN(const auto first, first_block_of(successor.file));
+    TRY(create_storage(fresh, identity, first));
+    TRY(make_directory(fresh.ledger()));
+    TRY(make_directory(fresh.snapshots()));
+    if (has_cut) {
+        TRY(fill_successor(directory.path, successor, fresh));
+    }
+    return rename_synced(fresh.path, built);
+}
+
+Status move_into(const DataDirectory& directory, const std::string& file) {
+    if (!exists(file)) {
+        return {};
+    }
+    const std::string target = directory.path / std::filesystem::path(file).filename();
+    TRY(remove_folder(target));
+    return rename_synced(file, target);
+}
+
+}  // namespace
+
+// RocksDB locks a file with fcntl, which tells the holder's ID as this process sees it.
+Status stop_node(const DataDirectory& directory) {
+    if (const int file = ::open((directory.log() + "/LOCK").c_str(), O_RDONLY | O_CLOEXEC);
+        file >= 0) {
+        struct flock holder{};
+        holder.l_type = F_WRLCK;
+        if (::fcntl(file, F_GETLK, &holder) == 0 && holder.l_type != F_UNLCK && holder.l_pid > 0) {
+            fmt::print("stopping the node, process {}\n", holder.l_pid);
+            ::kill(holder.l_pid, SIGTERM);
+        }
+        ::close(file);
+    }
+    const auto deadline = std::chrono::steady_clock::now() + stop_timeout;
+    while (!DirectoryLock::take(directory)) {
+        if (!exists(directory.lock()) || std::chrono::steady_clock::now() > deadline) {
+            return refuse(
+                ErrorCode::bad_request, "cannot lock {}: stop its node first", directory.path
+            );
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(100));
+    }
+    return {};
+}
+
+Result<ledger::Succession> plan_repair(const DataDirectory& directory, BlockIndex until) {
+    TRY_ASSIGN(auto succession, own_plan(directory, until, now_ms()));
+    TRY(check_keeps_certified(directory, succession.plan.cut));
+    return succession;
+}
+
+Status check_repair(
+    const DataDirectory& directory, const ledger::Succession& offered, BlockIndex until
+) {
+    const ledger::SuccessorPlan& plan = offered.plan;
+    TRY_ASSIGN(const bool has_cut, check_keeps_certified(directory, plan.cut));
+    if (until != 0 && (!has_cut || plan.cut.block < until)) {
+        return refuse(
+            ErrorCode::bad_request,
+            "the file does not keep block {} of this node, which may be certified: begin a new "
+            "file here, and pass that on",
+            until
+        );
+    }
+    TRY_ASSIGN(const auto own, own_plan(directory, has_cut ? plan.cut.block : 0, plan.time));
+    if (!has_cut) {
+        return check_foreign_history(own, offered);
+    }
+    if (plan.time > std::max(plan.cut.time, now_ms() + plan_lead_max_ms)) {
+        return refuse(ErrorCode::bad_request, "the file is dated ahead of this machine's clock");
+    }
+    if (members_of(plan) != members_of(own.plan)) {
+        return refuse(
+            ErrorCode::bad_request,
+            "the file keeps the nodes of {}, but this node would keep those of {}: exchange the "
+            "files in evidence/ with the member that made it",
+            fmt::join(members_of(plan), ", "),
+            fmt::join(members_of(own.plan), ", ")
+        );
+    }
+    if (to_text(plan) != to_text(own.plan)) {
+        return refuse(
+            ErrorCode::bad_request,
+            "the file is not the repair that follows from this node's data: do not sign it"
+        );
+    }
+    return {};
+}
+
+bool is_installed(const DataDirectory& directory, const ledger::Genesis& successor) {
+    const auto identity = read_log_identity(directory);
+    return identity && identity->ledger == successor.ledger;
+}
+
+Status install_successor(const Config& config, const ledger::Genesis& successor) {
+    const DataDirectory directory{config.node.data_dir};
+    const DataDirectory built{fmt::format("{}/successor-{}", directory.path, successor.ledger.hex())
+    };
+    if (!exists(built.identity())) {
+        TRY(build_node(directory, successor, built.path));
+    }
+    TRY_ASSIGN(const auto lock, DirectoryLock::take(directory));
+    // From here on, mark and identity disagree until the end, so the node does not start.
+    TRY(move_into(directory, built.superblock()));
+    for (const std::string& store : {built.log(), built.ledger(), built.snapshots()}) {
+        TRY(move_into(directory, store));
+    }
+    if (exists(directory.anchors())) {
+        const Hash& old = successor.succession->before.ledger;
+        TRY(rename_synced(directory.anchors(), directory.anchors() + "-" + old.hex()));
+    }
+    create_for_owner_of(folder_of(config.node.genesis));
+    TRY(write_file(config.node.genesis, successor.file, public_mode, Existing::replace));
+    create_for_owner_of(directory.path);
+    for (const char* name : old_ledger_files) {
+        TRY(remove_folder(fmt::format("{}/{}", directory.path, name)));
+    }
+    TRY(move_into(directory, built.identity()));
+    return remove_folder(built.path);
+}
+
+}  // namespace tanji::node

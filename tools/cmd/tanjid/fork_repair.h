@@ -1,0 +1,35 @@
+// The steps of `tanjid successor repair`, which replaces a forked ledger by a successor in place.
+// The voters keep their keys and addresses, except those that evidence convicts. So each member can
+// derive the plan from its own data, and signs only a plan that equals it. Settings stay as they
+// are, because only the genesis file and the ledger's own files in the data directory change.
+
+#pragma once
+
+#include "ledger/governance/successor.h"
+#include "node/setup/config.h"
+#include "node/storage/directory.h"
+
+namespace tanji::node {
+
+// Stops the process that uses the directory, if any, and waits until it has exited.
+Status stop_node(const DataDirectory& directory);
+
+// The following functions need a stopped node.
+
+// The plan that keeps this node's history up to block `until`.
+Result<ledger::Succession> plan_repair(const DataDirectory& directory, BlockIndex until);
+
+// Refuses another member's plan unless it equals this node's, and keeps block `until`. With 0, it
+// may continue a history that this node lacks, if an honest governor must be among its signers.
+Status check_repair(
+    const DataDirectory& directory, const ledger::Succession& offered, BlockIndex until
+);
+
+// Whether the node already belongs to that ledger.
+bool is_installed(const DataDirectory& directory, const ledger::Genesis& successor);
+
+// Makes the node one of the successor. If it lacks the kept history, it will fetch the state from
+// the others. After an interruption, the node does not start until this has been repeated.
+Status install_successor(const Config& config, const ledger::Genesis& successor);
+
+}  // namespace tanji::node
