@@ -192,6 +192,29 @@ describe('rebinding', () => {
     assert.deepEqual([await stateOf(impostor), (await holder.logIn()).body.account], ['cancelled', holder.account]);
   });
 
+  test("a ruling that comes after the rebinding keeps the new login only for that login's own key", async () => {
+    const holder = await personWithPhone({ cards: [] });
+    assert.equal(await recoverBy(holder, holder), 200);
+    const impostor = await applyFor(holder);
+    await approveFor(holder, impostor);
+    await endWait(holder);
+    assert.equal((await impostor.logIn()).body.account, holder.account);
+    await decide(`settle ${holder.account} --new-keys`, 'registry');
+    await wallet.runJobs('notices', 'reviews');
+    assert.equal(await recoverBy(impostor, holder), '403 not_signed');
+
+    const thief = await personWithPhone({ cards: [] });
+    assert.equal(await recoverBy(thief, thief), 200);
+    const owner = await applyFor(thief);
+    await approveFor(thief, owner);
+    await endWait(thief);
+    await owner.logIn();
+    await owner.wallet.recover(thief.account, owner.login.evidence, (envelope) => owner.cosign(envelope, { lost: true }));
+    await decide(`settle ${thief.account} --keep ${owner.wallet.keyId}`, 'registry');
+    await wallet.runJobs('notices', 'reviews');
+    assert.equal((await owner.logIn()).body.account, thief.account);
+  });
+
   test('a recovery by staff ends the contested login, and only the new key binds one again', async () => {
     const old = await personWithPhone({ cards: [] });
     await approveFor(old, await applyFor(old));

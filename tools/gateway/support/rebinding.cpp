@@ -11,7 +11,8 @@
 namespace tanji::gateway {
 namespace {
 
-// `until` is 0 for a key that may not, or no longer, replace the login.
+// `until` is 0 for a key that may not, or no longer, replace the login, and -1 once a rebinding has
+// replaced the login that brought it.
 constexpr std::string_view rebinding_tables = R"(
 CREATE TABLE rebindings (account TEXT PRIMARY KEY, login TEXT NOT NULL UNIQUE,
     state TEXT NOT NULL, case_id BIGINT NOT NULL, at BIGINT);

@@ -93,6 +93,12 @@ bool change_login(Gateway& gateway, const std::string& login, const std::string&
     return true;
 }
 
+// The keys that earlier logins brought say nothing for the new one, so a ruling for them must end
+// it (drop_overruled_logins). Their rows stay, or they would pass for keys that staff recovered.
+void disown_brought_keys(Gateway& gateway, const std::string& account) {
+    gateway.db().run("UPDATE recovered_keys SET until=-1 WHERE account=$1 AND until=0", {account});
+}
+
 // Whether a recovery is pending that the gateway has signed.
 bool is_recovered_by_login(Gateway& gateway, const client::AccountView& view) {
     const auto is_brought = [&](const client::AccountView::Key& key) {
@@ -431,6 +437,7 @@ void finish_rebindings(Gateway& gateway) {
                 return;
             }
             if (change_login(gateway, rebinding->login, rebinding->account)) {
+                disown_brought_keys(gateway, rebinding->account);
                 set_rebinding_state(gateway, *rebinding, "done");
             } else {
                 const Message text =
