@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { launch } from '../machine.mjs';
 import {
   Citizen, DAY, HOUR, advance, alarms, backUpNode, batches, certco, dayOf, deliver, folder, found, fresh, gateways, hire, hooks, jobs, metro,
-  night, now, ok, people, person, read, recordOf, report, ride, send, sha256, staffAt, successor, taps, until, wallet, write,
+  night, now, ok, people, person, read, recordOf, report, ride, send, sha256, staffAt, successor, tanji, taps, until, wallet, write,
 } from './world.mjs';
 
 await found();
@@ -194,12 +194,15 @@ test('logins, invitations, approvals and rebindings of a backup wait, and its as
   assert.deepEqual([(await finance.logIn()).status, refusal(await dismissed.logIn())], [200, '401 login_refused']);
 });
 
-test('after a successor, lost accounts open again, and known erasures, closures and withdrawals stay', async () => {
-  const [shy, later, closer, leaver, rider] = await people(5);
+test('after a successor, lost accounts open again, and known freezes, erasures, closures and withdrawals stay', async () => {
+  const [shy, later, closer, leaver, rider, robbed, careful] = await people(7);
+  const freeze = async ({ key, account }) => ok(await send(key, 'account.freeze', { account, instruction: null }));
   const old = [ride(shy, 10), ride(later, 10)];
   await report(...old);
   await night();
+  await freeze(careful);
   await backUpNode();
+  await freeze(robbed);
   const [quick, slow] = await people(2);
   const atCounter = { user: fresh(), policy: sha256(read('city/gateway/privacy-policy.txt')), over_14: true, id_seen: true };
   const { account } = ok(await wallet.call('/v1/users', atCounter));
@@ -214,6 +217,11 @@ test('after a successor, lost accounts open again, and known erasures, closures 
 
   await later.erase();
   await compare();
+  const stateOf = async (me) => ok(await me.read(`/v1/accounts/${me.account}`)).state;
+  await until(async () => (await stateOf(robbed)) === 'frozen', 'the lost freeze is sent again');
+  await compare();
+  for (const { account } of [robbed, careful]) await tanji(`account thaw ${account} --evidence ${sha256('ID')} --key city/member/city.key`);
+  await compare();
   assert.deepEqual([(await slow.logIn()).account_lost, (await rider.logIn()).account_lost], [true, false]);
   const thief = Object.assign(new Citizen(), { account: slow.account });
   assert.equal(refusal(await thief.open()), '403 not_signed');
@@ -227,6 +235,7 @@ test('after a successor, lost accounts open again, and known erasures, closures 
   await report(...lost);
   assert.deepEqual(await night(), []);
 
+  assert.deepEqual([await stateOf(robbed), await stateOf(careful)], ['open', 'open']);
   assert.deepEqual(await pointsOf(slow, quick, rider, leaver, shy), [467, 467, 467, 0, 467]);
   for (const me of [slow, quick, rider]) assert.equal((await profile(me)).lifetime_grams, 467);
   assert.deepEqual(await Promise.all(old.map(recordOf)), [undefined, undefined]);

@@ -334,8 +334,9 @@ void hold_notice_cursor(Gateway& gateway, const std::string& after) {
     need(is_unmoved, 503, "job_overtaken", tr("another instance has taken over the job"));
 }
 
-// Moves the cursor back to the cut, and recounts all accounts. A cursor begins with its leaf and
-// line (api/routes/notices.cpp).
+// Moves the cursor back to the cut, and recounts all accounts. That can take hours, so those with a
+// freeze or a pending change come first. A cursor begins with its leaf and line
+// (api/routes/notices.cpp).
 void rewind_notices(Gateway& gateway, const std::optional<LedgerCut>& cut) {
     if (!cut) {
         return;
@@ -353,6 +354,9 @@ void rewind_notices(Gateway& gateway, const std::optional<LedgerCut>& cut) {
             );
         }
         recount_mark.write(gateway.db(), "0");
+        for (const Row& row : gateway.db().all("SELECT account FROM users WHERE review_at>0")) {
+            request_user_recount(gateway.db(), row.text("account"));
+        }
     });
 }
 

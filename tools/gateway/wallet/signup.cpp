@@ -135,8 +135,9 @@ void report_user_recovery(Gateway& gateway, RecoveryReport& report) {
     };
     if (open_restore(gateway)) {
         add_untraced(
-            tr("signing a user up at the counter, moving an account to a new login, recording a "
-               "withdrawn consent, deleting a phone number, or lifting a suspension")
+            tr("signing a user up at the counter, moving an account to a new login, ending a "
+               "stolen login, recording a withdrawn consent, deleting a phone number, or lifting a "
+               "suspension")
         );
     }
     if (open_rewind(gateway)) {
