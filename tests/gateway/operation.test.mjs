@@ -231,6 +231,23 @@ describe('operation', () => {
     assert.match(chat.of('shop').findLast((line) => line.includes('⚠')), /key is valid only until/);
   });
 
+  test("an operator's first gateway key needs a custodian's limit, and its replacement does not", async () => {
+    const cwd = `${city.folder}/${fresh()}`;
+    async function add(key, status) {
+      await gateway(`init --member bike --part wallet --out ${cwd} --key ${key}.key`);
+      return city.tanji(`key add ${cwd}/${key}.request.json`, { by: 'bike', status });
+    }
+    const unlimit = () => city.tanji('role limit bike --none', { by: 'all' });
+    await unlimit();
+    const [, limit] = /tanji (role limit bike .*) --key GOVERNOR/.exec(await add('first', 1));
+    await city.tanji(limit, { by: 'all' });
+    await add('first', 0);
+    await unlimit();
+    await city.tanji(`key revoke ${cwd}/first.key --reason stolen`, { by: 'bike' });
+    await add('second', 0);
+    await city.tanji(limit, { by: 'all' });
+  });
+
   test('a new token secret ends the logins, and keeps accounts and links', async () => {
     const me = await person();
     await wallet.restart({ token_secret: secretFile(wallet) });

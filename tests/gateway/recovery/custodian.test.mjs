@@ -127,3 +127,11 @@ test('a recovery that a restore has forgotten gets a case, and no freeze', async
   assert.deepEqual(await accountsWithCase('recovery_forgotten'), [me.account]);
   assert.equal(ok(await me.read(`/v1/accounts/${me.account}`)).state, 'open');
 });
+
+test('a rotated key is revoked only after the recoveries that it began, and a stolen one at once', async () => {
+  const revoke = (reason) => tanji(`key revoke city/gateway/gateway.key --reason ${reason} --key ${keyOf('city')}`);
+  await assert.rejects(revoke('rotated'), /could cancel recoveries/);
+  await tanji(`key revoke city/gateway/gateway.key --reason stolen --key ${keyOf('city')} --dry-run`);
+  await advance(DAY + 60_000);
+  await revoke('rotated');
+});

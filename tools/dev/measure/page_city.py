@@ -114,6 +114,7 @@ class PageCity(City):
             self.write(name, text)
         for member, scope in (("wallet", "grants"), ("metro", "links")):
             self.run("tanji-gateway", "init", "--member", member, "--out", member)
+            self.tanji(MEMBERS, "role", "limit", member, "--all-points", "10000000", "--all-grams", "150000000")
             self.tanji([member], "key", "add", f"{member}/gateway.request.json")
             digest = hashlib.sha256(self.api_key.encode()).hexdigest()
             self.write(f"{member}.toml", f"""listen = "{address(GATEWAYS[member])}"

@@ -11,6 +11,7 @@
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/base/json_builder.h"
+#include "tools/lib/client/custodian_limit.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/key_request.h"
 #include "tools/lib/client/present_members.h"
@@ -114,6 +115,31 @@ void request_key(CliContext& tool, const KeyRequestOptions& options) {
     );
 }
 
+bool reaches_keyless_accounts(const ledger::KeyRow& key) {
+    return std::ranges::contains(key.types, "account.recover") ||
+           std::ranges::contains(key.types, "redemption.reserve");
+}
+
+// A genesis file has no place for a custodian's limit, so a ledger that was founded by hand begins
+// without one. Later keys pass, because replacing a stolen one must not wait for a vote.
+void require_custodian_limit(Remote& remote, const std::string& name, const ledger::KeyRow& key) {
+    if (!reaches_keyless_accounts(key)) {
+        return;
+    }
+    const ListedMember listed = read_member(fetch_member(remote, name));
+    if (listed.member.grant(ledger::Role::operator_, {}, ledger_now_ms()) == nullptr ||
+        std::ranges::any_of(listed.keys, reaches_keyless_accounts) ||
+        std::ranges::contains(limited_custodians(remote), name)) {
+        return;
+    }
+    fail(
+        Exit::refused,
+        tr("{}. A governor proposes one: tanji {} --key GOVERNOR.key --propose",
+           unlimited_custodian_warning(name),
+           suggested_custodian_limit(remote, 0).command(name))
+    );
+}
+
 void register_add_key(Group& keys) {
     Subcommand command = keys.add("add", "add a requested key; a governor key of the member signs");
     command.examples("tanji key add till.request.json --key owner.key");
@@ -136,10 +162,58 @@ void register_add_key(Group& keys) {
         require_rules(
             fetch_ledger_info(remote), older_rules::lacks_service_keys, tr("a service key")
         );
+        require_custodian_limit(remote, text_of(request.json, "member"), request.keys.front().row);
         SendOptions deciding = send;
         deciding.is_decision = true;
         dispatch(tool, "key.add", body, deciding, 2);
     });
+}
+
+// Commands that a key has signed since a time, the newest first. The node searches its log from the
+// end, so a page can be empty although there are more.
+JsonValue::Array signed_since(Remote& remote, const KeyId& key, TimeMs since) {
+    const std::string first = fmt::format("/v1/keys/{}/commands?limit=100", key.hex());
+    JsonValue::Array found;
+    const auto get = [&](const std::string& target) { return remote.get_json(target); };
+    each_page(first, get, [&](const JsonValue::Array& commands) {
+        const auto older = std::ranges::find_if(commands, [&](const JsonValue& command) {
+            return static_cast<TimeMs>(number_of(command, "time")) < since;
+        });
+        found.insert(found.end(), commands.begin(), older);
+        return older == commands.end();
+    });
+    return found;
+}
+
+TimeMs recovery_wait(Remote& remote) {
+    std::uint64_t days = 0;
+    for (const JsonValue& scheme : remote.get_list("/v1/schemes")) {
+        days = std::max(days, number_of(scheme, "recovery_days"));
+    }
+    return static_cast<TimeMs>(days) * ms_per_day;
+}
+
+// A revocation cancels the pending recoveries that the key began, and tells none of their holders.
+// That is meant for a thief's, so a key that is merely replaced has to outlast them.
+void require_finished_recoveries(const CliContext& tool, const KeyId& key) {
+    Remote remote(tool);
+    const auto known = remote.try_json("/v1/keys/" + key.hex());
+    if (!known || !std::ranges::contains(words_of(*known, "types"), "account.recover") ||
+        older_rules::lets_recoveries_outlive_keys(fetch_ledger_info(remote).rules)) {
+        return;
+    }
+    const TimeMs wait = recovery_wait(remote);
+    for (const JsonValue& command : signed_since(remote, key, ledger_now_ms() - wait)) {
+        if (text_of(command, "type") == "account.recover" &&
+            text_of(command, "outcome") == "applied") {
+            fail(
+                Exit::refused,
+                tr("revoking this key now could cancel recoveries of citizens' accounts. Repeat "
+                   "the command after {}. If the key is stolen, use --reason stolen",
+                   local_time_text(static_cast<TimeMs>(number_of(command, "time")) + wait))
+            );
+        }
+    }
 }
 
 void register_revoke_key(Group& keys) {
@@ -157,6 +231,9 @@ void register_revoke_key(Group& keys) {
         const KeyId key = errors.collect([&] { return named_key(given_key); });
         errors.require(reason, "--reason");
         errors.verdict();
+        if (reason == "rotated" || reason == "not used any more") {
+            require_finished_recoveries(tool, key);
+        }
         decide(tool, "key.revoke", json_object({{"key", key.hex()}, {"reason", reason}}), send);
     });
 }
@@ -272,22 +349,6 @@ struct KeyHistoryOptions {
     std::string key;
     std::string since;
 };
-
-// Commands that a key has signed since a time, the newest first. The node searches its log from the
-// end, so a page can be empty although there are more.
-JsonValue::Array signed_since(Remote& remote, const KeyId& key, TimeMs since) {
-    const std::string first = fmt::format("/v1/keys/{}/commands?limit=100", key.hex());
-    JsonValue::Array found;
-    const auto get = [&](const std::string& target) { return remote.get_json(target); };
-    each_page(first, get, [&](const JsonValue::Array& commands) {
-        const auto older = std::ranges::find_if(commands, [&](const JsonValue& command) {
-            return static_cast<TimeMs>(number_of(command, "time")) < since;
-        });
-        found.insert(found.end(), commands.begin(), older);
-        return older == commands.end();
-    });
-    return found;
-}
 
 // What the key has sold and refunded since a time, in the form of signed_since(). The public log
 // hides who signed these commands, so only the key itself or its shop can read them.
