@@ -426,7 +426,7 @@ target_link_libraries(seal PUBLIC tools_base PRIVATE OpenSSL::Crypto)
 # The command line of everybody who has no node.
 set(cli_folders
     accounts activities alliance bench check command credits declarations dossier founding import import/page
-    inventory keys methodology mirror month reading remote replica shop withhold)
+    inventory keys methodology mirror month reading remote replica shop trust withhold)
 list(TRANSFORM cli_folders PREPEND tools/cmd/tanji/)
 tanji_library(cli tools/cmd/tanji ${cli_folders})
 target_link_libraries(cli

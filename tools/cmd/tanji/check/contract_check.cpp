@@ -1,9 +1,9 @@
 #include "tools/cmd/tanji/check/contract_check.h"
 
 #include "ledger/anchor/chain_contradiction.h"
-#include "tools/cmd/tanji/check/trust.h"
 #include "tools/cmd/tanji/check/verify_evidence.h"
 #include "tools/cmd/tanji/check/wording.h"
+#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/base/files.h"
 
 #include <algorithm>

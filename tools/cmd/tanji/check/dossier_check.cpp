@@ -12,8 +12,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t alliance_bytes_max = 64UZ * 1024 * 1024;
-
 // The names of all files, with `/` between folders.
 std::set<std::string> files_below(const fs::path& folder) {
     std::set<std::string> names;
@@ -110,52 +108,6 @@ void verify_dossier(CliContext& tool, const VerifyOptions& options, const std::s
     }
     unwrap(whole);
     unwrap(proven);
-}
-
-std::vector<Trust> trust_of_dossier(
-    const fs::path& folder, const std::function<void(const Message&)>& warn_unpinned
-) {
-    try {
-        auto trust = trust_genesis(
-            read_file(folder / dossier::genesis, ledger::successor_bytes_max),
-            "genesis from " + folder.string()
-        );
-        FollowOptions options;
-        if (auto known = try_call([&] { return find_pinned(trust.pinned.ledger, ""); })) {
-            trust.pinned = std::move(known->pinned);
-        } else {
-            trust.pinned = without_pin(trust).pinned;
-            options.warn_unpinned = warn_unpinned;
-        }
-        const auto text = read_file(folder / dossier::alliance, alliance_bytes_max);
-        const auto changes =
-            follow_leaves(read_alliance_leaves(text), *trust.genesis, trust.pinned, options);
-        return with_changes(std::move(trust), changes);
-    } catch (CliError& error) {
-        error.message = folder.string() + ": " + error.message;
-        throw;
-    }
-}
-
-std::vector<Trust> with_changes(Trust trust, const FollowResult& changes) {
-    std::vector<Trust> all;
-    for (const EndedLedger& one : changes.ended) {
-        const auto earlier = ledger::ledgers_before(*trust.genesis);
-        const auto found =
-            std::ranges::find(earlier, one.membership_history.ledger, &ledger::Genesis::ledger);
-        if (found == earlier.end()) {
-            continue;
-        }
-        auto ended = trust_genesis((*found)->file, trust.source + ", the ledger before");
-        ended.pinned = followed(std::move(ended.pinned), one.membership_history);
-        all.push_back(std::move(ended));
-    }
-    trust.pinned = followed(std::move(trust.pinned), changes.membership_history);
-    for (const ledger::KeyRow& key : changes.keys) {
-        trust.keys.insert_or_assign(key_id(key.key), key);
-    }
-    all.insert(all.begin(), std::move(trust));
-    return all;
 }
 
 }  // namespace tanji::tools

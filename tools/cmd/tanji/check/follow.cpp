@@ -10,39 +10,6 @@
 
 namespace tanji::tools {
 
-std::string to_text(const AllianceLeaves& shown) {
-    const Json leaves = json_array(shown.leaves, [](const AllianceLeaves::Shown& one) {
-        return json_object({{"leaf_index", one.index}, {"leaf", one.text}, {"proof", one.proof}});
-    });
-    Json file = json_object({{"checkpoint", shown.checkpoint}, {"leaves", leaves}});
-    if (!shown.handovers.empty()) {
-        file.add("handovers", json_array(shown.handovers, [](const ledger::HandoverProof& one) {
-                     return json_object({{"leaf", one.leaf}, {"proof", one.proof}});
-                 }));
-    }
-    return file.text();
-}
-
-AllianceLeaves read_alliance_leaves(std::string_view json) {
-    const auto value = parse_tolerant_json(json);
-    const JsonValue* leaves = value ? value->find("leaves") : nullptr;
-    if (leaves == nullptr || leaves->array() == nullptr) {
-        not_proven("it does not have the leaves that changed an alliance");
-    }
-    AllianceLeaves shown{.checkpoint = text_of(*value, "checkpoint"), .leaves = {}};
-    for (const JsonValue& leaf : *leaves->array()) {
-        shown.leaves.push_back(
-            {.index = number_of(leaf, "leaf_index"),
-             .text = text_of(leaf, "leaf"),
-             .proof = text_of(leaf, "proof")}
-        );
-    }
-    for (const JsonValue& handover : list_of(*value, "handovers")) {
-        shown.handovers.push_back(ledger::read_handover(handover));
-    }
-    return shown;
-}
-
 FollowOptions follow_options(const CliContext& tool, const Trust& trust) {
     FollowOptions options;
     if (trust.root == TrustRoot::unpinned) {
@@ -173,14 +140,6 @@ void print_succession(const CliContext& tool, const ledger::Genesis& successor) 
         successor.ledger.hex(),
         plan.reason
     ));
-}
-
-void refuse_successor_at(Remote& remote) {
-    const auto served =
-        try_call([&] { return trust_genesis(remote.get_text("/v1/genesis"), remote.url()); });
-    if (served) {
-        refuse_unconfirmed_successor(*served);
-    }
 }
 
 }  // namespace tanji::tools

@@ -1,13 +1,13 @@
 // How the command line follows a pinned ledger: through changes of its consortium, which
-// tools/lib/client/memberships.h proves, and to its successor. The module also saves those proofs
-// as files, and tells which leaves a successor lost.
+// tools/lib/client/memberships.h proves, and to its successor. The module also tells
+// which leaves a successor lost.
 
 #pragma once
 
 #include "ledger/governance/membership.h"
 #include "ledger/log/checkpoint.h"
 #include "tools/cmd/tanji/check/proven.h"
-#include "tools/cmd/tanji/check/trust.h"
+#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/lib/client/memberships.h"
 #include "tools/lib/client/remote.h"
@@ -17,10 +17,6 @@
 #include <vector>
 
 namespace tanji::tools {
-
-// {"checkpoint","leaves":[{"leaf_index","leaf","proof"}]}, and "handovers" if there are any
-std::string to_text(const AllianceLeaves& shown);
-AllianceLeaves read_alliance_leaves(std::string_view json);
 
 // Without a pin, they warn on stderr. REQUIRES: `tool` outlives the result.
 FollowOptions follow_options(const CliContext& tool, const Trust& trust);
@@ -65,9 +61,5 @@ bool has_lost_leaves(const Trust& trust, const ledger::Checkpoint& checkpoint);
 
 // Says which ledger has ended, where and why.
 void print_succession(const CliContext& tool, const ledger::Genesis& successor);
-
-// Fails as unproven if the node claims to serve a successor of a pinned ledger. REQUIRES: the
-// node's ledger is not pinned.
-void refuse_successor_at(Remote& remote);
 
 }  // namespace tanji::tools

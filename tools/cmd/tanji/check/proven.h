@@ -12,8 +12,8 @@
 #include "ledger/verify/receipt/verification.h"
 #include "tools/cmd/tanji/check/anchor_check.h"
 #include "tools/cmd/tanji/check/seal_check.h"
-#include "tools/cmd/tanji/check/trust.h"
 #include "tools/cmd/tanji/check/wording.h"
+#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/cmd/terminal/cli_context.h"
 
 #include <span>

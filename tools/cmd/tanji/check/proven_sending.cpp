@@ -1,7 +1,7 @@
 #include "tools/cmd/tanji/check/proven_sending.h"
 
 #include "ledger/log/command.h"
-#include "tools/cmd/tanji/check/node_trust.h"
+#include "tools/cmd/tanji/trust/node_trust.h"
 
 #include <algorithm>
 #include <utility>

@@ -5,7 +5,7 @@
 #include "ledger/log/checkpoint.h"
 #include "ledger/verify/audit/leader_fault.h"
 #include "tools/cmd/tanji/check/log_tree.h"
-#include "tools/cmd/tanji/check/trust.h"
+#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
 

@@ -9,7 +9,7 @@
 #include "ledger/base/time.h"
 #include "tools/cmd/tanji/check/anchor_trust.h"
 #include "tools/cmd/tanji/check/log_tree.h"
-#include "tools/cmd/tanji/check/trust.h"
+#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/cmd/terminal/cli_context.h"
 
 #include <optional>

@@ -9,7 +9,7 @@
 #include "ledger/anchor/anchor.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/log/leaf.h"
-#include "tools/cmd/tanji/check/trust.h"
+#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/client/remote.h"
 #include "tools/lib/text/message.h"
 

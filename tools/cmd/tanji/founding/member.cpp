@@ -4,7 +4,6 @@
 // person has edited.
 
 #include "ledger/log/sample.h"
-#include "tools/cmd/tanji/check/trust.h"
 #include "tools/cmd/tanji/command/envelope_view.h"
 #include "tools/cmd/tanji/founding/anchors.h"
 #include "tools/cmd/tanji/founding/commands.h"
@@ -13,6 +12,7 @@
 #include "tools/cmd/tanji/founding/member_settings.h"
 #include "tools/cmd/tanji/import/import_options.h"
 #include "tools/cmd/tanji/import/map_dialog.h"
+#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/base/durability.h"
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/external_key.h"

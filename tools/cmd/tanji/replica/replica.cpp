@@ -8,10 +8,10 @@
 #include "ledger/log/merkle.h"
 #include "tools/cmd/tanji/check/follow.h"
 #include "tools/cmd/tanji/check/log_tree.h"
-#include "tools/cmd/tanji/check/trust.h"
 #include "tools/cmd/tanji/check/verify_evidence.h"
 #include "tools/cmd/tanji/mirror/mirror.h"
 #include "tools/cmd/tanji/remote/credentials.h"
+#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/postgres/postgres.h"
 

@@ -1,4 +1,4 @@
-// The roots of trust for verification, and `tanji trust`. A ledger is pinned by its genesis file,
+// The roots of trust for verification. A ledger is pinned by its genesis file,
 // whose SHA-256 is the ledger ID and which determines the first quorum policy. Later policies are
 // pinned only when the log proves them (memberships.h), and a log that proves other policies for
 // the same sizes is rejected. Pins are files in the user's configuration; --policy overrides them.
@@ -91,6 +91,9 @@ bool has_real_pin();
 
 // Fails as unproven if this ledger claims to succeed a pinned one. REQUIRES: it is not pinned.
 void refuse_unconfirmed_successor(const Trust& trust);
+// Fails as unproven if the node claims to serve a successor of a pinned ledger. REQUIRES: the
+// node's ledger is not pinned.
+void refuse_successor_at(Remote& remote);
 // For a reader of a genesis file that only a log, node or dossier supplies. Fails as unproven if
 // has_real_pin().
 Trust without_pin(Trust trust);

@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "tools/cmd/tanji/check/trust.h"
+#include "tools/cmd/tanji/trust/trust.h"
 
 #include <optional>
 

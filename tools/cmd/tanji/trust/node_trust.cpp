@@ -1,6 +1,5 @@
-#include "tools/cmd/tanji/check/node_trust.h"
+#include "tools/cmd/tanji/trust/node_trust.h"
 
-#include "tools/cmd/tanji/check/follow.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/agreed_voters.h"
 #include "tools/lib/client/node_urls.h"
