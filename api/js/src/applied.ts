@@ -5,7 +5,7 @@ import { connect } from './client.js';
 import type { Outcome, Problem } from './contract.js';
 import { sha256Hex } from './hash.js';
 import { verifySignature } from './keys.js';
-import { type AskText, followsFrom, pinOfFile, pinOfGenesis } from './proof/pin.js';
+import { type AskText, type Pin, followsFrom, pinOfFile, pinOfGenesis } from './proof/pin.js';
 import { type VerifySignature, verifyOutcome } from './proof/verify.js';
 import { refuse } from './refusal.js';
 import type { Request } from './transport.js';
@@ -51,7 +51,10 @@ function memoised(verify: VerifySignature): VerifySignature {
 }
 
 /** A client parses every answer, so this one gets each body as a JSON string. */
-function textClient({ nodes, request }: PinOptions, patienceMs: number): AskText {
+function textClient(
+  { nodes, request }: Pick<PinOptions, 'nodes' | 'request'>,
+  patienceMs: number,
+): AskText {
   const quoting: Request = async (...asked) => {
     const answer = await request(...asked);
     return answer.status < 400 ? { ...answer, body: JSON.stringify(answer.body) } : answer;
@@ -61,42 +64,53 @@ function textClient({ nodes, request }: PinOptions, patienceMs: number): AskText
 }
 
 /** Resolves only if the outcome's receipt proves that the ledger applied this envelope's command. */
-type RequireApplied = (envelope: string, outcome: Outcome) => Promise<void>;
+export type RequireApplied = (envelope: string, outcome: Outcome) => Promise<void>;
 
-/** Refuses a node with another ledger, or with voters that do not follow from it. */
-export async function pinLedger(options: PinOptions, patienceMs: number): Promise<RequireApplied> {
+/** Moves the pin to the node's voters. False if those do not follow from it. */
+async function advance(pin: Pin, ask: AskText, isSigned: VerifySignature): Promise<boolean> {
+  const policy = await ask('log/policy');
+  const follows = await followsFrom(pin, policy, ask, (check) => check(isSigned));
+  if (follows) pin.policy = policy;
+  return follows;
+}
+
+/** Asks the nodes nothing until a receipt lacks the quorum of the pin. */
+export function receiptCheck(
+  pin: Pin,
+  options: Omit<PinOptions, 'ledger'>,
+  patienceMs: number,
+): RequireApplied {
   const ask = textClient(options, patienceMs);
   const isSigned = memoised(options.verifySignature || verifySignature);
-  const genesis = await ask('v1/genesis');
-  if (sha256Hex(genesis) !== options.ledger) throw refuse(otherLedger);
-  const pin = options.policy ? pinOfFile(options.policy) : pinOfGenesis(genesis);
-  if (pin?.ledger !== options.ledger) throw refuse(otherLedger);
-
-  const advance = async (): Promise<void> => {
-    const policy = await ask('log/policy');
-    if (!(await followsFrom(pin, policy, ask, (check) => check(isSigned))))
-      throw refuse(otherVoters);
-    pin.policy = policy;
-  };
-  await advance();
-
   /** The commands of a group share one attempt. */
   let advancing: Promise<unknown> | null = null;
 
-  return async (envelope, { receipt }) => {
+  return async (envelope, { command, receipt }) => {
     const verify = () =>
       verifyOutcome(envelope, JSON.stringify(receipt || {}), pin.policy, isSigned);
     let verdict = verify();
     if (!verdict.ok) {
       // The members may have changed their nodes.
-      await (advancing ||= advance()
+      await (advancing ||= advance(pin, ask, isSigned)
         .catch(() => null)
         .then(() => (advancing = null)));
       verdict = verify();
     }
-    if (!verdict.ok) throw refuse(unproven, true);
+    if (!verdict.ok || verdict.leaf?.id !== command) throw refuse(unproven, true);
     if (verdict.leaf?.outcome === 'applied') return;
     const code = verdict.leaf?.code as Problem['code'];
     throw refuse({ code, detail: 'the ledger refused this', detail_zh: '账本已拒绝该操作' });
   };
+}
+
+/** Refuses a node with another ledger, or with voters that do not follow from it. */
+export async function pinLedger(options: PinOptions, patienceMs: number): Promise<RequireApplied> {
+  const ask = textClient(options, patienceMs);
+  const genesis = await ask('v1/genesis');
+  if (sha256Hex(genesis) !== options.ledger) throw refuse(otherLedger);
+  const pin = options.policy ? pinOfFile(options.policy) : pinOfGenesis(genesis);
+  if (pin?.ledger !== options.ledger) throw refuse(otherLedger);
+  if (!(await advance(pin, ask, options.verifySignature || verifySignature)))
+    throw refuse(otherVoters);
+  return receiptCheck(pin, options, patienceMs);
 }

@@ -1,4 +1,5 @@
 // What the calls of a wallet share: its stored key, signed commands, and reads with a grant.
+import { receiptCheck } from './applied.js';
 import { fromHex, toBase64, toHex, utf8 } from './bytes.js';
 import { type Client, connect } from './client.js';
 import type { Command, EventPage, Ledger, Outcome } from './contract.js';
@@ -6,6 +7,7 @@ import { commandType } from './hash.js';
 import { type Key, cosign, keyOf, readGrant, verifySignature } from './keys.js';
 import { type Outbox, openOutbox } from './outbox.js';
 import type { VerifySignature } from './proof/checkpoint.js';
+import { newestPolicy } from './proof/pin.js';
 import { ledgerOf } from './proof/policy.js';
 import { type Refusal, refuse } from './refusal.js';
 import type { Cosigner, Hold, State, Surroundings } from './types.js';
@@ -111,7 +113,8 @@ export async function openInside(around: Surroundings): Promise<Inside> {
   const state: State = stored
     ? (JSON.parse(stored) as State)
     : { seed: await fresh(32), ledger: '', account: '', outbox: [] };
-  const outbox = openOutbox(state, store, client);
+  const pin = { ledger: '', policy: newestPolicy(policy) };
+  const outbox = openOutbox(state, store, client, receiptCheck(pin, around, patienceMs));
 
   /** Learns the time, and that the nodes belong to the ledger that the user trusts. */
   async function meet(): Promise<void> {
@@ -133,6 +136,7 @@ export async function openInside(around: Surroundings): Promise<Inside> {
     const { ledger } = state;
     await outbox.update(() => (state.ledger = ledger));
   }
+  pin.ledger = state.ledger;
   const seed = fromHex(state.seed) || new Uint8Array();
   if (seed.length !== 32) {
     throw refuse({ code: 'key_invalid', detail: 'The key is damaged', detail_zh: '密钥已损坏' });

@@ -1,5 +1,6 @@
 // What a wallet stores, and the commands that it sends. Each is stored before it is sent, and sent again
-// with the same bytes until it has an answer. The ledger executes it once.
+// with the same bytes until it is refused, or a receipt proves it. The ledger executes it once.
+import type { RequireApplied } from './applied.js';
 import type { Client } from './client.js';
 import type { Outcome } from './contract.js';
 import { type Refusal, refuse } from './refusal.js';
@@ -21,7 +22,12 @@ export interface Outbox {
   resend(): void;
 }
 
-export function openOutbox(state: State, store: Surroundings['store'], client: Client): Outbox {
+export function openOutbox(
+  state: State,
+  store: Surroundings['store'],
+  client: Client,
+  requireApplied: RequireApplied,
+): Outbox {
   let updates: Promise<unknown> = Promise.resolve();
   let unanswered = [...state.outbox];
 
@@ -44,19 +50,22 @@ export function openOutbox(state: State, store: Surroundings['store'], client: C
       state.bought = (state.bought || []).concat({ ...hold, ...(result as Partial<Hold>), index });
     });
 
-  async function post(sent: Sent): Promise<Outcome> {
+  async function prove({ path, body }: Sent): Promise<Outcome> {
     const json = { 'Content-Type': 'application/json' };
-    const path = `${sent.path}?until=certified`;
-    const outcome = await client
-      .call<Outcome>(path, json, sent.body)
-      .catch(async (refused: Refusal) => {
-        if (!refused.problem.retryable) {
-          await settle(sent);
-          throw refused;
-        }
-        unanswered.push(sent);
-        return refuseAgain(refused.problem);
-      });
+    const outcome = await client.call<Outcome>(`${path}?until=certified`, json, body);
+    await requireApplied(body, outcome);
+    return outcome;
+  }
+
+  async function post(sent: Sent): Promise<Outcome> {
+    const outcome = await prove(sent).catch(async (refused: Refusal) => {
+      if (!refused.problem.retryable) {
+        await settle(sent);
+        throw refused;
+      }
+      unanswered.push(sent);
+      return refuseAgain(refused.problem);
+    });
     await settle(sent, outcome);
     return outcome;
   }

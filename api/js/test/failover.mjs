@@ -148,9 +148,30 @@ async function readsAreFinishedOrNamedAsMissing() {
   assert.ok((await wallet.reads()).missing.includes('busy'));
 }
 
+/** The node executes nothing, and invents an answer or repeats that of an earlier command. */
+async function aSuccessNeedsItsReceipt() {
+  let lie;
+  let earlier;
+  const lying = async (method, url, ...rest) => {
+    if (method === 'POST' && lie) return { status: 200, body: JSON.stringify(lie) };
+    const answer = await plain(method, url, ...rest);
+    if (method === 'POST') earlier = JSON.parse(answer.body);
+    return answer;
+  };
+  const wallet = await walletWith([api], lying);
+  await wallet.retire('1');
+  for (lie of [{ outcome: 'applied', certified: true }, earlier]) {
+    await assert.rejects(wallet.cancel(randomBytes(16).toString('hex')), { code: 'outcome_unknown', isPending: true });
+  }
+  await assert.rejects(wallet.retire('1'), { isPending: true });
+  assert.equal(wallet.unanswered(), 3);
+  lie = undefined;
+  while (wallet.unanswered()) await wallet.home(); // each read sends them again
+}
+
 const cases = [
   ...[readsMoveOnAndStay, aCommandMovesOn, aSlowLineStillWorks, aFailedCallMovesTheNextOn, aCachedAnswerSetsNoClock],
-  ...[abandonedRequestsAreAborted, aServerGetsFourSlots, readsAreFinishedOrNamedAsMissing],
+  ...[abandonedRequestsAreAborted, aServerGetsFourSlots, readsAreFinishedOrNamedAsMissing, aSuccessNeedsItsReceipt],
 ];
 const results = await Promise.allSettled(cases.map((each) => each()));
 const failed = results.flatMap(({ reason }, i) => (reason ? [`kit: ${cases[i].name}: ${reason.stack}`] : []));

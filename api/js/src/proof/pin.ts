@@ -39,11 +39,15 @@ export const pinOfGenesis = (text: string): Pin => ({
   policy: policyOfGenesis(text).replace(/^# ledger .*\n/m, ''),
 });
 
+/** The last of a file's policies, because retired voters could sign anything. */
+export const newestPolicy = (text: string): string =>
+  text.slice(Math.max(0, text.lastIndexOf('# tanji policy ')));
+
 /** From a genesis file, a successor's file, or the policies of `tanji trust update`, of which the last counts. */
 export function pinOfFile(text: string): Pin | null {
   if (/"tanji": ?"(genesis|successor)\/1"/.test(text)) return pinOfGenesis(text);
-  const [ledger, last] = [ledgerOf(text), text.lastIndexOf('# tanji policy ')];
-  return ledger && last >= 0 ? { ledger, policy: text.slice(last) } : null;
+  const ledger = ledgerOf(text);
+  return ledger && text.includes('# tanji policy ') ? { ledger, policy: newestPolicy(text) } : null;
 }
 
 async function readMemberships(ask: AskText): Promise<Membership[]> {
