@@ -135,8 +135,8 @@ void read_campaign_list(Gateway& gateway, const Call& call, FieldReader& in, Cam
         in.finish();
         const std::string author = std::to_string(call.staff.value().number);
         db.transaction([&] { gateway.limit("lists:" + author, 1, lists_a_day); });
-        // The same request gets the same name, so a double click opens one case.
-        plan.list = gateway.mac({"campaign list", author, to_canonical_text(call.body)});
+        // The same request gets the same name, so a repeat opens no second case.
+        plan.list = gateway.mac({"campaign list", to_canonical_text(call.body)});
     }
     resolve_campaign_list(gateway, entries, member_of(call.body, "outcomes"), plan);
 }

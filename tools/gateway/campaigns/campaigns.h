@@ -40,7 +40,7 @@ struct CampaignPlan {
     Day first_day = today();
     Day last_day = today();
     // Of a list: its name in `campaign_accounts`, its accounts, those of them that were paid
-    // before a loss (repeats_in_list()), and how many rows have each outcome.
+    // before (repeats_in_list()), and how many rows have each outcome.
     std::string list;
     std::set<std::string> accounts;
     std::map<std::string, std::string> repeats;

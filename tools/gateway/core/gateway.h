@@ -119,6 +119,7 @@ struct Call {
     std::string origin;                // empty, or one of those that allow_origins() got
     std::string address;               // of the client; of an IPv6 client, its /64
     std::string idempotency_key;       // without quotes
+    bool is_background = false;        // a page's own refresh, which prolongs no session
     const ApiKey* key = nullptr;       // on a route with a scope, or with `staff`
     std::optional<Staff> staff;        // at the office's address, on a route with roles
     std::int64_t audit_row = 0;        // see office/audit.h

@@ -353,6 +353,7 @@ void Gateway::authorise_staff(Call& call, const api::Request& request, const End
         throw origin_forbidden();
     }
     if (endpoint.roles != staff_role::no_login) {
+        call.is_background = header_of(request, "tanji-background") == "true";
         call.staff = office.authenticate(call);
         admit_staff(office, call, endpoint.roles.value());
     }

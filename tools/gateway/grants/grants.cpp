@@ -8,7 +8,6 @@
 #include "tools/gateway/grants/grant_batches.h"
 #include "tools/gateway/grants/grant_reconciliation.h"
 #include "tools/gateway/grants/grant_terms.h"
-#include "tools/gateway/grants/repeated_grants.h"
 #include "tools/gateway/users/credentials.h"
 #include "tools/gateway/users/phones.h"
 #include "tools/lib/base/edited_files.h"
@@ -266,7 +265,6 @@ void add_grants(Gateway& gateway, FieldReader& in) {
         return show_grant(gateway, call);
     });
     add_grant_reconciliation(gateway);
-    add_repeated_grants(gateway);
     add_grant_jobs(gateway);
     gateway.gauge("grants_waiting", [&gateway] {
         return gateway.db()

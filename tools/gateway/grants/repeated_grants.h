@@ -1,6 +1,6 @@
 // Recognises repeats of the grants that staff make: lists and goodwill. Their IDs come from case
-// numbers, which a restore loses, so their tags protect nothing. Instead such a grant has a
-// `recipient`, a keyed hash of its account and reason:
+// numbers, and a second request or a restore gives another, so their tags protect nothing. Instead
+// such a grant has a `recipient`, a keyed hash of its account and reason:
 //
 // - A grant that only the ledger had is *unclaimed*, until its request or a list claims it.
 // - A list's grant, queued or claimed, has the list's name in that hash too.
@@ -19,9 +19,6 @@
 
 namespace tanji::gateway {
 
-// REQUIRES: the part is being added.
-void add_repeated_grants(Gateway& gateway);
-
 // REQUIRES: inside the transaction that adopts a grant which had no row.
 void note_unclaimed_grant(Gateway& gateway, const AdoptedGrant& adopted);
 // Their `tag`, `points`, `state` and `received`, which is when they were sent.
@@ -31,7 +28,7 @@ std::vector<Row> unclaimed_grants(
 
 std::string list_recipient(Gateway& gateway, const std::string& account, std::string_view list);
 // The accounts that this list must not pay again, each with the tag of its grant of these points.
-// That grant is unclaimed, or is of a list with this name from within a day of the last loss.
+// That grant is unclaimed, or is of a list with this name.
 std::map<std::string, std::string> repeats_in_list(
     Gateway& gateway, std::string_view list, Amount points, const std::set<std::string>& accounts
 );

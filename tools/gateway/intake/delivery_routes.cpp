@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace tanji::gateway {
 namespace {
@@ -211,6 +212,20 @@ void audit_preview(Gateway& gateway, const Call& call, const Preview& preview) {
     );
 }
 
+// The open request that decides this delivery, or 0.
+std::int64_t request_about_delivery(Database& db, std::int64_t delivery) {
+    for (const Row& row :
+         db.all("SELECT id, request FROM cases WHERE source = 'request' AND closed IS NULL"
+                " AND kind LIKE 'delivery%' ORDER BY id")) {
+        const JsonValue request = json_of(row.text("request"));
+        const auto& files = list_of(member_of(request, "preview"), "files");
+        if (!files.empty() && std::cmp_equal(number_of(files.front(), "delivery"), delivery)) {
+            return row.integer("id");
+        }
+    }
+    return 0;
+}
+
 // Staff need approval to lower any ride, to switch a live delivery off, or to recompute it. The
 // stored request has no digest, because the manager approves the preview of the case. REQUIRES:
 // inside a transaction.
@@ -227,6 +242,11 @@ void need_delivery_approval(
                (each.state != "live" || is_newest);
     });
     if (!is_risky && !lowers_rides) {
+        // A replacement that is accepted as a new file would count beside the old one.
+        const std::int64_t pending = request_about_delivery(gateway.db(), changed.front().id);
+        if (pending != 0 && call.staff && !call.approval) {
+            throw request_pending(pending);
+        }
         return;
     }
     const auto file_json = [](const DeliveryRow& each) {
@@ -428,6 +448,7 @@ Json delivery_json(Gateway& gateway, const DeliveryRow& delivery) {
         {"last_day", or_null(text_of_day(delivery.last_day))},
         {"decided_by", or_null(delivery.decided_by)},
         {"decided", unless_zero(delivery.decided)},
+        {"approval", unless_zero(request_about_delivery(gateway.db(), delivery.id))},
         {"rows", delivery.rows},
         {"balance", balance},
     });

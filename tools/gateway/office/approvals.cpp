@@ -118,12 +118,13 @@ void need_approval(Gateway& gateway, const Call& call, const RiskyRequest& reque
     for (const auto& [name, value] : call.parameters) {
         parameters.add(name, value);
     }
+    const JsonValue body = json_of(request.body.value_or(call.body));
     const Json stored_call = json_object({
         {"author", call.staff->number},
         {"route", call.route},
         {"line", call.line},
         {"parameters", parameters},
-        {"body", json_of(request.body.value_or(call.body))},
+        {"body", body},
     });
     const std::string stored =
         json_object({{"call", stored_call}, {"preview", request.preview}}).text();
@@ -133,10 +134,12 @@ void need_approval(Gateway& gateway, const Call& call, const RiskyRequest& reque
         );
         return;
     }
+    // Without the author, so that two colleagues cannot have the same request pending.
+    const std::string action = call.line + parameters.text() + to_canonical_text(body);
     throw ApprovalNeeded{{
         .source = "request",
         .kind = request.kind,
-        .topic = "request " + sha256(stored_call.text()).hex(),
+        .topic = "request " + sha256(action).hex(),
         .account = request.account,
         .author = call.staff->number,
         .request = stored,
@@ -152,6 +155,13 @@ Json run_or_defer(Gateway& gateway, Call& call, const Gateway::Handler& handler)
     }
     OpenedCase opened;
     gateway.db().transaction([&] {
+        gateway.db().lock("cases");
+        if (const auto pending = gateway.db().one(
+                "SELECT id FROM cases WHERE topic = $1 AND closed IS NULL AND author <> $2",
+                {needed.fields.topic, needed.fields.author}
+            )) {
+            throw request_pending(pending->integer("id"));
+        }
         opened = open_case(gateway.db(), needed.fields);
         gateway.outbox().queue_chat(
             fmt::format("approval {}", opened.id),
@@ -160,6 +170,14 @@ Json run_or_defer(Gateway& gateway, Call& call, const Gateway::Handler& handler)
     });
     call.status = 202;
     return json_object({{"approval", opened.id}});
+}
+
+Problem request_pending(std::int64_t case_id) {
+    return {
+        409,
+        "request_pending",
+        tr("This already waits for approval as case {}. Have that case decided first", case_id)
+    };
 }
 
 Json request_json(const Row& row) {

@@ -27,6 +27,9 @@ void need_approval(Gateway& gateway, const Call& call, const RiskyRequest& reque
 // The handler's answer, or 202 with {approval: CASE}.
 Json run_or_defer(Gateway& gateway, Call& call, const Gateway::Handler& handler);
 
+// The refusal of a request that repeats or contradicts this open one.
+Problem request_pending(std::int64_t case_id);
+
 // A case's {preview, digest}, or null if it is no request.
 Json request_json(const Row& row);
 

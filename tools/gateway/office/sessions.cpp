@@ -225,7 +225,7 @@ Staff staff_of_session(Gateway& gateway, const Call& call) {
         session ? find_staff(gateway, session->integer("staff")) : std::nullopt;
     need(staff.has_value(), 401, "session_invalid", tr("the session has ended: log in again"));
     need_not_held(is_staff_held(gateway, staff->number));
-    if (session->integer("used") + session_touch_s < time) {
+    if (!call.is_background && session->integer("used") + session_touch_s < time) {
         gateway.db().run("UPDATE sessions SET used = $2 WHERE token = $1", {token, time});
     }
     return *std::move(staff);

@@ -10,6 +10,7 @@
 #include "tools/gateway/core/jobs.h"
 #include "tools/gateway/looks/image.h"
 #include "tools/gateway/looks/looks.h"
+#include "tools/gateway/shop/coupons.h"
 #include "tools/gateway/shop/shop.h"
 #include "tools/gateway/users/other_operators.h"
 #include "tools/gateway/users/users.h"
@@ -211,6 +212,34 @@ Json set_own_details(Gateway& gateway, const Call& call, const WalletUrls& walle
     return details;
 }
 
+std::optional<Json> stored_details(Database& db, const std::string& offer) {
+    const auto row = db.one(
+        "SELECT details, digest, length(image) AS size FROM offer_details "
+        "LEFT JOIN offer_photos USING (offer) WHERE offer = $1 AND signed_ms > withheld_ms",
+        {offer}
+    );
+    if (!row) {
+        return std::nullopt;
+    }
+    Json details = Json::raw(row->text("details"));
+    if (!row->is_null("size")) {
+        details.add("photo", row->text("digest"));
+    } else if (!row->is_null("digest")) {
+        details.add("photo_taken_down", true);
+    }
+    return details;
+}
+
+// What the ledger does not know of an offer, for the office's form.
+Json show_own_details(Gateway& gateway, const Call& call) {
+    const std::string offer = offer_in_path(gateway, call);
+    const auto expiry = coupon_expiry(offer).read(gateway.db());
+    return json_object({
+        {"details", stored_details(gateway.db(), offer).value_or(Json(nullptr))},
+        {"valid_until", expiry ? Json(*expiry) : Json(nullptr)},
+    });
+}
+
 Json list_details(Gateway& gateway, const Call& call) {
     const std::string list = call.parameter("offers");
     std::vector<std::string> offers;
@@ -226,19 +255,8 @@ Json list_details(Gateway& gateway, const Call& call) {
     );
     std::vector<Json> found;
     for (const std::string& offer : offers) {
-        const auto row = gateway.db().one(
-            "SELECT details, digest, length(image) AS size FROM offer_details "
-            "LEFT JOIN offer_photos USING (offer) WHERE offer = $1 AND signed_ms > withheld_ms",
-            {offer}
-        );
-        if (!row) {
-            continue;
-        }
-        Json& details = found.emplace_back(Json::raw(row->text("details")));
-        if (!row->is_null("size")) {
-            details.add("photo", row->text("digest"));
-        } else if (!row->is_null("digest")) {
-            details.add("photo_taken_down", true);
+        if (auto details = stored_details(gateway.db(), offer)) {
+            found.push_back(*std::move(details));
         }
     }
     return json_object({{"data", found}});
@@ -354,6 +372,11 @@ void add_offer_details(Gateway& gateway, FieldReader&) {
                 return set_own_details(gateway, call, wallets);
             },
             offer_staff
+        );
+        gateway.office_route(
+            "GET /v1/offers/{offer}/details",
+            offer_staff,
+            [&gateway](const Call& call) { return show_own_details(gateway, call); }
         );
     }
 }

@@ -36,8 +36,9 @@ constexpr std::array<TermRange, 4> term_ranges{{
 constexpr TimeS offer_time_max = 32'503'680'000;  // the year 3000, so milliseconds are refused
 constexpr std::size_t offer_title_bytes = 128;
 constexpr std::size_t offer_terms_bytes = 100'000;
-constexpr auto data_staff_fields =
-    std::to_array<std::string_view>({"price", "closes_at", "valid_until", "refund_days", "close"});
+constexpr auto data_staff_fields = std::to_array<std::string_view>(
+    {"title", "price", "closes_at", "valid_until", "refund_days", "close"}
+);
 
 // A client that sends other nulls too writes every unset field as null, as Java's do.
 bool asks_to_remove_limit(const JsonValue& body) {

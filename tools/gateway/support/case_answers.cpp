@@ -9,6 +9,7 @@
 #include "tools/gateway/office/approvals.h"
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/support/citizen_cases.h"
+#include "tools/gateway/users/users.h"
 #include "tools/lib/base/format.h"
 
 #include <algorithm>
@@ -30,7 +31,20 @@ Amount points_for_yuan(const GrantTerms& terms, std::int64_t yuan) {
     return yuan * 1'000'000 / std::max<Amount>(terms.micro_per_point, 1);
 }
 
-GrantTermsPtr need_goodwill_terms(Gateway& gateway) {
+GrantTermsPtr need_goodwill_terms(Gateway& gateway, const std::string& account) {
+    const auto user = user_of_account(gateway, account);
+    need(
+        !user || !user->is_suspended(),
+        409,
+        "account_suspended",
+        tr("This account is suspended. Lift the suspension first, or answer without goodwill")
+    );
+    need(
+        !user || !user->is_closing,
+        409,
+        "account_closed",
+        tr("This account is being closed. Answer without goodwill")
+    );
     need(gateway.has("grants"), 409, "grants_unavailable", tr("the settings lack [grants]"));
     return need_grant_terms(gateway);
 }
@@ -138,7 +152,8 @@ Json answer_case(Gateway& gateway, Call& call) {
     const std::int64_t id = row.integer("id");
     const std::int64_t clerk = call.staff.value().number;
     FieldReader in = call.fields();
-    const GrantTermsPtr terms = in.has("points") ? need_goodwill_terms(gateway) : nullptr;
+    const GrantTermsPtr terms =
+        in.has("points") ? need_goodwill_terms(gateway, row.text("account")) : nullptr;
     const NewMessage answer{
         .kind = terms ? "pending" : "answer",
         .account = terms ? "" : row.text("account"),
@@ -263,15 +278,18 @@ Json goodwill_json(Gateway& gateway, const Row& row) {
     }
     GrantTermsPtr terms;
     Message flaw;
+    std::string flaw_code;
     try {
-        terms = need_goodwill_terms(gateway);
+        terms = need_goodwill_terms(gateway, row.text("account"));
     } catch (const Problem& problem) {
         flaw = problem.detail;
+        flaw_code = problem.code;
     }
     const auto requests = open_requests_about(gateway.db(), row.text("account"), row.integer("id"));
     return json_object({
         {"flaw", or_null(flaw.english)},
         {"flaw_zh", or_null(flaw.chinese)},
+        {"flaw_code", or_null(flaw_code)},
         {"micro_per_point", terms ? terms->micro_per_point : 0},
         {"currency", terms ? terms->currency : ""},
         {"approval", requests.empty() ? Json(nullptr) : Json(requests.back())},

@@ -157,9 +157,18 @@ Json show_person(Gateway& gateway, Call& call) {
             {"day", or_null(row.text("day"))},
         });
     });
+    const std::vector<Row> requests = gateway.db().all(
+        "SELECT id, kind FROM cases WHERE account = $1 AND source || '' = 'request' "
+        "AND closed IS NULL ORDER BY id LIMIT $2",
+        {account, office_page_rows}
+    );
+    const auto pending_json = [](const Row& row) {
+        return json_object({{"case", row.integer("id")}, {"kind", row.text("kind")}});
+    };
     return person_state(gateway, account)
         .add({
             {"cases", cases},
+            {"requests", json_array(requests, pending_json)},
             {"ground", access.ground},
             {"code_until", access.code_until},
             {"details", access.has_details() ? person_details(gateway, account, after) : nullptr},

@@ -17,8 +17,9 @@ constexpr TimeS suspension_s = TimeS{365} * 86'400;
 
 // `reason` is empty for a lifting.
 Json request_suspension_change(
-    Gateway& gateway, const Call& call, const std::string& account, const std::string& reason
+    Gateway& gateway, const Call& call, const User& user, const std::string& reason
 ) {
+    const std::string& account = user.account;
     if (older_rules::lacks_suspensions(gateway.node().rules())) {
         gateway.node().refresh_rules();
     }
@@ -27,6 +28,12 @@ Json request_suspension_change(
         409,
         "rules_too_old",
         tr("A suspension needs rules 6. The governors must first vote: tanji rules activate latest")
+    );
+    need(
+        !reason.empty() || user.is_suspended(),
+        409,
+        "not_suspended",
+        tr("The account is not suspended any more, so there is nothing to lift")
     );
     const TimeS until = reason.empty() ? 0 : now() + suspension_s;
     const client::AccountSuspension change{
@@ -42,7 +49,11 @@ Json request_suspension_change(
     });
     const RiskyRequest request{
         .kind = reason.empty() ? "reinstatement" : "suspension",
-        .preview = json_object({{"reason", or_null(reason)}}),
+        .preview = json_object(
+            {{"account", account},
+             {"reason", or_null(reason)},
+             {"suspension", suspension_json(user)}}
+        ),
         .account = account,
     };
     const std::string id = random_id();
@@ -57,18 +68,18 @@ Json request_suspension_change(
 }
 
 Json suspend_person(Gateway& gateway, Call& call) {
-    const std::string account = person_in_path(gateway, call).account;
+    const User user = person_in_path(gateway, call);
     FieldReader in = call.fields();
     const std::string reason =
         in.word("reason", {"fraud", "unlawful_content", "legal_order", "other"});
     in.finish();
-    return request_suspension_change(gateway, call, account, reason);
+    return request_suspension_change(gateway, call, user, reason);
 }
 
 Json reinstate_person(Gateway& gateway, Call& call) {
-    const std::string account = person_in_path(gateway, call).account;
+    const User user = person_in_path(gateway, call);
     call.fields().finish();
-    return request_suspension_change(gateway, call, account, "");
+    return request_suspension_change(gateway, call, user, "");
 }
 
 void end_suspension_change(Gateway& gateway, const Answer& answer, const JsonValue& note) {

@@ -9,6 +9,8 @@
 #include <ranges>
 #include <set>
 
+#include <fmt/ranges.h>
+
 namespace tanji::assets {
 extern const std::string_view column_words;
 }  // namespace tanji::assets
@@ -376,6 +378,7 @@ Table TableFinder::take() {
     }
     // The list that comes closest says what is missing.
     std::string missing;
+    std::string needed;
     std::size_t fewest = std::string::npos;
     for (const std::vector<std::string>& wanted : wanted_.columns) {
         const auto count =
@@ -385,6 +388,7 @@ Table TableFinder::take() {
         if (count < fewest) {
             fewest = count;
             missing = missing_in(widest_, wanted);
+            needed = fmt::to_string(fmt::join(wanted, ", "));
         }
     }
     std::string names;
@@ -395,6 +399,12 @@ Table TableFinder::take() {
         }
         names += names.empty() ? "" : ", ";
         names += name;
+    }
+    // Under RedactedValues the file's own headings cannot be quoted, because they may be a card.
+    if (tr("{}", names).english != names) {
+        throw ReadError(
+            tr("there is no column {}. The file needs these headings: ", missing) + Message(needed)
+        );
     }
     read_error(
         "there is no column {}. Read as {}{}, {} has: {}",
