@@ -2,10 +2,12 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { after, before, describe, test } from 'node:test';
+import { openPages } from '../../../api/pages/test/browser.mjs';
 import { chat, city, metro, run, until, verifier, wallet } from '../city.mjs';
+import { governors } from '../granting.mjs';
 import { programs } from '../machine.mjs';
-import { grant, people } from '../people.mjs';
-import { look, lookOnPhone, openOffice, press, skip, textIn } from './browser.mjs';
+import { attest, grant, people, submit } from '../people.mjs';
+import { browser, look, lookOnPhone, openOffice, press, skip, textIn } from './browser.mjs';
 import { staffOf } from './office.mjs';
 
 const localMonth = () => new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 7);
@@ -160,5 +162,44 @@ describe('the budget', () => {
     await owner.page.getByLabel('Month').selectOption(month);
     await owner.page.getByText('Unspent at month end').waitFor();
     assert.doesNotMatch(await textIn(owner, '.budget-top'), /Per tonne|Last day|forecast|by month end/);
+  });
+
+  test("the metro's payment table has two shops, and a reimbursement of the bicycles' sponsor", { skip }, async (test) => {
+    await city.apply('role.grant', { member: 'registry', role: 'merchant', scope: [], rank: null, until: null }, governors);
+    await city.tanji('offer publish registry.map --title Map --price 50 --programme green-points', { by: 'registry' });
+    async function spend(me, offer, quantity) {
+      const { code } = await me.buy(offer, quantity);
+      await city.tanji(['confirm', code], { by: offer.split('.')[0] });
+    }
+    const [cyclist, commuter] = await people(2, { cards: [] });
+    const period = localMonth();
+    // The cyclist has spent the bicycles' points when these are revoked, so the ledger takes the metro's.
+    const batch = await submit([cyclist.account], 3_000, { provider: 'bike', methodologyRef: 'bike-demo@1' });
+    await attest(batch);
+    const revoked = await cyclist.points();
+    await city.tanji(`offer publish shop.all --title All --price ${revoked} --programme green-points`, { by: 'shop' });
+    await spend(cyclist, 'shop.all', 1);
+    await grant([cyclist.account, commuter.account], 12_000);
+    await city.tanji(`revoke ${batch} --records 0 --reason other`, { by: 'bike' });
+    await spend(commuter, 'shop.coffee', 2);
+    await spend(commuter, 'registry.map', 1);
+    await city.advance(32 * 86_400);
+
+    const { page, context, faults } = await openPages(await browser(), city.url, { locale: 'en' });
+    test.after(() => context.close());
+    await page.goto(`${city.url}/#/shop/month`);
+    await page.setInputFiles('input[name=file]', city.keyFile('metro'));
+    await page.click('.key-file .key');
+    await page.click('[data-payment-table] summary');
+    await page.selectOption('[name=period]', period);
+    const [download] = await Promise.all([page.waitForEvent('download'), page.click('[data-payments=CSV]')]);
+    const csv = fs.readFileSync(await download.path(), 'utf8');
+    const transfers = [...csv.matchAll(/^(\w+),.*,([\d.]+),CNY,(T[JR])/gm)].map(([, ...cells]) => cells.join(' '));
+    const yuan = (revoked / 100).toFixed(2); // a point is worth a cent
+    assert.deepEqual(transfers, ['registry 0.50 TJ', 'shop 4.00 TJ', `bike ${yuan} TR`]);
+    assert.match(await page.innerText('[data-reimbursements]'), RegExp(`payable ¥${yuan}`));
+    await city.tanji(`clearing payments ${period} --out payments.csv`, { by: 'metro', status: null });
+    assert.equal(fs.readFileSync(`${city.folder}/payments.csv`, 'utf8'), `${csv}\r\n`);
+    assert.deepEqual(faults, []);
   });
 });

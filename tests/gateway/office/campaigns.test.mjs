@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, afterEach, describe, test } from 'node:test';
 import { chat, city, fresh, until, wallet } from '../city.mjs';
 import { grant, people, person } from '../people.mjs';
-import { look, openOffice, press, skip, textIn } from './browser.mjs';
+import { look, lookOnPhone, openOffice, press, skip, textIn } from './browser.mjs';
 import { refusal, staffOf } from './office.mjs';
 import { freshNumber, personWithPhone } from './phones.mjs';
 
@@ -40,6 +40,7 @@ describe('campaigns', () => {
       await fill();
       await press(author, 'Preview');
       await press(author, 'Request approval');
+      assert.ok(await page.getByRole('button', { name: 'Request approval' }).isDisabled());
       if (kind === 'List') await look(author, 'campaign-preview');
       await approver.page.evaluate((hash) => location.assign(hash), await page.getAttribute('dialog [role=status] a', 'href'));
       await press(author, 'Close');
@@ -64,6 +65,16 @@ describe('campaigns', () => {
       assert.equal(await textIn(author, '[data-list]'), 'Entries: 4. Unreadable, and not paid: line 5 of the file.');
       await look(author, 'campaign-form');
     }, '5.00');
+    // The same list once more.
+    await press(author, 'New campaign');
+    await press(author, 'List');
+    await page.getByLabel('Name', { exact: true }).fill('环保志愿者');
+    await page.getByLabel('Points each').fill('500');
+    await page.setInputFiles('[name=entries]', { name: 'again.csv', mimeType: 'text/csv', buffer: Buffer.from(`手机号\n${volunteer.number}`) });
+    await page.getByText('Entries: 1.').waitFor();
+    await press(author, 'Preview');
+    assert.match(await textIn(author, 'dialog'), /0 to pay, 1 already paid[^]*from a list of this name/);
+    await lookOnPhone(author, 'campaign-repeated');
 
     await grant([newcomer.account], 12_000);
     await wallet.runJobs('notices');
@@ -123,6 +134,7 @@ describe('campaigns', () => {
     assert.equal(refusal(await (await finance()).post('/v1/campaigns', { ...body, entries: [fresh()] })), '409 list_empty');
     assert.deepEqual((await request({ ...body, dry_run: true })).rows, { paid: 2, repeated: 1, unknown: 9_995, closing: 1, invalid: 1 });
     const { approval } = await request(body);
+    assert.equal(refusal(await (await manager()).post('/v1/campaigns', body)), '409 request_pending');
     const stored = async () => JSON.stringify([await wallet.sql(`SELECT request FROM cases WHERE id = ${approval}`), await wallet.sql('SELECT * FROM campaign_accounts')]);
     for (const secret of [paid.number, erased.number, strangers[0]]) assert.ok(!(await stored()).includes(secret));
 

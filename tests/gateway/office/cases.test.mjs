@@ -4,7 +4,7 @@ import { after, afterEach, before, describe, test } from 'node:test';
 import { bike, city, envelopeOf, fresh, metro, shop, until, wallet } from '../city.mjs';
 import { people, person } from '../people.mjs';
 import { look, openOffice, press, skip, textIn } from './browser.mjs';
-import { hire, refusal, staffOf } from './office.mjs';
+import { askOffice, hire, refusal, staffOf } from './office.mjs';
 import { personWithPhone } from './phones.mjs';
 
 const today = () => new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10);
@@ -76,7 +76,7 @@ describe('cases', () => {
     await look(till, 'cases-shop');
     await press(till, 'Reply and close');
 
-    await press(desk, 'Refresh');
+    await desk.page.getByText('情况属实').waitFor(); // without a reload
     assert.match(await textIn(desk, '.history'), /the user does not see this[^]*情况属实/);
     await press(desk, 'Add a note');
     await desk.page.getByLabel(/^Note/).fill('已电话回访');
@@ -217,6 +217,33 @@ describe('cases', () => {
     await clerk.ok(`${path}/forward`, {});
     const desk = await openOffice(test, clerk, path.replace('/v1/cases', '#/cases/citizen'));
     assert.match(await textIn(desk, '.case'), /no gateway[^]*Telephone them[^]*Goodwill is unavailable: the settings lack \[grants\]/);
+  });
+
+  test("an open case keeps its draft through an outage, and follows a colleague's answer", { skip }, async (test) => {
+    const path = await complain(await person({ cards: [] }), { kind: 'other', text: 'Slow' });
+    const desk = await openOffice(test, clerk, path.replace('/v1/cases', '#/cases/citizen'));
+    const { page } = desk;
+    await page.fill('.answer textarea', 'A draft');
+    await page.route('**/v1/cases?*', (route) => route.abort());
+    await page.getByText('The gateway does not answer').waitFor();
+    assert.equal(await page.inputValue('.answer textarea'), 'A draft');
+    await look(desk, 'cases-outage');
+    await (await staffOf(wallet, 'manager')).ok(`${path}/answer`, { text: 'Solved' });
+    await page.unroute('**/v1/cases?*');
+    const refresh = await page.waitForRequest('**/v1/cases?*');
+    assert.equal(refresh.headers()['tanji-background'], 'true');
+    await page.getByText('has closed this case meanwhile').waitFor();
+    assert.doesNotMatch(await textIn(desk), /Answer and close|does not answer/);
+    await look(desk, 'cases-overtaken');
+  });
+
+  test("a page's own refreshes do not prolong its session", async () => {
+    const { token } = await hire(wallet, 'clerk');
+    const refresh = () => askOffice(wallet, 'GET', '/v1/cases', undefined, { token, headers: { 'tanji-background': 'true' } });
+    await city.advance(1200);
+    assert.equal((await refresh()).status, 200);
+    await city.advance(1200);
+    assert.equal(refusal(await refresh()), '401 session_invalid');
   });
 
   test('an alarm says what to do, and a person closes it', { skip }, async (test) => {

@@ -6,7 +6,7 @@ import { after, before, describe, test } from 'node:test';
 import { openPages } from '../../../api/pages/test/browser.mjs';
 import { openWithKey, phone, shows } from '../../../api/pages/test/in_wallet.mjs';
 import { members } from '../settings.mjs';
-import { base64, chat, city, fresh, shop, until } from '../city.mjs';
+import { base64, chat, city, fresh, shop, until, wallet } from '../city.mjs';
 import { person } from '../people.mjs';
 import { browser, look, openOffice, press, skip, textIn } from './browser.mjs';
 import { refusal, staffOf } from './office.mjs';
@@ -76,6 +76,14 @@ describe('coupons', () => {
     await press(window, 'Create');
     await shows(page, 'dialog', /so the offer cannot end later/);
     await page.fill('[name=valid_until]', new Date(Date.now() + 200 * 86_400_000).toISOString().slice(0, 10));
+    // The wallet's gateway is away. The offer exists all the same, and the same form completes it.
+    await page.fill('[name=price]', '30');
+    wallet.front.down = true;
+    await press(window, 'Create');
+    await shows(page, 'dialog', /points and days are saved, but the instructions and photograph have not reached the wallets/);
+    await look(window, 'coupons-half-saved');
+    wallet.front.down = false;
+    await page.fill('[name=price]', '300');
     await press(window, 'Create');
 
     await page.fill('[name=codes]', '8.80012E+17\n8.80013E+17');
@@ -109,6 +117,13 @@ describe('coupons', () => {
     assert.match(screen, /单车 7 天卡\s+300\s+1,000\s+1\s+0\s+999/);
     assert.ok(screen.includes(`••••${codes[0].slice(-2)}`));
     await look(window, 'coupons');
+    // The ledger's stock cannot fall, so it still counts withdrawn codes.
+    await data.ok(`/v1/offers/${offer}/codes/withdraw`, { codes: codes.slice(-2) });
+    for (const list of ['wallet/rewards', 'offers']) {
+      await customer.page.goto(`${city.url}/#/${list}`);
+      await shows(customer.page, 'main', /单车 7 天卡/);
+      assert.doesNotMatch(await textIn(customer), /(?<![\d,])999\sleft/);
+    }
     await press(window, '单车 7 天卡');
     await press(window, 'Withdraw codes');
     await look(window, 'coupons-withdraw');
@@ -127,6 +142,9 @@ describe('coupons', () => {
     assert.equal((await data.ok(`/v1/offers/${offer}/codes`, { codes: [`${codes[2]} / 4002`] })).known, 1);
     await press(window, '单车 7 天卡');
     await press(window, 'Change');
+    assert.deepEqual([await page.inputValue('[name=valid_until]'), await page.inputValue('[name=use]')], [expiry, '在 App「卡券」中输入']);
+    await look(window, 'coupons-change');
+    await page.fill('[name=use]', '在 App 中输入');
     await page.fill('[name=closes_at]', new Date(Date.now() + 160 * 86_400_000).toISOString().slice(0, 10));
     await press(window, 'Save');
     await shows(page, 'dialog', new RegExp(`valid until ${expiry}`));
@@ -137,9 +155,15 @@ describe('coupons', () => {
     await page.waitForSelector('[name=closes_at]', { state: 'detached' });
     const changed = await city.get(`/v1/offers/${offer}`);
     assert.deepEqual([changed.price, changed.closes_at], ['350', Date.parse(`${lastDay}T24:00:00+08:00`)]);
+    assert.equal((await wallet.ok(`/v1/offer-details?offers=${offer}`, undefined, { as: null })).data[0].terms.zh, '在 App 中输入');
     await press(window, 'Close the offer');
     await press(window, 'Close it for good');
     await shows(page, 'tr', /单车 7 天卡.*Closed/s);
+    await shows(page, '.panel', /is closed.*Unsold codes: 1/s);
+    await look(window, 'coupons-closed');
+    await press(window, 'Withdraw codes');
+    await press(window, 'Withdraw all unsold codes');
+    await shows(page, '.panel', /no unsold codes/);
     const stored = (await shop.dump()) + shop.log() + screen;
     assert.ok(!codes.some((code) => stored.includes(code)));
   });

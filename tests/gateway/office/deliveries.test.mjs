@@ -93,6 +93,9 @@ describe('deliveries in the office', () => {
     const window = await openOffice(test, data, '#/deliveries');
     await press(window, name);
     await press(window, 'Replace…');
+    await window.page.setInputFiles('dialog [type=file]', { name, mimeType: 'text/csv', buffer: Buffer.from('Card No,When\n1,2\n') });
+    assert.match(await window.page.innerText('dialog [role=alert]'), /The file needs these headings: [^…,]+, [^…]+$/);
+    await look(window, 'deliveries-headings');
     // Unlinked cards make it two parts.
     const others = Array.from({ length: 13_000 }, (_, n) => gateRide({ cards: { metro: `55${1_000_001 + 2 * n}` } }, '09', 10));
     await choose(window, 'dialog', name, gateFile(gateRide(ann, '09', 10), gateRide(bo, '10', 30), gateRide(cy, '10', 20), others.flat()));
@@ -102,6 +105,15 @@ describe('deliveries in the office', () => {
     await look(window, 'deliveries-replace');
     await press(window, 'Request approval');
     const request = await window.page.getAttribute('dialog [role=status] a', 'href');
+    await press(window, 'Close');
+    const waiting = window.page.locator('.reject', { hasText: name });
+    assert.match(await waiting.innerText(), /waits for the approval of case \d+/);
+    await press(window, 'View', waiting);
+    assert.doesNotMatch(await textIn(window, 'dialog'), /new file|Accept\b/);
+    await look(window, 'deliveries-pending');
+    await press(window, 'Close');
+    const [held] = (await data.ok('/v1/deliveries?state=held')).data;
+    assert.equal(refusal(await data.post(`/v1/deliveries/${held.delivery}/accept`)), '409 request_pending');
     await issue();
     await havePoints(all, 10, 30, 0);
 
@@ -111,6 +123,7 @@ describe('deliveries in the office', () => {
     await press(approving, 'Approve');
     await issue();
     await havePoints(all, 10, 30, 20);
+    await waiting.waitFor({ state: 'detached' }); // without a reload
   });
 
   test('a withdrawal waits for a manager, also while its rides are issued, and asks again if its result has changed', async () => {

@@ -60,6 +60,8 @@ describe('a suspension', () => {
     const own = await manager.ok(`/v1/people/${cheat.account}/suspension`, { reason: 'fraud' });
     await assert.rejects(manager.approve(own), / 403 /);
     await assert.rejects(clerk.approve(own), / 404 /);
+    assert.equal(refusal(await request(cheat, 'fraud')), '409 request_pending');
+    await manager.ok(`/v1/cases/${own.approval}/close`, {});
     await cheat.buy();
     assert.deepEqual([(await profileOf(cheat)).suspension, await place(), await groupName()], [null, 1, 'Cheats']);
   });
@@ -102,7 +104,12 @@ describe('a suspension', () => {
     const { reason, until: end } = (await profileOf(cheat)).suspension;
     assert.deepEqual([reason, Math.round((end - earlier.until) / dayS)], ['legal_order', 3]);
     assert.equal(Math.floor((await cheat.wallet.home()).warnings[0].until / 1000), end);
+    const renewal = (await request(cheat, 'other')).body;
     await lift(cheat);
+    await assert.rejects(manager.approve(renewal), /preview_changed/);
+    assert.equal((await manager.ok(`/v1/cases/${renewal.approval}`)).request.preview.suspension, null);
+    await manager.ok(`/v1/cases/${renewal.approval}/close`, {});
+    assert.equal(refusal(await clerk.post(`/v1/people/${cheat.account}/suspension/lift`)), '409 not_suspended');
     assert.deepEqual([(await profileOf(cheat)).suspension, await newestMessage(cheat), await groupName()], [null, 'reinstated', 'Cheats']);
     assert.deepEqual([await place(), (await cheat.link('metro')).status], [1, 200]);
     await cheat.buy();
@@ -119,6 +126,9 @@ describe('a suspension', () => {
       await press(office, 'Request approval');
       await reviewer.page.goto(await office.page.locator('dialog [role=status] a').evaluate(({ href }) => href));
       assert.match(await textIn(reviewer), text);
+      await press(office, 'Close');
+      assert.match(await textIn(office), /: Submitted\. It takes effect.*case \d+/);
+      await look(office, `${title}-pending`);
       await reviewer.page.waitForSelector('.item[aria-current]');
       await look(reviewer, `${title}-case`);
       const size = reviewer.page.viewportSize();
@@ -132,13 +142,18 @@ describe('a suspension', () => {
     await office.page.getByLabel('Reason').selectOption('Unlawful content');
     await look(office, 'suspension-form');
     await lookOnPhone(office, 'suspension-form');
-    await approve('suspension', /Suspend an account[^]*Unlawful content[^]*already reported/);
+    await approve('suspension', RegExp(`Suspend an account\\s+Account\\s+${pupil.account}[^]*Not suspended[^]*Unlawful content[^]*already reported`));
     assert.match(await textIn(office), /Renew the suspension[^]*Suspended until .* Reason: Unlawful content/);
     assert.doesNotMatch(await textIn(office), /Frozen|sign a thaw|first recover it/);
     await look(office, 'suspended');
     await lookOnPhone(office, 'suspended');
+    const objection = (await pupil.ask('/cases', { kind: 'other', text: 'I did nothing' })).body.case;
+    const desk = await openOffice(test, clerk, `#/cases/citizen/${objection}`);
+    assert.match(await textIn(desk, '.answer'), /This account is suspended\. Lift the suspension first/);
+    await look(desk, 'suspended-goodwill');
+    assert.equal(refusal(await clerk.post(`/v1/cases/${objection}/answer`, { text: 'Sorry', points: 300 })), '409 account_suspended');
     await press(office, 'Lift the suspension');
-    await approve('reinstatement', /Lift a suspension[^]*link their cards again/);
+    await approve('reinstatement', /Lift a suspension[^]*Suspended until[^]*link their cards again/);
     assert.match(await textIn(office), /Active/);
   });
 
@@ -153,7 +168,7 @@ describe('a suspension', () => {
       await does({ web: () => page.waitForURL(/link$/), mini: '先逛逛，稍后再绑' });
       await suspend({ account: await storedAccount() });
       await goHome();
-      await does({ web: () => page.reload() }, told, omits(/冻结|注销/), '长辈版', /标准版/, told, omits(/绑卡/), '帮助与反馈', /服务码/, omits(/换了卡/));
+      await does(told, omits(/冻结|注销/), '长辈版', /标准版/, told, omits(/绑卡/), '帮助与反馈', /服务码/, omits(/换了卡/));
       await does({ mini: [() => follow('link', { ticket: `metro.${'0'.repeat(32)}` }), told, omits(/去绑定|扫码绑定/)] });
       const refused = /账户已封禁，暂时无法进行此操作/;
       await does(goHome, '标准版', '我的', /我的小组/, omits(/添加绑定|我的绑定/), '删除我的行为数据', refused, omits(/永久删除/));

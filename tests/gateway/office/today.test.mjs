@@ -231,6 +231,17 @@ describe('Today', () => {
     assert.match(window.page.url(), /#\/decisions$/);
   });
 
+  test('members keep their names while the node does not answer', { skip }, async (test) => {
+    const names = { data: [{ member: 'metro', name: { zh: '地铁', en: 'City Metro' } }], next: null };
+    const { page } = await openOffice(test, await staffOf(bureau, 'manager'));
+    for (const answer of [(route) => route.fulfill({ json: names, headers: { 'access-control-allow-origin': '*' } }), () => undefined]) {
+      await page.route(`${city.url}/v1/members*`, answer);
+      await page.reload();
+      await page.locator('.sources', { hasText: 'City Metro' }).waitFor();
+      await page.waitForFunction("localStorage['tanji.office.names'].includes('City Metro')");
+    }
+  });
+
   test('a provider that has not counted its rides yet gives a valid answer', async () => {
     await metro.sql("DELETE FROM marks WHERE name = 'rides.summary'");
     assert.equal(memberOf(await todayAt(bureau), 'metro').state, 'answers');

@@ -199,6 +199,29 @@ describe('withholding', () => {
     assert.deepEqual([await failures(node), (await marked(node, 'checked')).length > 0], [[], true]);
   });
 
+  test('a withheld coupon offer gets its title back, or a new one in the office', { skip }, async (test) => {
+    const terms = { offer: 'card', title: { en: 'A rude card' }, price: 1, stock: 0, pickup: false, quantity_max: 1 };
+    const { offer, leaf_index } = await shop.ok('/v1/offers', terms);
+    const change = async (path, body) => (await shop.ok(`/v1/offers/${offer}/${path}`, body), shop.runJobs('coupons'));
+    const titleNow = async () => (await city.get(`/v1/offers/${offer}`)).title.en;
+    const withhold = () => city.tanji(`withhold ${leaf_index} --until certified`, { by: 'registry' });
+    await change('codes', { codes: ['FIRST-CODE'] });
+    await withhold();
+    await change('codes/withdraw', {});
+    const [order] = (await city.get(`/v1/declarations?about=${leaf_index}`)).data;
+    await city.tanji(`declaration withdraw ${order.id}`, { by: 'registry' });
+    await change('codes', { codes: ['SECOND-CODE'] });
+    assert.equal(await titleNow(), 'A rude card');
+
+    await withhold();
+    const office = await openOffice(test, await staffOf(shop, 'data'), '#/coupons');
+    await press(office, '***');
+    await press(office, 'Change');
+    await office.page.fill('[name=title]', 'A kind card');
+    await press(office, 'Save');
+    assert.equal(await titleNow(), 'A kind card');
+  });
+
   test("an offer, its details and its photograph are hidden under an order, and while its merchant is suspended", async () => {
     const image = fs.readFileSync(`${city.root}/tests/fuzz/corpus/image_fuzz/png`).toString('base64');
     await shop.ok('/v1/offers/shop.tea/details', { terms: { en: text }, image });

@@ -2,6 +2,7 @@
 import type { Bilingual, Declaration, Offer } from '../contract.js';
 import type { ShopDetails } from '../gateway.js';
 import { sha256Hex } from '../hash.js';
+import { unitsLeft } from '../stock.js';
 import type { PickupCode } from '../types.js';
 import { type Context, chunksOf, untranslated } from './context.js';
 
@@ -27,6 +28,7 @@ export interface Reward extends Shop {
   /** 0 if the balance covers one. Includes a shortfall. */
   missingPoints: number;
   pointsAfter: number;
+  /** Null if it is unlimited, or of coupon codes, whose number only the shop knows. */
   stock: number | null;
   /** Show this before a purchase. If the offer has terms that this wallet lacks, it says so. */
   terms: Bilingual | null;
@@ -86,7 +88,7 @@ export function rewardCalls(context: Context) {
       ...{ offer, title: offer.title, merchantName, price },
       missingPoints: Math.max(0, -left),
       pointsAfter: Math.max(0, left),
-      stock: offer.stock && Number(offer.stock.remaining),
+      stock: unitsLeft(offer),
       holdSeconds: offer.hold_s_max,
       details,
       terms: details?.terms || (offer.terms === sha256Hex('') ? null : termsMissing),

@@ -1,6 +1,7 @@
 // Requests to the gateway that serves the office, and the session's token, which stays in this tab.
 import { type Page, type Problem, Refused, followCursor } from '../node.js';
 import { useKept } from '../parts/position.js';
+import { useEvents, useVisible } from '../parts/window.js';
 import { say } from '../text.js';
 import { useEffect, useState } from '../view.js';
 import { setZone } from '../zone.js';
@@ -56,6 +57,14 @@ let answeredMs = 0;
 /** When the gateway last answered, by its own clock, because this computer's may be wrong. */
 export const lastAnswerMs = (): number => answeredMs;
 
+/** Whether the person has acted since the last request. Otherwise a read must not prolong their session. */
+let hasActed = true;
+for (const name of ['pointerdown', 'keydown', 'hashchange'])
+  addEventListener(name, () => (hasActed = true));
+
+/** A write has met a state that the screen may not show, or has left a request for approval. */
+const stateMoved = 'tanji-moved';
+
 /** Throws Refused. `path` is like `v1/cases`. A Blob is sent as bytes, anything else as JSON. */
 export async function send<T>(
   method: string,
@@ -70,8 +79,10 @@ export async function send<T>(
     ...(body !== undefined && {
       'Content-Type': isBytes ? 'application/octet-stream' : 'application/json',
     }),
+    ...(method === 'GET' && !hasActed && { 'Tanji-Background': 'true' }),
     ...more,
   };
+  hasActed = false;
   const response = await fetch(path, {
     method,
     headers,
@@ -79,14 +90,18 @@ export async function send<T>(
   }).catch(() => null);
   const answer: unknown = await response?.json().catch(() => null);
   if (!response || !answer) {
-    const detail = say(
-      '网关没有应答。请刷新页面，确认操作是否已生效。',
-      'The gateway does not answer. Reload the page to see whether this was done.',
+    const advice = say(
+      '请刷新页面，确认操作是否已生效。',
+      ' Reload the page to see whether this was done.',
     );
+    const detail =
+      say('网关没有应答。', 'The gateway does not answer.') + (method === 'GET' ? '' : advice);
     throw new Refused({ status: response?.status ?? 0, code: 'no_answer', detail });
   }
   setZone(response.headers.get('Tanji-Utc-Offset'));
   answeredMs = Date.parse(response.headers.get('Date') ?? '') || Date.now();
+  if (method !== 'GET' && (response.status === 409 || isPendingApproval(answer)))
+    dispatchEvent(new Event(stateMoved));
   if (response.ok) return answer as T;
   if (['session_invalid', 'authentication_required'].includes((answer as Problem).code))
     setToken(null);
@@ -102,25 +117,64 @@ export interface Loaded<T> {
   reload: () => void;
 }
 
-/** Loads when `key` changes. A reload shows the last value until the next is there. */
-export function useLoaded<T>(key: string, load: () => Promise<T>): Loaded<T> {
+/** Whether the request failed for want of a service, so that what was read before may still hold. */
+function isOutage(error: unknown): boolean {
+  const { status = 400, code } = { ...(error as Partial<Refused>).problem };
+  return code === 'no_answer' || status >= 500;
+}
+
+/**
+ * Loads when `key` changes. A reload shows the last value until the next is there. After an outage it keeps that
+ * value beside the error, and with it what was typed into its forms.
+ */
+export function useLoaded<T>(key: string, load: () => Promise<T>, moves = 0): Loaded<T> {
   const [version, setVersion] = useState(0);
   const [state, setState] = useState({ key: '', value: null as T | null, error: null as unknown });
   useEffect(() => {
     let isWanted = true;
+    const fail = (error: unknown): void =>
+      setState((last) => ({
+        key,
+        value: last.key === key && isOutage(error) ? last.value : null,
+        error,
+      }));
     load().then(
       (value) => isWanted && setState({ key, value, error: null }),
-      (error: unknown) => isWanted && setState({ key, value: null, error }),
+      (error: unknown) => isWanted && fail(error),
     );
     return () => {
       isWanted = false;
     };
-  }, [key, version]);
+  }, [key, version, moves]);
   const current = state.key === key ? state : { value: null, error: null };
   return { ...current, reload: () => setVersion((last) => last + 1) };
 }
 
-export const useGet = <T>(path: string): Loaded<T> => useLoaded(path, () => get<T>(path));
+/** Also loads again when a write has shown that the state has moved. */
+export const useGet = <T>(path: string): Loaded<T> =>
+  useLoaded(path, () => get<T>(path), useEvents(stateMoved));
+
+const followMs = 7000;
+const hungMs = 30_000;
+
+/**
+ * Reloads while the tab is visible, so that it shows what colleagues do. Not for a person's page or case, because
+ * each read of those is logged.
+ */
+export function useFollowed<L extends Loaded<unknown>>(loaded: L): L {
+  const isVisible = useVisible();
+  useEffect(() => {
+    if (!isVisible) return undefined;
+    // Only an answer restarts the short timer, so a slow one is not dropped for the next.
+    const soon = (loaded.value ?? loaded.error) ? setTimeout(loaded.reload, followMs) : undefined;
+    const late = setInterval(loaded.reload, hungMs);
+    return () => {
+      clearTimeout(soon);
+      clearInterval(late);
+    };
+  }, [loaded.value, loaded.error, isVisible]);
+  return loaded;
+}
 
 export interface Paged<T> extends Loaded<Page<T>> {
   back: (() => void) | null;
@@ -145,9 +199,9 @@ export function useCursor(key: string) {
   return { cursor: cursors.at(-1) ?? null, paging };
 }
 
-/** One page of a gateway's list at a time. */
+/** One page of a gateway's list at a time, which follows changes. */
 export function usePages<T>(path: string): Paged<T> {
   const { cursor, paging } = useCursor(path);
-  const loaded = useGet<Page<T>>(pathAfter(path, cursor));
+  const loaded = useFollowed(useGet<Page<T>>(pathAfter(path, cursor)));
   return { ...loaded, ...paging(loaded.value?.next) };
 }

@@ -1,13 +1,14 @@
 // The frame of the office: the session, the menu, and the section that the address names.
 import type { Root } from '../../../js/src/contract.js';
+import { recallJson, remember } from '../memory.js';
 import { askRoot, chooseNode } from '../node.js';
 import { HaltNote } from '../parts/age.js';
 import { useMembers } from '../parts/names.js';
 import { keepPositions } from '../parts/position.js';
 import { siteLinks } from '../parts/site_links.js';
 import { routeOf } from '../route.js';
-import { languageNow, say, titleOf } from '../text.js';
-import { type View, html } from '../view.js';
+import { type Bilingual, languageNow, say, titleOf } from '../text.js';
+import { type View, html, useEffect, useState } from '../view.js';
 import {
   type GatewayInfo,
   type Role,
@@ -110,16 +111,25 @@ function Layout({
   <//>`;
 }
 
+/** The node has the names. They are kept, because the office also works while it hangs. */
+function useMemberName(): OfficeContext['memberName'] {
+  const members = useMembers();
+  const [kept] = useState(() => new Map(recallJson<[string, Bilingual][]>('office.names')));
+  useEffect(() => {
+    remember('office.names', JSON.stringify([...new Map([...kept, ...members])]));
+  }, [members.size]);
+  return (slug) => titleOf(members.get(slug) ?? kept.get(slug), slug);
+}
+
 function SessionGate({ about }: { about: GatewayInfo }): View {
   const sessions = useEvents(sessionChanged);
   const session = useLoaded(
     `session ${sessions}`,
     async () => hasToken() && get<Staff>('v1/session'),
   );
-  const members = useMembers();
+  const memberName = useMemberName();
   const root = useLoaded('root', askRoot<Root>);
   const foot = siteLinks(root.value?.footer);
-  const memberName = (slug: string): string => titleOf(members.get(slug), slug);
   const { name, ...place } = routeOf(location.hash);
   const me = session.value;
   if (me && name !== 'enrol') {

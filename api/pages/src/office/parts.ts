@@ -21,7 +21,7 @@ export interface OfficeContext extends Place {
   me: Staff;
   /** Whether the person has one of these roles. */
   may: (...roles: Role[]) => boolean;
-  /** A member's name, or its slug while the node has not answered. */
+  /** A member's name, or its slug if this browser has never read it. */
   memberName: (member: string) => string;
   /** All sections, for links between them. A screen cannot import `sections.ts`, which imports the screens. */
   sections: Section[];
@@ -90,14 +90,18 @@ export const Failure = ({ error }: { error: unknown }): View => html`<p
   ${reasonOf(error)}
 </p>`;
 
-/** Renders a loaded value with `view`. Until then it shows a loading note, or the error with a retry button. */
+/** Renders a loaded value with `view`. Until then it shows a loading note, and above it any error with a retry button. */
 export function whenLoaded<T>({ value, error, reload }: Loaded<T>, view: (value: T) => View): View {
-  if (value !== null) return view(value);
-  if (!error) return html`<p class="waiting soft">${say('正在加载…', 'Loading…')}</p>`;
-  return html`
+  if (value === null && !error)
+    return html`<p class="waiting soft">${say('正在加载…', 'Loading…')}</p>`;
+  const failure = html`
     <${Failure} error=${error} />
+    ${value !== null && html`<p class="soft">
+      ${say('以下是此前读到的内容。', 'This is what was read before.')}
+    </p>`}
     <button class="small" onClick=${reload}>${say('重试', 'Try again')}</button>
   `;
+  return html`${error ? failure : null}${value !== null && view(value)}`;
 }
 
 export function Pager({ list }: { list: Pick<Paged<unknown>, 'back' | 'forward'> }): View {
@@ -197,7 +201,22 @@ export interface FormProps {
   children?: ComponentChildren;
 }
 
-/** A form that ignores a second submit while it sends. After a refusal it keeps its values, and shows the reason. */
+export const pendingNote = (approval: number, what = ''): View => html`<p
+  class="note"
+  role="status"
+>
+  ${what && html`<b>${what}${say('：', ': ')}</b>`}
+  ${say(
+    '已提交，另一位主管复核后生效：',
+    'Submitted. It takes effect when another manager approves: ',
+  )}
+  <a href="#/cases/request/${approval}">${say('工单', 'case')} ${approval}</a>
+</p>`;
+
+/**
+ * A form that ignores a second submit while it sends, or while its unchanged request waits for approval. After a
+ * refusal it keeps its values, and shows the reason.
+ */
 export function Form({ button, act, isDangerous, beside, children }: FormProps): View {
   const [state, setState] = useState({ isBusy: false, refusal: '', approval: 0 });
   const submit = async (event: Event): Promise<void> => {
@@ -216,18 +235,16 @@ export function Form({ button, act, isDangerous, beside, children }: FormProps):
       setState({ isBusy: false, refusal: reasonOf(error, form), approval: 0 });
     }
   };
-  return html`<form onSubmit=${submit} class=${state.isBusy ? 'waiting' : ''}>
+  const edited = (): void => setState((last) => (last.approval ? { ...last, approval: 0 } : last));
+  return html`<form onSubmit=${submit} onInput=${edited} class=${state.isBusy ? 'waiting' : ''}>
     ${children}
     ${state.refusal && html`<p class="failure" role="alert">${state.refusal}</p>`}
-    ${state.approval > 0 && html`<p class="note" role="status">
-      ${say(
-        '已提交，另一位主管复核后生效：',
-        'Submitted. It takes effect when another manager approves: ',
-      )}
-      <a href="#/cases/request/${state.approval}">${say('工单', 'case')} ${state.approval}</a>
-    </p>`}
+    ${state.approval > 0 && pendingNote(state.approval)}
     <div class="row actions">
-      <button class=${isDangerous ? 'dangerous' : 'primary'} disabled=${state.isBusy}>
+      <button
+        class=${isDangerous ? 'dangerous' : 'primary'}
+        disabled=${state.isBusy || state.approval > 0}
+      >
         ${button}
       </button>
       ${beside}

@@ -1,5 +1,6 @@
 // What points buy, and where.
 import type { Offer, ProgrammeView, Root } from '../../../js/src/contract.js';
+import { unitsLeft } from '../../../js/src/stock.js';
 import type { ShopDetails } from '../../../js/src/gateway.js';
 import { type Page as Listed, askRoot, listPath, nodeAddress } from '../node.js';
 import { type Fact, Facts, Sources, useProof } from '../parts/facts.js';
@@ -22,10 +23,11 @@ function useProgrammes(): Map<string, ProgrammeView> {
   return new Map(value?.map((programme) => [programme.slug, programme]));
 }
 
-const stockOf = ({ stock }: Offer): string =>
-  stock
-    ? say(`还有 ${count(stock.remaining)} 份`, `${count(stock.remaining)} left`)
-    : say('不限量', 'no limit');
+function stockOf(offer: Offer): string {
+  const units = unitsLeft(offer);
+  if (units !== null) return say(`还有 ${count(units)} 份`, `${count(units)} left`);
+  return offer.stock ? say('兑完即止', 'while stocks last') : say('不限量', 'no limit');
+}
 
 const isSoldOut = (offer: Offer): boolean =>
   offer.stock?.remaining === '0' || isPausedForCodes(offer);

@@ -1,5 +1,6 @@
 // What the shop offers: how much is left, and for its owner new offers, changes and ends.
 import type { Offer, ProgrammeView } from '../../../js/src/contract.js';
+import { suitsCoupons } from '../../../js/src/stock.js';
 import { client, read } from '../parts/client.js';
 import { withEdits } from '../parts/edits.js';
 import { Problems } from '../parts/marks.js';
@@ -104,6 +105,8 @@ function stateOf(offer: Offer): string {
     return say(`${time(opens_at)} 开始`, `begins ${time(opens_at)}`);
   if (!open) return say('暂不可兑换', 'unavailable');
   if (stock?.remaining === '0') return say('已兑完，请补货', 'sold out');
+  if (stock && suitsCoupons(offer))
+    return say(`至多还剩 ${count(stock.remaining)} 份`, `at most ${count(stock.remaining)} left`);
   return stock
     ? say(`还剩 ${count(stock.remaining)} 份`, `${count(stock.remaining)} left`)
     : say('不限量', 'unlimited');

@@ -10,7 +10,6 @@ import { sayRides } from '../wording.js';
 
 export type Trigger = 'sign-up' | 'check-in' | 'list' | 'prize';
 export type Outcomes = Record<'paid' | 'repeated' | 'unknown' | 'closing' | 'invalid', number> & {
-  /** Only after a restore. */
   already_paid?: number;
   /** Only of prizes. */
   month?: string;
@@ -105,8 +104,8 @@ function previewView(preview: Preview): View {
     ${facts(pairs)}
     ${Boolean(rows?.already_paid) && html`<p class="note">
       ${say(
-        '“此前已领”的人在数据恢复之前已获得同样的积分，不再重复发放。如果这是另一次奖励，请在批准之后换一个活动名称，再次上传这些人。',
-        'Those already paid got the same points before a restore, and are not paid again. If this is another reward, upload them once more after the approval, under another name.',
+        '“此前已领”的人在 60 天内已从同名活动（或数据恢复时丢失的名单）获得同样的积分，不再重复发放。如果这是另一次奖励，请换一个活动名称。数据恢复之后，须先批准本名单，再换名上传。',
+        'Those already paid got the same points within 60 days, from a list of this name or one that a restore has lost. They are not paid again. If this is another reward, give it another name. After a restore, have this list approved first.',
       )}
     </p>`}
     ${mayWait && html`<p class="note">

@@ -3,7 +3,7 @@ import type { Page, Refused } from '../../node.js';
 import { useKept } from '../../parts/position.js';
 import { say, time } from '../../text.js';
 import { type View, html, useEffect, useState } from '../../view.js';
-import { get, pathAfter, useGet, useLoaded } from '../api.js';
+import { get, pathAfter, useFollowed, useGet, useLoaded } from '../api.js';
 import { Request, alarmSteps, caseButtons, nextStep, subjectOf } from './actions.js';
 import {
   type Case,
@@ -104,12 +104,26 @@ function datesOf({ opened, due, closed, closer }: Case): string {
     : time(opened * 1000);
 }
 
+/** For a case that was open on this screen, whose form has vanished. */
+function overtakenNote({ closer }: Case, { me }: OfficeContext): View {
+  if (!closer || closer.staff === me.staff) return null;
+  return html`<p class="note" role="alert">
+    ${say(
+      `${staffName(closer)}刚刚办结了该工单。您尚未提交的内容不会再发出。`,
+      `${staffName(closer)} has closed this case meanwhile. Nothing more is sent from this screen.`,
+    )}
+  </p>`;
+}
+
 function CaseDetail({
   id,
+  listed,
   context,
   reloadList,
 }: {
   id: string;
+  /** The case as the list last had it. */
+  listed?: Case;
   context: OfficeContext;
   reloadList: () => void;
 }): View {
@@ -118,6 +132,15 @@ function CaseDetail({
     loaded.reload();
     reloadList();
   };
+  // Each read of a case is logged, so it is repeated only when the list shows a change.
+  useEffect(() => {
+    if (loaded.value && !loaded.value.closed && listed?.state !== loaded.value.state)
+      loaded.reload();
+  }, [listed?.state]);
+  const [wasOpen, setWasOpen] = useState(false);
+  useEffect(() => {
+    if (loaded.value && !loaded.value.closed) setWasOpen(true);
+  }, [loaded.value]);
   // A ruling or an erasure deletes its case.
   if ((loaded.error as Partial<Refused> | null)?.problem?.code === 'not_found') {
     return html`<p class="soft" data-case-ended>
@@ -141,6 +164,7 @@ function CaseDetail({
         </div>
         ${caseButtons(props)}
       </div>
+      ${wasOpen && overtakenNote(theCase, context)}
       ${subjectOf(props)}
       ${theCase.source === 'alarm' && alarmSteps(props)}
       ${theCase.source === 'request' && html`<${Request} ...${props} />`}
@@ -184,12 +208,15 @@ export function Cases(context: OfficeContext): View {
   const source = id ? view.source : (sources.find((each) => each === named) ?? 'all');
   const cursors = source === view.source ? view.cursors : [];
   const { state } = view;
-  const list = useLoaded(`${source} ${state} ${cursors.at(-1)}`, () =>
-    loadCases(source === 'all' ? sources : [source as Source], state, cursors.at(-1)),
+  const list = useFollowed(
+    useLoaded(`${source} ${state} ${cursors.at(-1)}`, () =>
+      loadCases(source === 'all' ? sources : [source as Source], state, cursors.at(-1)),
+    ),
   );
+  const listed = list.value?.data.find((each) => `${each.case}` === id);
   // A link can name a case that is newer than the list.
   useEffect(() => {
-    if (id && list.value?.data.every((each) => `${each.case}` !== id)) list.reload();
+    if (id && list.value && !listed) list.reload();
   }, [id]);
   const turnTo = (to: string[]): void => setView({ source, state, cursors: to });
   const next = list.value?.next;
@@ -243,7 +270,13 @@ export function Cases(context: OfficeContext): View {
     </div>
     <div class="case ${id ? '' : 'idle'}">
       ${id
-        ? html`<${CaseDetail} key=${id} id=${id} context=${context} reloadList=${list.reload} />`
+        ? html`<${CaseDetail}
+            key=${id}
+            id=${id}
+            listed=${listed}
+            context=${context}
+            reloadList=${list.reload}
+          />`
         : html`<p class="soft">
             ${say('选择左侧的工单，查看详情并处理。', 'Choose a case on the left to work on it.')}
           </p>`}

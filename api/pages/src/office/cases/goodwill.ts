@@ -3,7 +3,7 @@ import { centsText } from '../../parts/money.js';
 import { count, say } from '../../text.js';
 import { type View, html, useState } from '../../view.js';
 import { isPendingApproval, post } from '../api.js';
-import type { CaseProps, PointValue } from './words.js';
+import type { CaseProps, Goodwill, PointValue } from './words.js';
 import { type RequestKind, Form, facts } from '../parts.js';
 
 const worth = (points: number, { micro_per_point, currency }: PointValue): string =>
@@ -70,6 +70,18 @@ const templates = (): [title: string, text: string][] => [
   ],
 ];
 
+function flawNote({ flaw, flaw_zh, flaw_code }: Goodwill): View {
+  if (!flaw) return null;
+  const why = say(flaw_zh ?? flaw, flaw);
+  if (flaw_code?.startsWith('account_')) return html`<p class="note">${why}${say('。', '.')}</p>`;
+  return html`<p class="soft">
+    ${say(
+      `暂时无法补偿：${why}。请让技术人员按手册“赠送积分”一页开通。`,
+      `Goodwill is unavailable: ${why}. Ask your technician to follow the manual’s page “Granting points”.`,
+    )}
+  </p>`;
+}
+
 export function AnswerForm({ theCase, changed }: CaseProps): View {
   const { goodwill, purchase } = theCase;
   const isRebinding = theCase.kind === 'rebind';
@@ -94,7 +106,12 @@ export function AnswerForm({ theCase, changed }: CaseProps): View {
   };
   const payment = html`<div class="row payment">
     <label>
-      <input type="checkbox" checked=${pays} disabled=${!mayPay} onChange=${() => setPays(!pays)} />
+      <input
+        type="checkbox"
+        checked=${pays}
+        disabled=${!mayPay && !pays}
+        onChange=${() => setPays(!pays)}
+      />
       ${' '}
       ${say('同时补偿', 'Add goodwill')}
     </label>
@@ -153,12 +170,7 @@ export function AnswerForm({ theCase, changed }: CaseProps): View {
         />
       </label>
       ${!isRebinding && payment}
-      ${!isRebinding && goodwill?.flaw && html`<p class="soft">
-        ${say(
-          `暂时无法补偿：${goodwill.flaw_zh ?? goodwill.flaw}。请让技术人员按手册“赠送积分”一页开通。`,
-          `Goodwill is unavailable: ${goodwill.flaw}. Ask your technician to follow the manual’s page “Granting points”.`,
-        )}
-      </p>`}
+      ${!isRebinding && goodwill && flawNote(goodwill)}
       ${!isRebinding && goodwill?.approval && html`<p class="note" role="status">
         ${say(
           '给该用户的补偿正等待主管复核，批准后自动发放并答复：',

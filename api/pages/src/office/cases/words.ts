@@ -51,6 +51,14 @@ export interface PointValue {
   currency: string;
 }
 
+export interface Goodwill extends PointValue {
+  /** Why none can be given. */
+  flaw: string | null;
+  flaw_zh: string | null;
+  flaw_code: string | null;
+  approval: number | null;
+}
+
 export interface WholeCase extends Case {
   account: string | null;
   link: string | null;
@@ -58,8 +66,7 @@ export interface WholeCase extends Case {
   day: string | null;
   card: { peer: string; hint: string } | null;
   purchase: Purchase | null;
-  goodwill:
-    (PointValue & { flaw: string | null; flaw_zh: string | null; approval: number | null }) | null;
+  goodwill: Goodwill | null;
   request: { preview: never; digest: string } | null;
   messages: Page<CaseMessage>;
 }

@@ -1,12 +1,13 @@
 // Coupons: the offers with their stock of codes, the import, and the codes that were sent.
 import type { Offer } from '../../../../js/src/contract.js';
+import { suitsCoupons } from '../../../../js/src/stock.js';
 import { type Page, readAll } from '../../node.js';
 import { isPausedForCodes } from '../../parts/offer_pause.js';
 import { count, day, say, time, titleOf } from '../../text.js';
 import { type View, html, useEffect, useState } from '../../view.js';
-import { getPages, useLoaded, usePages } from '../api.js';
+import { getPages, useFollowed, useLoaded, usePages } from '../api.js';
 import { CouponImport } from './import.js';
-import { NewOffer, lastDayOf, offerActions } from './offer.js';
+import { NewOffer, lastDayOf, offerActions, withdrawal } from './offer.js';
 import {
   type Column,
   type OfficeContext,
@@ -53,8 +54,7 @@ async function loadCouponStock(member: string): Promise<CouponStock> {
     coupons.keyLacks = page.key_lacks;
   }
   for (const offer of await readAll<Offer>('v1/offers', { merchant: member })) {
-    const fits = offer.state === 'open' && !offer.pickup && offer.quantity_max === 1;
-    if (counts.has(offer.offer) || (fits && offer.stock))
+    if (counts.has(offer.offer) || (offer.state === 'open' && suitsCoupons(offer)))
       coupons.offers.push({ ...offer, ...(counts.get(offer.offer) ?? noCodes) });
   }
   coupons.offers.sort((a, b) => Number(b.open) - Number(a.open) || b.time - a.time);
@@ -151,8 +151,23 @@ function keyNote(lacks: string[], member: string): View {
   </p>`;
 }
 
+const closedOffer = (offer: CouponOffer, changed: () => void): View => html`<section class="panel">
+  <div class="row apart">
+    <h2>${say(`「${titleOf(offer.title)}」已下架`, `“${titleOf(offer.title)}” is closed`)}</h2>
+    ${offer.left > 0 && withdrawal(offer, changed)}
+  </div>
+  <p>
+    ${offer.left
+      ? say(
+          `还有 ${count(offer.left)} 个券码未售出。撤回后可导入其他权益。`,
+          `Unsold codes: ${count(offer.left)}. Withdraw them to import them for another offer.`,
+        )
+      : say('没有未售出的券码。', 'It has no unsold codes.')}
+  </p>
+</section>`;
+
 export function Coupons({ about }: OfficeContext): View {
-  const loaded = useLoaded('shelf', () => loadCouponStock(about.member));
+  const loaded = useFollowed(useLoaded('shelf', () => loadCouponStock(about.member)));
   const sent = usePages<SentCode>('v1/coupons/sent');
   const [{ chosen, notice }, setState] = useState({ chosen: '', notice: '' });
   const [first, setFirst] = useState(0);
@@ -167,7 +182,7 @@ export function Coupons({ about }: OfficeContext): View {
     sent.reload();
   };
   const mayManage = loaded.value !== null && !keyLacks.some((type) => type.startsWith('offer.'));
-  const current = offers.find(({ offer, state }) => offer === chosen && state === 'open');
+  const current = offers.find(({ offer }) => offer === chosen);
   const pages = {
     back: first > 0 ? () => setFirst(first - offersPerPage) : null,
     forward: first + offersPerPage < offers.length ? () => setFirst(first + offersPerPage) : null,
@@ -175,7 +190,11 @@ export function Coupons({ about }: OfficeContext): View {
   return html`
     <header class="row apart">
       <h1>${say('券码', 'Coupons')}</h1>
-      ${mayManage && html`<${NewOffer} created=${choose} />`}
+      ${mayManage && html`<${NewOffer}
+        member=${about.member}
+        done=${choose}
+        changed=${loaded.reload}
+      />`}
     </header>
     <p class="soft">
       ${say(
@@ -193,7 +212,8 @@ export function Coupons({ about }: OfficeContext): View {
       ),
     )}
     <${Pager} list=${pages} />
-    ${current && mayManage && html`<section class="panel" key=${chosen}>
+    ${current?.state === 'closed' && closedOffer(current, loaded.reload)}
+    ${current?.state === 'open' && mayManage && html`<section class="panel" key=${chosen}>
       <div class="row apart">
         <h2>
           ${say(

@@ -31,7 +31,8 @@ export const deliveryRequests = (): Record<string, RequestKind> => ({
   delivery_recomputation: { title: say('重算文件', 'Recompute a file'), preview: requestView },
 });
 
-function stateTag({ state }: Delivery): View {
+function stateTag({ state, approval }: Delivery): View {
+  if (approval && state === 'held') return tag(say('待复核', 'Awaits approval'));
   if (state === 'live') return tag(say('已采纳', 'Accepted'), 'good');
   if (state === 'held') return tag(say('暂缓', 'Held'), 'lit');
   return tag(state === 'reading' ? say('读取中', 'Reading') : say('已撤回', 'Withdrawn'));
@@ -80,6 +81,9 @@ function fileColumns(
   ];
 }
 
+const awaited = (approval: number): string =>
+  say(`等待主管复核工单 ${approval}。`, `It waits for the approval of case ${approval}.`);
+
 function heldView(held: Paged<Delivery>, open: (opened: OpenedDelivery) => void): View {
   if (!held.value?.data.length && !held.back) return null;
   return html`<section>
@@ -88,9 +92,13 @@ function heldView(held: Paged<Delivery>, open: (opened: OpenedDelivery) => void)
       (file) => html`<div class="note reject">
         <div>
           <b>${nameOfFile(file)}</b>
-          ${holdTexts(file).map((text) => html`<small>${text}</small>`)}
+          ${(file.approval ? [awaited(file.approval)] : holdTexts(file)).map(
+            (text) => html`<small>${text}</small>`,
+          )}
         </div>
-        <button class="small" onClick=${() => open({ file })}>${say('预览', 'Preview')}</button>
+        <button class="small" onClick=${() => open({ file })}>
+          ${file.approval ? say('查看', 'View') : say('预览', 'Preview')}
+        </button>
       </div>`,
     )}
     <${Pager} list=${held} />

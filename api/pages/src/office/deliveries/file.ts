@@ -15,7 +15,7 @@ import {
   nameOfFile,
   outcomeText,
 } from './words.js';
-import { Dialog, Failure, Form, chips, facts, whenLoaded } from '../parts.js';
+import { Dialog, Failure, Form, chips, facts, pendingNote, whenLoaded } from '../parts.js';
 import { reportsOnlyRides, sayRides } from '../wording.js';
 
 export interface OpenedDelivery {
@@ -192,6 +192,7 @@ function DiscardForm({ receipt, finish }: DecisionProps): View {
 type Step = 'balance' | 'accept' | 'discard' | 'withdraw' | 'replace' | 'recompute';
 
 function stepsOf({ file, receipt, replaced }: OpenedDelivery): Step[] {
+  if (file.approval) return ['balance'];
   if (file.state === 'held') return ['accept', receipt ? 'discard' : 'withdraw'];
   if (file.state === 'withdrawn') return receipt ? ['accept'] : ['balance', 'accept'];
   if (file.state === 'reading') return ['balance'];
@@ -206,7 +207,7 @@ function notesOf({ file, receipt }: OpenedDelivery): string[] {
     isRepeated &&
       say('这些内容此前已送达，就是这个文件。', 'The same rows arrived before, as this file.'),
     receipt?.detail && say(receipt.detail_zh ?? receipt.detail, receipt.detail),
-    ...(file.state === 'held' ? holdTexts(file) : []),
+    ...(file.state === 'held' && !file.approval ? holdTexts(file) : []),
   ].filter((note): note is string => Boolean(note));
 }
 
@@ -268,6 +269,7 @@ export function FileDialog({
         ${by && say(` · 由 ${by} 处理`, ` · decided by ${by}`)}
       </small>
       ${notesOf(props).map((note) => html`<p class="note">${note}</p>`)}
+      ${file.approval && pendingNote(file.approval)}
       ${steps.length > 1 &&
         chips(
           steps.map((each) => [each, views[each][0]]),

@@ -154,7 +154,12 @@ export const rejectsView = (loaded: Loaded<Rejects>, changed: Changed): View => 
       ${reasonRows(rejects.refused ?? [], say('账本拒收：', 'The ledger refuses: '))}
       ${rejects.reasons.length || rejects.refused?.length
         ? reasonRows(rejects.reasons)
-        : html`<p class="soft">${sayRides('没有被拒的出行。', 'No ride is rejected.')}</p>`}
+        : html`<p class="soft">
+            ${sayRides(
+              '已读出的出行没有被拒的。无法识别的行见各文件的明细。',
+              "No ride is rejected. Rows that could not be read are in each file's balance.",
+            )}
+          </p>`}
       ${rejects.aliases.length > 0 && aliasTable(rejects.aliases, changed)}
     `,
   )}

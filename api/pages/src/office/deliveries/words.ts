@@ -19,6 +19,8 @@ export interface Delivery extends FileName {
   last_day: string | null;
   decided_by: string | null;
   decided: number | null;
+  /** The open request that decides it. */
+  approval?: number | null;
   rows: number;
   balance: Record<string, number>;
 }

@@ -11,10 +11,12 @@ import {
   type OfficeContext,
   Action,
   Pager,
+  pendingNote,
   table,
   tag,
   whenLoaded,
 } from '../parts.js';
+import { requestKinds } from '../requests.js';
 import { Days, type OpenCase, type PersonLink, caseLink, dateName, endingIn } from './days.js';
 import { type PersonGroup, Groups } from './groups.js';
 import { PrivacyRequests } from './privacy.js';
@@ -70,6 +72,8 @@ interface Person {
   change: 'removal' | 'closing' | 'recovery' | 'disputed' | null;
   has_keys: boolean;
   cases: OpenCase[];
+  /** Those that wait for approval. */
+  requests?: { case: number; kind: string }[];
   ground: string;
   code_until: number | null;
   details: Details | null;
@@ -422,6 +426,7 @@ export function PersonDetail({
         </div>
       </div>
       <p class="soft state">${person.phone && `${name} · `}${stateText(person)}</p>
+      ${person.requests?.map((each) => pendingNote(each.case, requestKinds()[each.kind]?.title))}
       ${person.partner && partnerNote(person.partner)}
       ${person.suspension
         ? suspensionNote(person.suspension)

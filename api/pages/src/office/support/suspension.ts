@@ -23,15 +23,45 @@ const afterLifting = (): View => html`<p>
   )}
 </p>`;
 
+interface Preview {
+  account?: string;
+  reason: string | null;
+  /** The present one. */
+  suspension?: Suspension | null;
+}
+
+/** A request of an earlier release names no account. Approving it gives the whole preview. */
+function previewFacts({ account, reason, suspension }: Preview): View {
+  const pairs: [string, View][] = reason ? [[say('原因', 'Reason'), reasonName(reason)]] : [];
+  if (!account) return facts(pairs);
+  const until = suspension && day(suspension.until * 1000);
+  const state = suspension
+    ? say(`已封禁至 ${until}`, `Suspended until ${until}`) + ` · ${reasonName(suspension.reason)}`
+    : say('未封禁', 'Not suspended');
+  return facts([
+    [say('账户', 'Account'), html`<code>${account}</code>`],
+    [say('目前状态', 'At present'), state],
+    ...pairs,
+  ]);
+}
+
 export const suspensionRequests = (): Record<string, RequestKind> => ({
   suspension: {
-    title: say('封禁账户', 'Suspend an account'),
-    preview: ({ reason }: { reason: string }) => html`
-      ${facts([[say('原因', 'Reason'), reasonName(reason)]])}
+    title: say('封禁或延长封禁', 'Suspension or its renewal'),
+    preview: (preview: Preview) => html`
+      <h3>
+        ${preview.suspension
+          ? say('延长封禁', 'Renew a suspension')
+          : say('封禁账户', 'Suspend an account')}
+      </h3>
+      ${previewFacts(preview)}
       ${effects()}
     `,
   },
-  reinstatement: { title: say('解除封禁', 'Lift a suspension'), preview: afterLifting },
+  reinstatement: {
+    title: say('解除封禁', 'Lift a suspension'),
+    preview: (preview: Preview) => html`${previewFacts(preview)}${afterLifting()}`,
+  },
 });
 
 /** `path` is that of the person. */

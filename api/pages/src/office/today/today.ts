@@ -4,7 +4,7 @@ import { readAll } from '../../node.js';
 import { proposalTitle } from '../../parts/proposal_words.js';
 import { clock, count, dayName, say, time } from '../../text.js';
 import { type View, html } from '../../view.js';
-import { onlyVerifies, useGet, useLoaded } from '../api.js';
+import { onlyVerifies, useFollowed, useGet, useLoaded } from '../api.js';
 import { withLanguage } from '../node_link.js';
 import { type OfficeContext, facts, whenLoaded } from '../parts.js';
 import { sayRides } from '../wording.js';
@@ -187,6 +187,6 @@ function screen(day: Day, context: OfficeContext, reload: () => void): View {
 }
 
 export function Today(context: OfficeContext): View {
-  const day = useGet<Day>('v1/today');
+  const day = useFollowed(useGet<Day>('v1/today'));
   return whenLoaded(day, (value) => screen(value, context, day.reload));
 }
