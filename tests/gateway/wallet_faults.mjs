@@ -42,6 +42,14 @@ async function withWrongLogin({ page, does, follow }) {
   await does('开通新账户', /立即开通/);
 }
 
+/** A ride is listed under the day of its end, so an earlier start needs its date. */
+async function withNightRide({ account }, { does, follow }) {
+  const now = Math.floor(Date.now() / 1000);
+  const midnight = now - ((now + 8 * 3600) % 86_400);
+  await grant([account], 5_000, { own: [{ start: midnight - 600, end: midnight + 600 }], daysEarlier: [1] });
+  await does(() => follow('history'), /\d日\s*23:50/);
+}
+
 export async function meetFaults(wallets) {
   const me = await person();
   await grant([me.account], 12_000);
@@ -50,6 +58,7 @@ export async function meetFaults(wallets) {
     await withSlowGateway(me, holder);
     await withMistakes(holder);
     await withoutGateway(holder);
+    await withNightRide(me, holder);
   }
   await Promise.all([asHolder(), withWrongLogin(stranger)]);
   await Promise.all([holder.page.close(), stranger.page.close()]);

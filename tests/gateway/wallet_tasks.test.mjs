@@ -82,7 +82,10 @@ async function showsPickupFirst({ page, goHome }) {
 
 /** On a phone with another key than the one that gave the name. */
 async function showsNameOnCertificate({ page, does, fills, follow, goHome }) {
+  const { promise: mayLoad, resolve } = Promise.withResolvers();
+  await page.route('**/v1/leaves/**', (route) => mayLoad.then(() => route.fallback()));
   await follow('history/gifts');
+  await does(/捐赠或抵消/, resolve, /捐给「社区读书会」/);
   await page.getByText('打开证书').first().click();
   await does('在证书上显示姓名', () => fills({ name: '别人' }), '显示', /无法显示这个姓名.*100\s*克/);
   await does('在证书上显示姓名', () => fills({ name: '<b>小林' }), '显示', /<b>小林/, goHome);

@@ -214,6 +214,13 @@ describe('the WeChat mini-program', { skip }, () => {
     await picture(next, 'recover-en-dark');
     await tap(next, 'Recover my account');
     await sees(next, 'It takes effect on');
+    // The operator cancels the first attempt.
+    await city.apply('account.object', { account: await next.evaluate('JSON.parse(localStorage.tanji).account') }, city.key('wallet'));
+    await wallet.runJobs('notices', 'reviews');
+    await sees(next, 'Your last recovery has failed');
+    await picture(next, 'recovery-failed-en-dark');
+    for (const text of ['I cannot use my old phone', 'Recover my account']) await tap(next, text);
+    await sees(next, 'It takes effect on');
     await next.reload();
     await sees(next, 'It takes effect on');
     await picture(next, 'waiting-en-dark');

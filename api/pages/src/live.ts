@@ -18,7 +18,8 @@ export function useLive(): Live {
   useEffect(() => {
     let source: EventSource | null = null;
     let waiting = 0;
-    let wasHidden = document.hidden;
+    let reopening = 0;
+    let wasAway = document.hidden;
     const grow = (): void => {
       waiting = 0;
       setLive((now) => ({ ...now, version: now.version + 1 }));
@@ -26,7 +27,14 @@ export function useLive(): Live {
     const open = (): void => {
       source = new EventSource(`${nodeAddress()}v1/events?after=now&types=${types}`);
       source.onopen = () => setLive((now) => ({ ...now, isOpen: true }));
-      source.onerror = () => setLive((now) => ({ ...now, isOpen: false }));
+      source.onerror = () => {
+        setLive((now) => ({ ...now, isOpen: false }));
+        // A browser reconnects after a lost line, but gives up after an answer such as a proxy's 502.
+        if (source?.readyState !== EventSource.CLOSED) return;
+        close();
+        wasAway = true;
+        reopening = window.setTimeout(follow, pauseMs);
+      };
       for (const type of types.split(',')) {
         source.addEventListener(type, () => {
           waiting ||= window.setTimeout(grow, pauseMs);
@@ -41,15 +49,16 @@ export function useLive(): Live {
       if (document.hidden) close();
       else if (!source) {
         open();
-        if (wasHidden) grow(); // nobody has told what happened meanwhile
+        if (wasAway) grow(); // nobody has told what happened meanwhile
       }
-      wasHidden = document.hidden;
+      wasAway = document.hidden;
     };
     follow();
     document.addEventListener('visibilitychange', follow);
     return () => {
       document.removeEventListener('visibilitychange', follow);
       clearTimeout(waiting);
+      clearTimeout(reopening);
       close();
     };
   }, []);

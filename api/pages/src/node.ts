@@ -1,6 +1,7 @@
 // Requests to the node that the page shows.
 import { fetchDespiteHalt } from './halt.js';
 import { recall, remember } from './memory.js';
+import { reasonText } from './parts/refusals.js';
 import { setZone } from './zone.js';
 
 /** True in the file that people save and open from a disk. It has no node of its own. */
@@ -24,12 +25,12 @@ export interface Problem {
   isPending?: boolean;
 }
 
-/** The node refused, or does not answer (status 0). */
+/** The node refused, or does not answer (status 0). Its message is for people. */
 export class Refused extends Error {
   readonly problem: Problem;
 
   constructor(problem: Problem) {
-    super(problem.detail);
+    super(reasonText(problem));
     this.problem = problem;
   }
 }

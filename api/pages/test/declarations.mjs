@@ -229,6 +229,7 @@ export async function checkDeclarations(browser, alliance, batch, programs) {
   await sign(english, alliance, 'shop');
   await checkCodes(browser, english, alliance, ids, photo, programs);
   await comparePaper(browser, alliance.url, `#/declarations/${ids.label}`, /热轧钢板[^]*registrar/);
+  await comparePaper(browser, alliance.url, `#/declarations/${ids.valid}`, /Water used[^]*900\.7199254740993/);
   await checkObjection(browser, english, alliance, batch);
   await checkBoard(english, alliance);
   await show(english, '#/declarations/new/monthly-report');

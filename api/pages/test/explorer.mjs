@@ -1,5 +1,5 @@
 // The live ledger and the desktop's navigation. story.mjs and killed_leader.mjs run these.
-/* global Event, console, document, fetch */
+/* global Event, URL, console, document, fetch */
 import assert from 'node:assert/strict';
 import { Buffer } from 'node:buffer';
 import { violationsOf } from './accessibility.mjs';
@@ -74,8 +74,18 @@ async function readDuringHalt(browser, url, resume) {
   await context.close();
 }
 
+/** A browser does not reopen an event stream that a proxy has answered with an error. */
+async function followAfterProxyError(browser, url) {
+  const { page, context } = await openPages(browser, url, { locale: 'en' });
+  const isStream = ({ search }) => search.includes('after=now');
+  await page.route(isStream, (route) => route.fulfill({ status: 502 }), { times: 1 });
+  await Promise.all([page.waitForResponse((answer) => isStream(new URL(answer.url())) && answer.ok()), page.goto(`${url}/`)]);
+  await context.close();
+}
+
 /** One of four nodes dies: without a reload, the page shows that three cosign, and that the log grows. */
 export async function watchOutage(browser, url, { write, killOther, halt, killOwn }) {
+  await followAfterProxyError(browser, url);
   const window = await openPages(browser, url, { locale: 'en' });
   const { page } = window;
   await page.clock.install();

@@ -31,8 +31,12 @@ export const appTexts = {
     'Your account is frozen at once, and that phone is removed later, unless the person who has it objects. New points still arrive, but nobody can spend them. The freeze lasts until you recover the account, or the operator of the wallet lifts it.',
   ),
   whileFrozen: both(
-    '冻结或封禁期间不能增减设备。如手机被盗，窃贼可能阻止移除，请另用一部未登录的手机或浏览器找回账户。',
-    'A frozen or suspended account cannot add or remove devices. If a phone was stolen, also recover your account on a phone or browser that is not signed in, because the thief can cancel a removal.',
+    '冻结或封禁期间不能增减设备。如因手机被盗而冻结，窃贼可能阻止移除，请另用一部未登录的手机或浏览器找回账户。',
+    'A frozen or suspended account cannot add or remove devices. If it is frozen because a phone was stolen, also recover it on a phone or browser that is not signed in, because the thief can cancel a removal.',
+  ),
+  recoveryFailed: both(
+    '账户没有转到这部手机。再次申请前，请携带身份证明联系运营方',
+    'The account did not move to this phone. Before you try again, contact the operator with proof of your identity',
   ),
   leaving: both(
     '本应用立即退出，账户、积分和绑定在其他应用中照常使用，请先确认那里还能打开。在本应用下单的取货码和券码不会转过去。等待期结束前，不能增减应用、删除数据或注销账号。开户时的登录账号仍可查看、冻结和找回账户。',

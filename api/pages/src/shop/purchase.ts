@@ -2,6 +2,7 @@
 import type { Redemption } from '../../../js/src/contract.js';
 import { isOutage } from '../node.js';
 import { client } from '../parts/client.js';
+import { reasonText } from '../parts/refusals.js';
 import { checkReason } from '../proof/checks.js';
 import { say } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
@@ -177,7 +178,9 @@ export function Purchase(scanned: Scanned): View {
     return html`<${Asking} isHalted=${isHalted} trust=${mayTrust ? trust : null} next=${next} />`;
   }
   const isUnknown = problem.status === 404 || problem.status === 403;
-  const why = isUnknown ? say('本店查无此订单', 'Order not found at this shop') : problem.detail;
+  const why = isUnknown
+    ? say('本店查无此订单', 'Order not found at this shop')
+    : reasonText(problem);
   return html`<${Stop} why=${why} next=${next} />`;
 }
 

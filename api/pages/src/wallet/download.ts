@@ -1,5 +1,6 @@
 // The sheet on which a holder saves a copy of their data. Browsers allow one file for each tap.
 import { Waiting, troubleOf } from '../parts/marks.js';
+import { reasonText } from '../parts/refusals.js';
 import { save } from '../parts/save.js';
 import { told } from '../parts/work.js';
 import { count, languageNow, say, titleOf } from '../text.js';
@@ -17,7 +18,7 @@ export function Download(shown: Shown & { close: () => void }): View {
   const { value: files } = answer;
   const failed = html`
     <p>${say('数据没有取全，未生成文件。', 'Some data could not be read, so no file was made.')}</p>
-    <p class="fault" role="alert">${answer.problem?.detail}</p>
+    <p class="fault" role="alert">${answer.problem && reasonText(answer.problem)}</p>
     <div class="w-actions">
       <button onClick=${() => setAttempt(attempt + 1)}>${say('重试', 'Try again')}</button>
     </div>

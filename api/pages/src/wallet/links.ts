@@ -309,7 +309,8 @@ function Unlink(shown: Asking & { link: Linked }): View {
             `Your ${shared} up to ${time(until * 1000)} are still shared`,
           ),
         )}
-      ${delivered && fact(say('最近同步', 'Last sync'), time(delivered * 1000))}
+      ${delivered &&
+        fact(say('对方最近一次报送', 'The provider last reported'), time(delivered * 1000))}
       ${fact(
         link.ended ? say('撤回之后', 'If you withdraw') : say('解绑之后', 'If you unlink'),
         sayPlainly(

@@ -305,10 +305,7 @@ const failedRecovery = (): View =>
   point(
     'stop',
     say('上次找回未成功', 'Your last recovery has failed'),
-    say(
-      '账户没有转到这部手机。再次申请前，请携带身份证明联系运营方',
-      'The account did not move to this phone. Before you try again, contact the operator with proof of your identity',
-    ),
+    titleOf(appTexts.recoveryFailed),
   );
 
 /** A ruling or a clerk has ended the login with which this phone began a recovery. */

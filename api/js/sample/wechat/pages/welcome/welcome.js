@@ -37,6 +37,7 @@ Page({
     houses: illustration,
     keepCodes: titleOf(appTexts.keepCodes),
     removed: titleOf(appTexts.removed),
+    recoveryFailed: titleOf(appTexts.recoveryFailed),
     policy: { digest: '', text: '' },
     needsPhone: false,
     canRecover: false,
@@ -84,7 +85,13 @@ Page({
       this.renewAt = Date.now() + renewMs;
     }
     const recovery = gateway && this.data.canRecover ? (await gateway.me()).recovery : null;
-    if (recovery) this.setData({ isSubmitted: false });
+    if (recovery) {
+      this.setData({ isSubmitted: false });
+      wx.setStorageSync('recovering', wallet.keyId);
+    }
+    // It may also have ended because it succeeded a moment ago.
+    const hasEnded = !recovery && !this.data.isSubmitted && wx.getStorageSync('recovering') === wallet.keyId;
+    this.setData({ hasFailed: hasEnded && !(await isGranted(wallet.home())) });
     this.setData({ recovery: recovery && { ...recovery, at: recovery.at && timeOf(recovery.at * 1000) } });
     refreshLater(this, pollMs);
   },
