@@ -108,6 +108,12 @@ describe('coupons', () => {
     test.after(() => customer.context.close());
     const pem = `-----BEGIN PRIVATE KEY-----\n${base64(Buffer.from(`302e020100300506032b657004220420${me.seed}`, 'hex'))}\n-----END PRIVATE KEY-----\n`;
     await openWithKey(customer.page, city.url, { account: me.account, key: { name: 'me.pem', mimeType: 'text/plain', buffer: Buffer.from(pem) } }, `rewards/${offer}`);
+    // The ledger's stock cannot fall, so it would still count withdrawn codes.
+    for (const [list, item] of [['offers', '.shelf li'], ['wallet/rewards', '[data-buy]']]) {
+      await customer.page.goto(`${city.url}/#/${list}`);
+      assert.doesNotMatch(await customer.page.locator(item, { hasText: '单车 7 天卡' }).innerText(), /\sleft/);
+    }
+    await customer.page.click(`[data-buy="${offer}"]`);
     await customer.page.click('[data-redeem]');
     await shows(customer.page, '[data-voucher=open] code', codes[0]);
     if (process.env.PICTURES) await customer.page.screenshot({ path: `${process.env.PICTURES}/coupons-wallet.png` });
@@ -117,13 +123,6 @@ describe('coupons', () => {
     assert.match(screen, /单车 7 天卡\s+300\s+1,000\s+1\s+0\s+999/);
     assert.ok(screen.includes(`••••${codes[0].slice(-2)}`));
     await look(window, 'coupons');
-    // The ledger's stock cannot fall, so it still counts withdrawn codes.
-    await data.ok(`/v1/offers/${offer}/codes/withdraw`, { codes: codes.slice(-2) });
-    for (const list of ['wallet/rewards', 'offers']) {
-      await customer.page.goto(`${city.url}/#/${list}`);
-      await shows(customer.page, 'main', /单车 7 天卡/);
-      assert.doesNotMatch(await textIn(customer), /(?<![\d,])999\sleft/);
-    }
     await press(window, '单车 7 天卡');
     await press(window, 'Withdraw codes');
     await look(window, 'coupons-withdraw');

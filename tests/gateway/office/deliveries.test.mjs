@@ -94,7 +94,7 @@ describe('deliveries in the office', () => {
     await press(window, name);
     await press(window, 'Replace…');
     await window.page.setInputFiles('dialog [type=file]', { name, mimeType: 'text/csv', buffer: Buffer.from('Card No,When\n1,2\n') });
-    assert.match(await window.page.innerText('dialog [role=alert]'), /The file needs these headings: [^…,]+, [^…]+$/);
+    assert.match(await window.page.innerText('dialog [role=alert]'), /The file needs these headings: card_no, deal_date, deal_type, station\./);
     await look(window, 'deliveries-headings');
     // Unlinked cards make it two parts.
     const others = Array.from({ length: 13_000 }, (_, n) => gateRide({ cards: { metro: `55${1_000_001 + 2 * n}` } }, '09', 10));

@@ -388,7 +388,7 @@ Table TableFinder::take() {
         if (count < fewest) {
             fewest = count;
             missing = missing_in(widest_, wanted);
-            needed = fmt::to_string(fmt::join(wanted, ", "));
+            needed = fmt::to_string(fmt::join(std::set(wanted.begin(), wanted.end()), ", "));
         }
     }
     std::string names;

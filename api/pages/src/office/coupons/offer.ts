@@ -144,8 +144,8 @@ async function saveDetails(id: string, data: FormData, shownUse?: string): Promi
 
 function halfSaved(error: unknown): Error {
   const said = say(
-    '名称、积分和日期已保存，但使用说明和照片未能送达钱包。请再保存一次，或稍后在“修改”中补上。',
-    'The name, points and days are saved, but the instructions and photograph have not reached the wallets. Save again, or later under Change. ',
+    '名称、积分和日期已保存，但使用说明和照片未能送达钱包。可以在此重新提交，或稍后在“修改”中补上。',
+    'The name, points and days are saved, but the instructions and photograph have not reached the wallets. Submit this form again, or add them later under Change. ',
   );
   return new Error(said + reasonOf(error));
 }
