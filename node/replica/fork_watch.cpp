@@ -13,7 +13,7 @@ namespace {
 constexpr TimeMs comparison_round_ms = 3'000;
 // By then all voters have shown their blocks, and an election has healed what it can.
 constexpr std::uint64_t rounds_until_fork = 3;
-constexpr std::uint64_t rounds_until_silent = 3;
+constexpr std::uint64_t rounds_until_silent = 2;
 
 // How many honest voters have any block that is certified, if at least one voter is faulty.
 std::size_t honest_cosigners(std::size_t voters) {
@@ -53,7 +53,7 @@ std::optional<Hash> ForkWatch::hash_at(consensus::Index index) const {
     return parts_.ports.applier.row(index).transform([](const auto& row) { return row.hash; });
 }
 
-void ForkWatch::tick() {
+void ForkWatch::tick(consensus::Index cosigned_block, TreeSize certified_size) {
     const consensus::Status status = parts_.raft.status();
     if (std::exchange(committed_, status.committed) != status.committed) {
         commit_term_ = status.term;
@@ -65,7 +65,8 @@ void ForkWatch::tick() {
     round_age_ms_ = 0;
     begin_round(status);
     culprits_.insert_range(parts_.elections.double_voters());
-    if (auto fork = judge(status); fork != fork_) {
+    forget_overruled(status, certified_size);
+    if (auto fork = judge(status, cosigned_block); fork != fork_) {
         fork_ = std::move(fork);
         parts_.ports.observer.forked(fork_, fork_ ? to_text(*fork_) : std::string());
     }
@@ -161,7 +162,7 @@ void ForkWatch::show(consensus::NodeId node, const ledger::BlockHeader& header) 
             .committed = committed_,
             .commit_term = commit_term_,
             .last_term = status.last.term,
-            .maybe_certified = maybe_certified(status),
+            .maybe_certified = maybe_certified(status, {}, 0),
         }
     );
 }
@@ -227,12 +228,16 @@ void ForkWatch::received(consensus::NodeId from, const ForkReport& report) {
 }
 
 // The last block of this node's history that enough voters have committed to have certified it.
-consensus::Index ForkWatch::maybe_certified(const consensus::Status& status) const {
+// A silent voter may have cosigned all that this node has.
+consensus::Index ForkWatch::maybe_certified(
+    const consensus::Status& status, const Fork::Nodes& silent, consensus::Index cosigned_block
+) const {
     std::vector<consensus::Index> reached;
     for (const consensus::NodeId voter : status.membership.voters) {
         const auto peer = peers_.find(voter);
         const bool counts = peer != peers_.end() && !culprits_.contains(voter);
-        const consensus::Index shared = counts ? peer->second.shared : 0;
+        const consensus::Index assumed = std::ranges::contains(silent, voter) ? cosigned_block : 0;
+        const consensus::Index shared = counts ? std::max(peer->second.shared, assumed) : 0;
         reached.push_back(voter == parts_.self ? committed_ : shared);
     }
     std::ranges::sort(reached, std::greater());
@@ -255,7 +260,29 @@ bool ForkWatch::is_outvoted(const consensus::Membership& membership) const {
     });
 }
 
-std::optional<Fork> ForkWatch::judge(const consensus::Status& status) const {
+bool ForkWatch::is_silent(const Peer& peer) const {
+    return !peer.heard_in_round || round_ > *peer.heard_in_round + rounds_until_silent;
+}
+
+// A block that contradicts certified history matters only while it keeps a deceived node out. A
+// former leader can sign one for itself at any time.
+void ForkWatch::forget_overruled(const consensus::Status& status, TreeSize certified_size) {
+    for (auto& [node, peer] : peers_) {
+        if (!peer.dissent || peer.dissent->header.index > status.applied) {
+            continue;
+        }
+        const auto own = parts_.ports.applier.row(peer.dissent->header.index);
+        const bool has_left = is_silent(peer) && status.leader != 0;
+        if (own && own->first < certified_size &&
+            (has_left || leader_of(peer.dissent->header) == node)) {
+            peer.dissent.reset();
+        }
+    }
+}
+
+std::optional<Fork> ForkWatch::judge(
+    const consensus::Status& status, consensus::Index cosigned_block
+) const {
     Fork fork;
     fork.last_common = status.last.index;
     fork.culprits.assign_range(culprits_);
@@ -265,17 +292,18 @@ std::optional<Fork> ForkWatch::judge(const consensus::Status& status) const {
             has_lasted = has_lasted || round_ >= peer.dissent->since_round + rounds_until_fork;
             fork.last_common = std::min(fork.last_common, peer.dissent->header.index - 1);
             fork.dissenters.push_back(node);
-        } else if (consensus::is_voter(status.membership, node) &&
-                   (!peer.heard_in_round || round_ > *peer.heard_in_round + rounds_until_silent)) {
+        } else if (consensus::is_voter(status.membership, node) && is_silent(peer)) {
             fork.silent.push_back(node);
         }
     }
     if (!has_lasted) {
         return std::nullopt;
     }
+    // A convicted voter counts only while the ledger has a leader with its help.
     const auto agrees = [&](consensus::NodeId voter) {
         return !std::ranges::contains(fork.dissenters, voter) &&
-               !std::ranges::contains(fork.silent, voter);
+               !std::ranges::contains(fork.silent, voter) &&
+               (status.leader != 0 || !culprits_.contains(voter));
     };
     if (consensus::is_quorum(status.membership, agrees)) {
         fork.repair = Fork::Repair::replace_dissenters;
@@ -286,7 +314,8 @@ std::optional<Fork> ForkWatch::judge(const consensus::Status& status) const {
         return fork;
     }
     fork.repair = Fork::Repair::successor;
-    fork.last_to_keep = std::max(fork.last_common, maybe_certified(status));
+    fork.last_to_keep =
+        std::max(fork.last_common, maybe_certified(status, fork.silent, cosigned_block));
     std::ranges::copy_if(fork.dissenters, std::back_inserter(fork.ahead), [&](auto node) {
         return peers_.at(node).dissent->report.maybe_certified > fork.last_to_keep;
     });

@@ -36,7 +36,7 @@ public:
     };
     explicit ForkWatch(const Dependencies& parts) : parts_(parts) {}
 
-    void tick();
+    void tick(consensus::Index cosigned_block, TreeSize certified_size);
     void received(consensus::NodeId from, const HistoryQuery& query);
     void received(consensus::NodeId from, const HistoryReply& reply);
     void received(consensus::NodeId from, const ForkReport& report);
@@ -68,8 +68,13 @@ private:
     consensus::NodeId leader_of(const ledger::BlockHeader& header) const;
     bool differs_first_at(const ledger::BlockHeader& header) const;
     bool is_irreconcilable(consensus::Index block, const ForkReport& report) const;
-    std::optional<Fork> judge(const consensus::Status& status) const;
-    consensus::Index maybe_certified(const consensus::Status& status) const;
+    std::optional<Fork> judge(const consensus::Status& status, consensus::Index cosigned_block)
+        const;
+    bool is_silent(const Peer& peer) const;
+    void forget_overruled(const consensus::Status& status, TreeSize certified_size);
+    consensus::Index maybe_certified(
+        const consensus::Status& status, const Fork::Nodes& silent, consensus::Index cosigned_block
+    ) const;
     bool is_outvoted(const consensus::Membership& membership) const;
     std::string to_text(const Fork& fork) const;
 

@@ -148,7 +148,7 @@ void Replica::watch_for_forks() {
     if (quarantine_ == Quarantine::removed || quarantine_ == Quarantine::succeeded) {
         return;
     }
-    forks_.tick();
+    forks_.tick(certification_.floor(), certification_.certified_size());
     if (const auto& fork = forks_.fork(); fork && fork->repair == Fork::Repair::replace_this_node) {
         quarantine(
             Quarantine::conflict,

@@ -25,8 +25,8 @@ std::string about_culprits(const Fork& fork, const NodeNames& names) {
         return "No signature shows who is at fault";
     }
     return fmt::format(
-        "Contradicting signatures convict {}: `tanji verify evidence` checks the files in "
-        "evidence/",
+        "Contradicting signatures convict {}: `tanji verify evidence` checks the block-fork or "
+        "double-vote file in evidence/",
         listed(fork.culprits, names)
     );
 }

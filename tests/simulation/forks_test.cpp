@@ -43,8 +43,16 @@ protected:
         faulty_->crash();
         run(30 * second);
     }
-    bool passes(NodeId, NodeId, const node::PeerMessage&) override { return true; }
+    void open_account() {
+        const Wish wish = {.number = 1, .account = 1, .not_after = founded_ms + ms_per_day};
+        faulty_->submit(wish, true, 5'000, [](const Result<node::Reply>&) {});
+        run(second / 10);
+    }
+    bool passes(NodeId from, NodeId to, const node::PeerMessage& message) override {
+        return !loses_ || !loses_(from, to, message);
+    }
 
+    std::function<bool(NodeId from, NodeId to, const node::PeerMessage&)> loses_;
     Member* faulty_ = nullptr;
     std::vector<Member*> honest_;
     consensus::Position last_;
@@ -85,6 +93,43 @@ TEST_F(Forks, TheSuccessorKeepsWhatTwoHonestVotersShare) {
     EXPECT_EQ(honest_[0]->fork().value().last_to_keep, last_.index + 1);
     EXPECT_EQ(honest_[1]->fork().value().ahead, Nodes{});
     EXPECT_EQ(honest_[2]->fork().value().ahead, (Nodes{honest_[0]->id(), honest_[1]->id()}));
+}
+
+TEST_F(Forks, TheSuccessorKeepsWhatAnAbsentVoterMayHaveCosigned) {
+    loses_ = [this](NodeId, NodeId to, const node::PeerMessage& message) {
+        return to == honest_[2]->id() || std::holds_alternative<node::HistoryReply>(message) ||
+               std::holds_alternative<node::CertificateBroadcast>(message);
+    };
+    open_account();
+    honest_[1]->crash();
+    loses_ = [this](NodeId from, NodeId, const node::PeerMessage& message) {
+        const auto* raft_message = std::get_if<node::RaftMessage>(&message);
+        const bool is_lie =
+            raft_message != nullptr && !raft_message->blocks.empty() && raft_message->votes.empty();
+        return from == faulty_->id() && !is_lie;
+    };
+    deceive(*honest_[2], 0);
+    leave();
+    const node::Fork fork = honest_[0]->fork().value();
+    EXPECT_EQ(fork.silent, (Nodes{std::from_range, std::set{faulty_->id(), honest_[1]->id()}}));
+    EXPECT_EQ(fork.last_to_keep, last_.index + 1);
+}
+
+TEST_F(Forks, ALeaderCannotForkCertifiedHistoryByShowingAnotherBlockOfItsOwn) {
+    open_account();
+    const node::ForkReport report = {
+        .header = block(last_.term, 0)->substr(0, ledger::header_bytes),
+        .votes = {},
+        .committed = last_.index + 1,
+    };
+    loses_ = [this](NodeId from, NodeId, const node::PeerMessage& message) {
+        return from == faulty_->id() && std::holds_alternative<node::HistoryReply>(message);
+    };
+    for (int round = 0; round < 30; ++round) {
+        faulty_->send_raw(honest_[0]->id(), std::make_shared<const node::PeerMessage>(report));
+        run(second);
+        EXPECT_EQ(honest_[0]->fork(), std::nullopt);
+    }
 }
 
 TEST_F(Forks, ABlockThatOnlyOneNodeHasCommittedIsAForkOnceTheOthersMoveOn) {

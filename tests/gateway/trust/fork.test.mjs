@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { approvePlan, launchCity, read, write } from '../founding.mjs';
 import { request, until } from '../http.mjs';
 import { folder, fresh, isAlive, launch, port, run } from '../machine.mjs';
-import { advance, city, members, ok, ports } from '../recovery/node.mjs';
+import { advance, city, members, node, ok, ports } from '../recovery/node.mjs';
 import { FaultyVoter } from './faulty_voter.mjs';
 
 // The gateways read their ports on import, and the usual ones leave no room for more nodes.
@@ -124,6 +124,7 @@ test('three printed commands repair each member, and all sales survive', async (
   const repairs = {};
   const waitsOf = (member) => repairs[member]?.output.split('Waiting until').length ?? 1;
   let file;
+  let firstCopy;
   while (honest.some((member) => !repairs[member] || isAlive(repairs[member]))) {
     for (const member of honest) {
       const [own, waits] = [`${member}/member/successor.json`, waitsOf(member)];
@@ -133,6 +134,7 @@ test('three printed commands repair each member, and all sales survive', async (
       await until(() => waitsOf(member) > waits || !isAlive(repairs[member]), () => repairs[member].output);
       assert.ok(isAlive(repairs[member]) || (await repairs[member].ended) === 0, repairs[member].output);
       file = read(own);
+      firstCopy ??= file;
     }
     await sleep(100);
   }
@@ -141,10 +143,14 @@ test('three printed commands repair each member, and all sales survive', async (
   await startNodes(honest, (member) => next(member, 'tanjid(?= start)'));
   assert.notEqual(city.ledger, forked);
   for (const member of honest) await gateways[member].tool(next(member, 'tanji-gateway'));
+  write('cafe/member/successor.json', firstCopy);
+  assert.match(await run('tanjid', printed.cafe, { cwd: `${folder}/cafe/member`, status: 78 }), /outdated copy/);
+  assert.ok(isAlive(nodes.cafe));
 
   await until(async () => (await confirm(pending)).status === 200, 'the reservation in the kept block is sold');
   await sell();
   for (const { id } of [...sales, pending]) assert.equal(ok(await buyer.read(`/v1/redemptions/${id}`)).state, 'confirmed');
   assert.equal(await buyer.points(), (10 - sales.length - 1) * coffeePrice);
   for (const member of honest) assert.equal(await warningOf(member, 'fork'), undefined);
+  await run('tanji', `audit ${node} --policy city/member/successor.json`);
 });

@@ -120,7 +120,10 @@ std::vector<std::string> members_of(const ledger::SuccessorPlan& plan) {
     return {std::from_range, plan.nodes | std::views::transform(&ledger::GenesisNode::member)};
 }
 
-Status check_foreign_history(const ledger::Succession& own, const ledger::Succession& offered) {
+// For a plan that this node cannot check: enough members must have signed that one is honest.
+Status check_signed_by_others(
+    const ledger::Succession& own, const ledger::Succession& offered, const std::string& doubt
+) {
     if (offered.plan.terms != own.plan.terms) {
         return refuse(
             ErrorCode::bad_request, "the file names other governors than this node knows"
@@ -129,11 +132,7 @@ Status check_foreign_history(const ledger::Succession& own, const ledger::Succes
     const std::size_t needed = std::max<std::size_t>((own.plan.terms.voters.size() + 2) / 3, 1);
     if (offered.signed_by().size() < needed) {
         return refuse(
-            ErrorCode::signatures_insufficient,
-            "this node lacks block {} of the file, and cannot check it: let {} other members sign "
-            "first",
-            offered.plan.cut.block,
-            needed
+            ErrorCode::signatures_insufficient, "{}: let {} other members sign first", doubt, needed
         );
     }
     return {};
@@ -196,7 +195,9 @@ Status stop_node(const DataDirectory& directory) {
         struct flock holder{};
         holder.l_type = F_WRLCK;
         if (::fcntl(file, F_GETLK, &holder) == 0 && holder.l_type != F_UNLCK && holder.l_pid > 0) {
-            fmt::print("stopping the node, process {}\n", holder.l_pid);
+            fmt::print(
+                "stopping the node, process {}; it stays down until you start it\n", holder.l_pid
+            );
             ::kill(holder.l_pid, SIGTERM);
         }
         ::close(file);
@@ -228,30 +229,45 @@ Status check_repair(
         return refuse(
             ErrorCode::bad_request,
             "the file does not keep block {} of this node, which may be certified: begin a new "
-            "file here, and pass that on",
+            "file here, and pass that on. If another member's status asks to keep a later block, "
+            "repeat this without --until",
             until
         );
     }
     TRY_ASSIGN(const auto own, own_plan(directory, has_cut ? plan.cut.block : 0, plan.time));
     if (!has_cut) {
-        return check_foreign_history(own, offered);
+        const auto doubt = fmt::format("this node lacks block {} of the file", plan.cut.block);
+        return check_signed_by_others(own, offered, doubt);
     }
     if (plan.time > std::max(plan.cut.time, now_ms() + plan_lead_max_ms)) {
         return refuse(ErrorCode::bad_request, "the file is dated ahead of this machine's clock");
     }
     if (members_of(plan) != members_of(own.plan)) {
-        return refuse(
-            ErrorCode::bad_request,
-            "the file keeps the nodes of {}, but this node would keep those of {}: exchange the "
-            "files in evidence/ with the member that made it",
+        const auto doubt = fmt::format(
+            "the file keeps the nodes of {}, but by its evidence/ this node would keep those of {}",
             fmt::join(members_of(plan), ", "),
             fmt::join(members_of(own.plan), ", ")
         );
+        return check_signed_by_others(own, offered, doubt);
     }
     if (to_text(plan) != to_text(own.plan)) {
         return refuse(
             ErrorCode::bad_request,
             "the file is not the repair that follows from this node's data: do not sign it"
+        );
+    }
+    return {};
+}
+
+Status check_continues(const DataDirectory& directory, const ledger::Succession& offered) {
+    TRY_ASSIGN(const auto identity, read_log_identity(directory));
+    if (identity.ledger != offered.plan.cut.ledger) {
+        return refuse(
+            ErrorCode::wrong_ledger,
+            "the file continues ledger {}, which this node does not run. If it is repaired "
+            "already, "
+            "the file is an outdated copy: delete it",
+            offered.plan.cut.ledger.hex()
         );
     }
     return {};

@@ -11,6 +11,9 @@
 
 namespace tanji::node {
 
+// Refuses a file for another ledger than the node's, so that it stops no node in vain.
+Status check_continues(const DataDirectory& directory, const ledger::Succession& offered);
+
 // Stops the process that uses the directory, if any, and waits until it has exited.
 Status stop_node(const DataDirectory& directory);
 

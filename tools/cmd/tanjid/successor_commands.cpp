@@ -346,7 +346,8 @@ Result<Succession> complete_repair(
             print_successor(succession);
             fmt::print(
                 "\nSend {} to the next member, which runs the command that its `tanjid status` "
-                "prints.\nWaiting until the complete file is back in its place. You may interrupt "
+                "prints, or else `tanjid successor repair FILE --key KEY -c node.toml`.\nWaiting "
+                "until the complete file is back in its place. You may interrupt "
                 "this, and repeat the command then.\n\n",
                 options.file
             );
@@ -377,6 +378,7 @@ Result<Succession> join_repair(const SuccessorOptions& options, const Config& co
     TRY_ASSIGN(auto succession, read_successor_at(options.file));
     if (!succession.check_complete()) {
         const DataDirectory directory{config.node.data_dir};
+        TRY(check_continues(directory, succession));
         TRY(stop_node(directory));
         TRY(check_repair(directory, succession, options.until));
     }
@@ -422,6 +424,7 @@ Status repair(const SuccessorOptions& options, const Config& config) {
     TRY_ASSIGN(succession, complete_repair(std::move(succession), options, config));
     TRY_ASSIGN(const auto successor, ledger::read_genesis(to_file(succession)));
     if (const DataDirectory directory{config.node.data_dir}; !is_installed(directory, successor)) {
+        TRY(check_continues(directory, succession));
         TRY(stop_node(directory));
         TRY(install_successor(config, successor));
     }
