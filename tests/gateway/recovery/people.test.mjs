@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { test } from 'node:test';
-import { launch } from '../machine.mjs';
+import { keyIn, launch } from '../machine.mjs';
 import {
   Citizen, DAY, HOUR, advance, alarms, backUpNode, batches, certco, dayOf, deliver, folder, found, fresh, gateways, hire, hooks, jobs, metro,
-  night, now, ok, people, person, read, recordOf, report, ride, send, sha256, staffAt, successor, tanji, taps, until, wallet, write,
+  night, node, now, ok, people, person, read, recordOf, report, request, ride, send, sha256, staffAt, successor, tanji, taps,
+  until, wallet, write,
 } from './world.mjs';
 
 await found();
@@ -244,6 +245,33 @@ test('after a successor, lost accounts open again, and known freezes, erasures, 
   await until(() => hooks.of('city', 'notice.erased').some(({ data }) => data.account === later.account));
   assert.match(JSON.stringify(await wallet.recover()), /repeat in their wallets .*freezing/);
   for (const gateway of gateways) await gateway.finish();
+});
+
+test('only the freezes that a successor lacks come back, also after their recovery and an early finish', async () => {
+  const all = await people(4);
+  const [kept, robbed, recovered, suspended] = all;
+  const freeze = async ({ key, account }) => ok(await send(key, 'account.freeze', { account, instruction: null }));
+  const stateOf = async (me) => ok(await me.read(`/v1/accounts/${me.account}`)).state;
+  const staff = keyIn(`${folder}/city/member/city.key`);
+  await freeze(kept);
+  await compare();
+  await backUpNode();
+  for (const me of [robbed, recovered]) await freeze(me);
+  const { key } = new Citizen();
+  const keys = [Buffer.from(key.publicKey).toString('base64')];
+  ok(await send([staff, key], 'account.recover', { account: recovered.account, keys, evidence: sha256('ID') }));
+  ok(await send(staff, 'account.freeze', { account: suspended.account, instruction: sha256('order'), until: now() + 9 * DAY }, { v: 2 }));
+  await advance(DAY + HOUR);
+  await compare();
+  await successor({ accepting: gateways.filter((each) => each !== wallet) });
+  ok(await send(staff, 'account.thaw', { account: kept.account, evidence: sha256('ID') }));
+  await wallet.recover(`--ledger ${ok(await request(`${node}/v1/ledger`)).ledger}`);
+  for (const gateway of gateways) await gateway.finish();
+
+  await until(async () => (await messages(robbed)).length && (await messages(recovered)).length, 'the holders are told');
+  await compare();
+  assert.deepEqual(await Promise.all(all.map(stateOf)), ['open', 'frozen', 'frozen', 'open']);
+  assert.deepEqual(await Promise.all(all.map(messages)), [[], ['request_lost'], ['request_lost'], []]);
 });
 
 test('a recount pays the sign-up bonus of a pruned notice, also if the account was unreadable at first', async () => {

@@ -1,10 +1,7 @@
 #include "tools/gateway/wallet/long_freezes.h"
 
-#include "tools/gateway/core/clock.h"
 #include "tools/gateway/core/marks.h"
-#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/cases.h"
-#include "tools/lib/client/commands.h"
 
 #include <algorithm>
 
@@ -44,21 +41,6 @@ bool is_freeze_explained(const client::AccountView& view) {
            (view.change && (view.change->kind == "recovery" || view.change->kind == "disputed"));
 }
 
-// Whether a freeze that the gateway first saw at that time is among what the ledger may have lost.
-bool is_freeze_in_doubt(Gateway& gateway, TimeS since) {
-    const auto lost = open_rewind(gateway);
-    return lost && since >= lost->from - (clock_tolerance_ms / ms_per_s) && since < lost->until;
-}
-
-// The stolen phone could spend again, and its owner would not know.
-void repeat_lost_freeze(Gateway& gateway, const std::string& account) {
-    const client::AccountFreeze freeze{account, Hash::from_hex(gateway.mac({"lost", account}))};
-    const std::string id = random_id();
-    gateway.outbox().queue(
-        "lost freeze " + id, {.body = gateway.node().command(id, freeze.draft())}
-    );
-}
-
 }  // namespace
 
 TimeS follow_freeze(
@@ -70,9 +52,6 @@ TimeS follow_freeze(
     const TimeS since = mark.read_or_default(db);
     if (view.state != "frozen" && !is_renewed) {
         if (since != 0) {
-            if (view.state == "open" && is_freeze_in_doubt(gateway, since)) {
-                repeat_lost_freeze(gateway, view.account);
-            }
             mark.write(db, 0);
             if (const auto row = find_long_freeze(db, view.account)) {
                 close_case(db, row->integer("id"), "done", 0);
@@ -80,15 +59,12 @@ TimeS follow_freeze(
         }
         return next_review;
     }
-    if (since == 0) {
-        if (!view.suspended_until) {
+    if (!is_freeze_explained(view)) {
+        if (since == 0) {
             mark.write(db, now());
+        } else if (now() >= since + long_freeze_s && !find_long_freeze(db, view.account)) {
+            report_long_freeze(gateway, view.account);
         }
-    } else if (is_freeze_in_doubt(gateway, since)) {
-        mark.write(db, now());  // the ledger has kept it, so its end will be meant
-    } else if (!is_freeze_explained(view) && now() >= since + long_freeze_s &&
-               !find_long_freeze(db, view.account)) {
-        report_long_freeze(gateway, view.account);
     }
     const TimeS tomorrow = now() + frozen_review_s;
     return next_review == 0 ? tomorrow : std::min(next_review, tomorrow);

@@ -1,7 +1,6 @@
 // No freeze ends by itself, and an account from the counter has no key with which to recover. So an
 // account that stays frozen for 30 days, with no recovery, dispute or suspension to explain it,
-// gives managers a case. The case ends with the freeze. A freeze that the ledger has lost is sent
-// again.
+// gives managers a case. The case ends with the freeze.
 
 #pragma once
 

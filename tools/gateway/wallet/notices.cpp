@@ -20,6 +20,7 @@
 #include "tools/gateway/wallet/foreign_recoveries.h"
 #include "tools/gateway/wallet/freeze_renewal.h"
 #include "tools/gateway/wallet/long_freezes.h"
+#include "tools/gateway/wallet/lost_freezes.h"
 #include "tools/gateway/wallet/suspensions.h"
 #include "tools/gateway/wallet/wallet.h"
 
@@ -293,6 +294,7 @@ void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
         page.read_users(db, {account});
     }
     void_claim_code_if_frozen(db, notice);
+    note_seen_freeze(db, user, notice, leaf);
     note_change_of_keys(gateway, account, kind);
     tell_holder(gateway, user, notice);
     if (gateway.outbox().wants("notice." + kind)) {
@@ -334,9 +336,8 @@ void hold_notice_cursor(Gateway& gateway, const std::string& after) {
     need(is_unmoved, 503, "job_overtaken", tr("another instance has taken over the job"));
 }
 
-// Moves the cursor back to the cut, and recounts all accounts. That can take hours, so those with a
-// freeze or a pending change come first. A cursor begins with its leaf and line
-// (api/routes/notices.cpp).
+// Moves the cursor back to the cut, and recounts all accounts. A cursor begins with its leaf and
+// line (api/routes/notices.cpp).
 void rewind_notices(Gateway& gateway, const std::optional<LedgerCut>& cut) {
     if (!cut) {
         return;
@@ -354,9 +355,7 @@ void rewind_notices(Gateway& gateway, const std::optional<LedgerCut>& cut) {
             );
         }
         recount_mark.write(gateway.db(), "0");
-        for (const Row& row : gateway.db().all("SELECT account FROM users WHERE review_at>0")) {
-            request_user_recount(gateway.db(), row.text("account"));
-        }
+        doubt_freezes_from(gateway.db(), cut->size);
     });
 }
 
@@ -395,7 +394,8 @@ void follow_notices(Gateway& gateway) {
                 notice_cursor_mark.write(gateway.db(), next);
             });
         }
-        if (is_caught_up) {  // otherwise an unread decision may have cancelled one
+        if (is_caught_up) {  // otherwise an unread entry may make these wrong
+            repeat_lost_freezes(gateway);
             finish_rebindings(gateway);
         }
     }
@@ -577,6 +577,7 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
         }
         if (view) {
             adopt_suspension(gateway, *view);
+            forget_seen_suspension(db, *view);
             store_freeze_end(gateway, user.account, freeze_end);
         }
         if (view && view->state == "closed") {
@@ -652,6 +653,7 @@ void add_notice_jobs(Gateway& gateway) {
             .reconcile = std::bind_front(rewind_notices, std::ref(gateway)),
         }
     );
+    add_lost_freezes(gateway);
     gateway.every_round("notices", [&gateway] { follow_notices(gateway); });
     gateway.every_round("reviews", [&gateway] { review_users(gateway); });
     gateway.daily("leftovers", [&gateway] { forget_closed_accounts(gateway); });

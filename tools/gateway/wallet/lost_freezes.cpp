@@ -1,0 +1,78 @@
+#include "tools/gateway/wallet/lost_freezes.h"
+
+#include "tools/gateway/office/cases.h"
+#include "tools/lib/client/commands.h"
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS seen_freeze_s = TimeS{30} * 86'400;
+
+}  // namespace
+
+void add_lost_freezes(Gateway& gateway) {
+    gateway.outbox().on("lost freeze", [&gateway](const Answer& answer, const JsonValue& note) {
+        const std::string account = text_of(note, "account");
+        if (answer.ok() && user_of_account(gateway, account)) {
+            const Message text =
+                tr("A system fault has undone recent steps that protected your account, so it is "
+                   "frozen again. Recover it on your phone, or contact customer service");
+            add_message(gateway, {.kind = "request_lost", .account = account, .text = text});
+        }
+    });
+    gateway.daily("old_freezes", [&gateway] {
+        gateway.db().run(
+            "DELETE FROM seen_freezes WHERE at<$1 AND is_doubted=0",
+            {(now() - seen_freeze_s) * ms_per_s}
+        );
+    });
+}
+
+void note_seen_freeze(Database& db, const User& user, const JsonValue& notice, std::int64_t leaf) {
+    const std::string kind = required_text(notice, "kind");
+    if (kind == "frozen" || kind == "settled" || (kind == "objected" && !user.is_closing)) {
+        db.run(
+            "INSERT INTO seen_freezes (account, leaf, at, is_doubted) VALUES ($1, $2, $3, 0) "
+            "ON CONFLICT (account) DO UPDATE SET leaf=$2, at=$3, is_doubted=0 "
+            "WHERE seen_freezes.at<=$3",
+            {user.account, leaf, required_number(notice, "time")}
+        );
+    } else if (kind == "thawed") {
+        db.run(
+            "DELETE FROM seen_freezes WHERE account=$1 AND at<=$2",
+            {user.account, required_number(notice, "time")}
+        );
+    }
+}
+
+void forget_seen_suspension(Database& db, const client::AccountView& view) {
+    if (view.suspended_until && view.frozen_until == view.suspended_until) {
+        db.run("DELETE FROM seen_freezes WHERE account=$1 AND is_doubted=0", {view.account});
+    }
+}
+
+void doubt_freezes_from(Database& db, TreeSize leaf) {
+    db.run(
+        "UPDATE seen_freezes SET is_doubted=1 WHERE leaf>=$1", {static_cast<std::int64_t>(leaf)}
+    );
+}
+
+// The ledger refuses the freeze of an account that is still frozen.
+void repeat_lost_freezes(Gateway& gateway) {
+    Database& db = gateway.db();
+    for (const Row& row : db.all("SELECT account FROM seen_freezes WHERE is_doubted=1 LIMIT 100")) {
+        const std::string& account = row.text("account");
+        const client::AccountFreeze freeze{account, Hash::from_hex(gateway.mac({"lost", account}))};
+        const std::string id = random_id();
+        const Submission submission{
+            .body = gateway.node().command(id, freeze.draft()),
+            .completion = {.handler = "lost freeze", .note = json_object({{"account", account}})},
+        };
+        db.transaction([&] {
+            db.run("DELETE FROM seen_freezes WHERE account=$1", {account});
+            gateway.outbox().queue("lost freeze " + id, submission);
+        });
+    }
+}
+
+}  // namespace tanji::gateway

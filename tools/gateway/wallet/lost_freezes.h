@@ -1,0 +1,23 @@
+// A ledger that goes back can lose a freeze or a dispute, even with the recovery or ruling that
+// ended it. The stolen phone could then spend again. So `seen_freezes` has each account's latest
+// such entry for 30 days, and the gateway freezes the account if the ledger has lost that entry.
+
+#pragma once
+
+#include "tools/gateway/users/users.h"
+
+namespace tanji::gateway {
+
+void add_lost_freezes(Gateway& gateway);
+
+// These three join the caller's transaction.
+// Also learns that the ledger has kept a doubted entry, or has a later one.
+void note_seen_freeze(Database& db, const User& user, const JsonValue& notice, std::int64_t leaf);
+// A suspension has the notice of a freeze, but must not come back as one without an end.
+void forget_seen_suspension(Database& db, const client::AccountView& view);
+void doubt_freezes_from(Database& db, TreeSize leaf);
+
+// REQUIRES: all notices have been read since the last doubt_freezes_from().
+void repeat_lost_freezes(Gateway& gateway);
+
+}  // namespace tanji::gateway
