@@ -265,7 +265,7 @@ describe('a stolen phone', () => {
     await finder.logIn();
     for (const report of [freeze, () => assert.rejects(freeze(), /account_frozen/)]) {
       const { code } = await wallet.ok('/v1/claim-codes', { user });
-      await city.advance(2);
+      if (report !== freeze) await city.advance(2);
       const claim = (await finder.ask('/claim', { code })).body;
       await report();
       const joining = { claim: code, policy: sha256(policyText), over_14: true };

@@ -538,7 +538,9 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
         need_user(std::nullopt);
     }
     const std::string code = claim_code_of(random_bytes(claim_characters));
-    const TimeS expires = now() + claim_seconds;
+    // A freeze voids the codes of its own second too, so one that follows it is dated a second
+    // later.
+    const TimeS expires = now() + claim_seconds + (view->state == "frozen" ? 1 : 0);
     gateway.db().transaction([&] {
         const auto stored = gateway.db().run(
             "INSERT INTO claims (account, code, expires) VALUES ($1, $2, $3) ON CONFLICT (account) "
@@ -561,7 +563,7 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
 
 void delete_older_claim_code(Database& db, const std::string& account, TimeS time) {
     db.run(
-        "DELETE FROM claims WHERE account=$1 AND expires<$2 AND login IS NULL",
+        "DELETE FROM claims WHERE account=$1 AND expires<=$2 AND login IS NULL",
         {account, time + claim_seconds}
     );
 }
