@@ -130,7 +130,7 @@ test('a recovery that a restore has forgotten gets a case, and no freeze', async
 
 test('a rotated key is revoked only after the recoveries that it began, and a stolen one at once', async () => {
   const revoke = (reason) => tanji(`key revoke city/gateway/gateway.key --reason ${reason} --key ${keyOf('city')}`);
-  await assert.rejects(revoke('rotated'), /could cancel recoveries/);
+  for (const reason of ['rotated', 'replaced']) await assert.rejects(revoke(reason), /could cancel recoveries/);
   await tanji(`key revoke city/gateway/gateway.key --reason stolen --key ${keyOf('city')} --dry-run`);
   await advance(DAY + 60_000);
   await revoke('rotated');

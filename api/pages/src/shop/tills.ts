@@ -85,7 +85,9 @@ function KeyRow({ till, member, row, done }: Row): View {
   const name = nameOfKey(row, member);
   const isLimited = !row.purposes.includes('command') && !row.purposes.includes('governor');
   const hasEnded = until !== null && until <= client.now();
-  const mayEnd = isLimited && !hasEnded && !act && till.managesTills;
+  // Revoking an operator's gateway key cancels citizens' recoveries, which `tanji key revoke` checks.
+  const beginsRecoveries = row.types?.includes('account.recover') ?? false;
+  const mayEnd = isLimited && !beginsRecoveries && !hasEnded && !act && till.managesTills;
   const end = (event: SubmitEvent): void => setAct(ending(row, name, fieldsOf(event)('reason')));
   return html`<li data-key=${row.keyid} class=${hasEnded ? 'ended' : ''}>
     <span>

@@ -231,7 +231,7 @@ void register_revoke_key(Group& keys) {
         const KeyId key = errors.collect([&] { return named_key(given_key); });
         errors.require(reason, "--reason");
         errors.verdict();
-        if (reason == "rotated" || reason == "not used any more") {
+        if (reason != "stolen" && reason != "stolen or lost") {
             require_finished_recoveries(tool, key);
         }
         decide(tool, "key.revoke", json_object({{"key", key.hex()}, {"reason", reason}}), send);
