@@ -248,8 +248,8 @@ test('after a successor, lost accounts open again, and known freezes, erasures, 
 });
 
 test('only the freezes that a successor lacks come back, also after their recovery and an early finish', async () => {
-  const all = await people(4);
-  const [kept, robbed, recovered, suspended] = all;
+  const all = await people(5);
+  const [kept, robbed, recovered, suspended, disputed] = all;
   const freeze = async ({ key, account }) => ok(await send(key, 'account.freeze', { account, instruction: null }));
   const stateOf = async (me) => ok(await me.read(`/v1/accounts/${me.account}`)).state;
   const staff = keyIn(`${folder}/city/member/city.key`);
@@ -257,9 +257,11 @@ test('only the freezes that a successor lacks come back, also after their recove
   await compare();
   await backUpNode();
   for (const me of [robbed, recovered]) await freeze(me);
-  const { key } = new Citizen();
-  const keys = [Buffer.from(key.publicKey).toString('base64')];
-  ok(await send([staff, key], 'account.recover', { account: recovered.account, keys, evidence: sha256('ID') }));
+  for (const { account } of [recovered, disputed]) {
+    const { key } = new Citizen();
+    ok(await send([staff, key], 'account.recover', { account, keys: [Buffer.from(key.publicKey).toString('base64')], evidence: sha256('ID') }));
+  }
+  ok(await send(disputed.key, 'account.object', { account: disputed.account }));
   ok(await send(staff, 'account.freeze', { account: suspended.account, instruction: sha256('order'), until: now() + 9 * DAY }, { v: 2 }));
   await advance(DAY + HOUR);
   await compare();
@@ -268,10 +270,11 @@ test('only the freezes that a successor lacks come back, also after their recove
   await wallet.recover(`--ledger ${ok(await request(`${node}/v1/ledger`)).ledger}`);
   for (const gateway of gateways) await gateway.finish();
 
-  await until(async () => (await messages(robbed)).length && (await messages(recovered)).length, 'the holders are told');
+  await until(async () => (await Promise.all(all.map(messages))).flat().length === 4, 'the holders are told');
   await compare();
-  assert.deepEqual(await Promise.all(all.map(stateOf)), ['open', 'frozen', 'frozen', 'open']);
-  assert.deepEqual(await Promise.all(all.map(messages)), [[], ['request_lost'], ['request_lost'], []]);
+  assert.deepEqual(await Promise.all(all.map(stateOf)), ['open', 'frozen', 'frozen', 'open', 'frozen']);
+  assert.deepEqual(await Promise.all(all.map(messages)), [[], ['request_lost'], ['request_lost'], [], ['request_lost', 'objected']]);
+  assert.equal((await disputed.logIn()).account, disputed.account);
 });
 
 test('a recount pays the sign-up bonus of a pruned notice, also if the account was unreadable at first', async () => {

@@ -57,6 +57,11 @@ void doubt_freezes_from(Database& db, TreeSize leaf) {
     );
 }
 
+bool may_lack_freeze(Database& db, const std::string& account) {
+    const auto row = db.one("SELECT * FROM seen_freezes WHERE account=$1", {account});
+    return row && (row->integer("is_doubted") == 1 || row->is_null("leaf"));
+}
+
 // The ledger refuses the freeze of an account that is still frozen.
 void repeat_lost_freezes(Gateway& gateway) {
     Database& db = gateway.db();
@@ -69,7 +74,7 @@ void repeat_lost_freezes(Gateway& gateway) {
             .completion = {.handler = "lost freeze", .note = json_object({{"account", account}})},
         };
         db.transaction([&] {
-            db.run("DELETE FROM seen_freezes WHERE account=$1", {account});
+            db.run("UPDATE seen_freezes SET leaf=NULL, is_doubted=0 WHERE account=$1", {account});
             gateway.outbox().queue("lost freeze " + id, submission);
         });
     }

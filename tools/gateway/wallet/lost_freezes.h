@@ -10,12 +10,14 @@ namespace tanji::gateway {
 
 void add_lost_freezes(Gateway& gateway);
 
-// These three join the caller's transaction.
+// These join the caller's transaction.
 // Also learns that the ledger has kept a doubted entry, or has a later one.
 void note_seen_freeze(Database& db, const User& user, const JsonValue& notice, std::int64_t leaf);
 // A suspension has the notice of a freeze, but must not come back as one without an end.
 void forget_seen_suspension(Database& db, const client::AccountView& view);
 void doubt_freezes_from(Database& db, TreeSize leaf);
+// From the doubt until the next notice of a freeze, ruling or thaw.
+bool may_lack_freeze(Database& db, const std::string& account);
 
 // REQUIRES: all notices have been read since the last doubt_freezes_from().
 void repeat_lost_freezes(Gateway& gateway);

@@ -569,7 +569,8 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
         if (closes != 0) {
             end_links_of(gateway, user.account);
         }
-        if (view && freeze_end == 0) {  // otherwise the dispute has lapsed under older rules
+        // Otherwise no ruling has ended the dispute: it has lapsed under older rules, or is lost.
+        if (view && freeze_end == 0 && !may_lack_freeze(db, user.account)) {
             drop_overruled_logins(gateway, user, *view);
         }
         if (view && view->state == "open" && freeze_end == 0) {

@@ -84,10 +84,11 @@ ALTER TABLE user_groups ADD COLUMN founder TEXT;
 CREATE INDEX groups_by_founder ON user_groups (founder)
 )";
 
-// See lost_freezes.h. `at` is the entry's time in milliseconds.
+// See lost_freezes.h. `at` is the entry's time in milliseconds. `leaf` is NULL once a freeze has
+// been sent in its place.
 constexpr std::string_view seen_freeze_table = R"(
 CREATE TABLE seen_freezes (account TEXT PRIMARY KEY REFERENCES users ON DELETE CASCADE,
-    leaf BIGINT NOT NULL, at BIGINT NOT NULL, is_doubted BIGINT NOT NULL);
+    leaf BIGINT, at BIGINT NOT NULL, is_doubted BIGINT NOT NULL);
 CREATE INDEX doubted_freezes ON seen_freezes (account) WHERE is_doubted=1
 )";
 
