@@ -134,6 +134,7 @@ void report_user_recovery(Gateway& gateway, RecoveryReport& report) {
         report.untraced.push_back(with_screen(gateway, what, screen, "POST /v1/users"));
     };
     if (open_restore(gateway)) {
+        report.waiting.push_back(tr("account recoveries, because a stolen login may work again"));
         add_untraced(
             tr("signing a user up at the counter, moving an account to a new login, ending a "
                "stolen login, recording a withdrawn consent, deleting a phone number, or lifting a "
@@ -372,6 +373,13 @@ Submission recovery_submission(Gateway& gateway, const CosignRequest& request) {
             report_other_recovery(gateway, *view);
         }
     }
+    // The backup may have a login that staff have since ended as stolen.
+    need(
+        !open_restore(gateway),
+        409,
+        "recovery_open",
+        tr("Account recovery is paused while the operator restores its data. Try again later")
+    );
     const auto alongside = [&gateway, &request, key, view] {
         if (view && !is_being_recovered(*view)) {  // a second recovery wins only by a ruling
             need_uncontested_login(gateway, *view);
@@ -538,7 +546,9 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
         need_user(std::nullopt);
     }
     const std::string code = claim_code_of(random_bytes(claim_characters));
-    const TimeS expires = now() + claim_seconds;
+    // A freeze voids the codes of its own second too, so one that follows it is dated a second
+    // later.
+    const TimeS expires = now() + claim_seconds + (view->state == "frozen" ? 1 : 0);
     gateway.db().transaction([&] {
         const auto stored = gateway.db().run(
             "INSERT INTO claims (account, code, expires) VALUES ($1, $2, $3) ON CONFLICT (account) "
@@ -561,7 +571,7 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
 
 void delete_older_claim_code(Database& db, const std::string& account, TimeS time) {
     db.run(
-        "DELETE FROM claims WHERE account=$1 AND expires<$2 AND login IS NULL",
+        "DELETE FROM claims WHERE account=$1 AND expires<=$2 AND login IS NULL",
         {account, time + claim_seconds}
     );
 }
