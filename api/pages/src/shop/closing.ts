@@ -156,7 +156,7 @@ export function Pay({ till, month, names, done }: Closing): View {
         setRepeat(true);
         throw confirmedError();
       }
-      const id = await unusedPaymentId(month, payment, isInstalment);
+      const id = await unusedPaymentId(month, payment, months, isInstalment);
       const says = [
         say(
           `已收到${from} ${moneyText(received, currency)}。`,

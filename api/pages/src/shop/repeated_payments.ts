@@ -1,5 +1,5 @@
 // Counts a bank payment once. The ledger does not compare references, so a confirmation's ID derives from the payment,
-// as in `tanji clearing paid`. Of two people who confirm it at the same time, the ledger then takes only the first.
+// as in `tanji clearing paid`. Of two people who confirm it at the same time, for any closings, the ledger then takes the first.
 import type { ClearingMonth } from '../../../js/src/contract.js';
 import { sha256Hex } from '../../../js/src/hash.js';
 import { read } from '../parts/client.js';
@@ -64,14 +64,24 @@ export async function checkUnconfirmed(id: string): Promise<void> {
   if ((await statusOf(id)) === 'applied') throw confirmedError();
 }
 
+/** The first month of the two members. Its digest is the same for every closing, and outsiders lack it. */
+function firstMonth(month: ClearingMonth, months: ClearingMonth[]): ClearingMonth {
+  const placeOf = (each: ClearingMonth): string => `${each.month} ${each.programme}`;
+  return months
+    .filter(({ members }) => members.join() === month.members.join())
+    .reduce((first, each) => (placeOf(each) < placeOf(first) ? each : first), month);
+}
+
 /** The payment's first ID that the ledger lacks. Throws if it has applied an earlier one, except for an instalment. */
 export async function unusedPaymentId(
   month: ClearingMonth,
   { value, reference }: Payment,
+  months: ClearingMonth[],
   isInstalment: boolean,
 ): Promise<string> {
+  const { digest } = firstMonth(month, months);
   for (let number = 0; ; number++) {
-    const words = [month.closing, month.digest, value, number, keyOf(reference)];
+    const words = [digest, month.payer, month.currency, value, number, keyOf(reference)];
     const id = sha256Hex(`tanji/payment@v1\n${words.join(' ')}`).slice(0, 32);
     const status = await statusOf(id);
     if (status === 'applied' && !isInstalment) throw confirmedError();

@@ -129,6 +129,7 @@ void confirm_new_payment(
     const CliContext& tool,
     Remote& remote,
     const std::vector<SettledMonth>& months,
+    const std::vector<SettledMonth>& all,
     Amount value,
     const PaymentOptions& options
 ) {
@@ -153,15 +154,16 @@ void confirm_new_payment(
         );
         parts = {whole};
     }
+    // The first command takes the ID of the whole payment, however a colleague would split it.
     for (const PaymentPart& part : parts) {
+        const bool is_first = &part == &parts.front();
         const ReceivedPayment payment{
             .month = *std::ranges::find(months, part.closings.front(), &SettledMonth::closing),
-            .value = part.value,
+            .value = is_first ? value : part.value,
             .reference = options.reference,
         };
-        send_payment(
-            tool, unused_payment_id(remote, payment, options.is_instalment), part, options
-        );
+        const bool may_repeat = options.is_instalment || !is_first;
+        send_payment(tool, unused_payment_id(remote, payment, all, may_repeat), part, options);
     }
 }
 
@@ -458,13 +460,13 @@ void confirm_payment(CliContext& tool, const PaymentOptions& given) {
     Remote& remote = reader.remote();
     if (options.send.is_final() && Repeats(tool, remote, fetch_ledger_info(remote)).has(draft)) {
         // The earlier command is sent. If another process has done that by now, this ID is taken.
-        const CommandId first = payment_id({months.front(), *value, options.reference}, 0);
+        const CommandId first = payment_id({months.front(), *value, options.reference}, all, 0);
         return send_payment(tool, first, {options.closings, *value}, options);
     }
     if (!options.is_instalment) {
         check_new_payment({months.front(), *value, options.reference}, months, all);
     }
-    confirm_new_payment(tool, remote, months, *value, options);
+    confirm_new_payment(tool, remote, months, all, *value, options);
 }
 
 void net_clearing(CliContext& tool, const ClearingOptions& options) {

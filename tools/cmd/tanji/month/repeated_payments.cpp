@@ -66,12 +66,29 @@ void check_new_payment(
     }
 }
 
-// IDs are public. The month's digest is not, and so keeps outsiders from guessing the payment.
-CommandId payment_id(const ReceivedPayment& payment, std::uint64_t number) {
+bool has_reference(const SettledMonth& month, const std::string& reference) {
+    return std::ranges::any_of(month.payments, [&](const ConfirmedShare& share) {
+        return reference_key(share.reference) == reference_key(reference);
+    });
+}
+
+// IDs are public. A month's digest is not, and so keeps outsiders from guessing the payment. That
+// of the two members' first month is the same for every closing, and no longer changes.
+CommandId payment_id(
+    const ReceivedPayment& payment, const std::vector<SettledMonth>& months, std::uint64_t number
+) {
+    const SettledMonth* first = &payment.month;
+    for (const SettledMonth& each : months) {
+        if (each.members == first->members &&
+            std::tie(each.month, each.programme) < std::tie(first->month, first->programme)) {
+            first = &each;
+        }
+    }
     const Hash hash = sha256(fmt::format(
-        "tanji/payment@v1\n{} {} {} {} {}",
-        payment.month.closing,
-        payment.month.digest.hex(),
+        "tanji/payment@v1\n{} {} {} {} {} {}",
+        first->digest.hex(),
+        payment.month.payer,
+        payment.month.currency,
         payment.value,
         number,
         reference_key(payment.reference)
@@ -79,9 +96,14 @@ CommandId payment_id(const ReceivedPayment& payment, std::uint64_t number) {
     return *CommandId::from(hash.view().substr(0, CommandId::length));
 }
 
-CommandId unused_payment_id(Remote& remote, const ReceivedPayment& payment, bool is_instalment) {
+CommandId unused_payment_id(
+    Remote& remote,
+    const ReceivedPayment& payment,
+    const std::vector<SettledMonth>& months,
+    bool is_instalment
+) {
     for (std::uint64_t number = 0;; ++number) {
-        const CommandId id = payment_id(payment, number);
+        const CommandId id = payment_id(payment, months, number);
         const std::string status = text_of(remote.get_json("/v1/commands/" + id.hex()), "status");
         if (status == "applied" && !is_instalment) {
             fail_as_confirmed(payment);

@@ -1,6 +1,6 @@
 // Counts a bank payment once. The ledger does not compare references, so a confirmation's ID
 // derives from the payment (docs/formats.md, "Payment ID"). Two people who confirm it at the same
-// time then send one ID, and the ledger executes only the first command.
+// time then send one ID, whichever closings they name, and the ledger executes only the first.
 // api/pages/src/shop/repeated_payments.ts computes the same IDs.
 
 #pragma once
@@ -27,11 +27,22 @@ void check_new_payment(
     const std::vector<SettledMonth>& months
 );
 
-// `number` counts the earlier commands for an equal payment.
-CommandId payment_id(const ReceivedPayment& payment, std::uint64_t number);
+// Whether `month` has a share of a payment with this reference.
+bool has_reference(const SettledMonth& month, const std::string& reference);
+
+// `number` counts the earlier commands for an equal payment. REQUIRES: `months` are all of the
+// payee's.
+CommandId payment_id(
+    const ReceivedPayment& payment, const std::vector<SettledMonth>& months, std::uint64_t number
+);
 
 // The first of these IDs that the ledger lacks. Fails as refused if the ledger has applied an
 // earlier one, unless the payment is an instalment.
-CommandId unused_payment_id(Remote& remote, const ReceivedPayment& payment, bool is_instalment);
+CommandId unused_payment_id(
+    Remote& remote,
+    const ReceivedPayment& payment,
+    const std::vector<SettledMonth>& months,
+    bool is_instalment
+);
 
 }  // namespace tanji::tools

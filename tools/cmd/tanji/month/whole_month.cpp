@@ -17,6 +17,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 namespace tanji::tools {
@@ -354,6 +355,7 @@ void confirm_month(CliContext& tool, const PaymentOptions& payment) {
         );
     }
     const auto all = read_months(run.reader, {.month = {}, .programme = {}, .member = run.member});
+    std::set<std::array<std::string, 3>> begun;
     run.for_each(&SettledMonth::due, [&](const SettledMonth& month) -> std::string {
         if (month.due() == 0) {
             return "nothing_due";
@@ -367,10 +369,27 @@ void confirm_month(CliContext& tool, const PaymentOptions& payment) {
             const ReceivedPayment rest{month, month.due(), reference};
             check_new_payment(rest, {month}, without_siblings(all, month));
         }
-        // Any ID will do, because this pays the whole rest, and the ledger refuses more.
-        const std::string body = payment_body({month.closing}, month.due(), reference);
-        const std::string payload = compose("clearing.paid", run.facts, body, ttl_of(options.send));
-        return run.submit(sign(payload, run.keys), "paid");
+        Draft draft{
+            .type = "clearing.paid", .body = payment_body({month.closing}, month.due(), reference)
+        };
+        // A transfer's first command takes its ID. For the others any ID will do, because each pays
+        // a closing's whole rest, and the ledger refuses more.
+        const std::array transfer{month.payer, month.currency, reference_of(month)};
+        const auto has_begun = [&](const SettledMonth& other) {
+            return other.month == month.month && other.members == month.members &&
+                   other.programme != month.programme && has_reference(other, reference);
+        };
+        if (!begun.contains(transfer)) {
+            const ReceivedPayment whole{
+                month, static_cast<Amount>(transfers.at(transfer)), reference
+            };
+            const bool may_repeat = payment.is_instalment || std::ranges::any_of(all, has_begun);
+            draft.id = unused_payment_id(run.reader.remote(), whole, all, may_repeat);
+        }
+        const std::string payload = compose(draft, run.facts, ttl_of(options.send));
+        std::string outcome = run.submit(sign(payload, run.keys), "paid");
+        begun.insert(transfer);
+        return outcome;
     });
     run.conclude_run();
 }
