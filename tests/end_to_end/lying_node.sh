@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A verifier and a shop use a dishonest node (lying_proxy.py). Nobody runs `tanji trust add`, and still `tanji` signs
-# no verdict and reports no sale, refund or used voucher that the node has not proved.
+# Members use a dishonest node (lying_proxy.py). Nobody runs `tanji trust add`, and still `tanji` signs no verdict and
+# reports no outcome that the node has not proved.
 #
 #     tests/end_to_end/lying_node.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
@@ -30,26 +30,40 @@ keys=(--key city/metro/metro.key --operator-key city/wallet/wallet.key --account
 for key in city/event-*.hex; do keys+=(--event-key "$key"); done
 size() { curl -sf "$TANJI_NODE/v1/ledger" | jq .size; }
 
-# report NAME: imports twenty rides of yesterday, and sets `batch`.
-report() {
+importing=(--methodology metro-shenzhen@1 --region 440305 --programme green-points "${keys[@]}" --open-accounts --yes)
+
+# rides NAME: writes twenty rides of yesterday.
+rides() {
     local day
     day=$(date -d yesterday +%F)
     {
         echo operator,rider,ride,start,end,km
         for i in $(seq 20); do echo "SZMC,$1-$i,$1-$i,$day 08:00,$day 09:00,20"; done
     } >"$1.csv"
-    said 0 import "$1.csv" --methodology metro-shenzhen@1 --region 440305 --programme green-points "${keys[@]}" \
-        --open-accounts --yes
+}
+
+# report NAME: imports them, and sets `batch`.
+report() {
+    rides "$1"
+    said 0 import "$1.csv" "${importing[@]}"
     batch=$(tanji list batch --filter state=submitted --json | jq -rs 'max_by(.leaves[0]).id')
 }
 
-# --- Verdicts. The first one pins the ledger, and is verified like every later one.
+# on_machine NAME COMMAND…: runs it with a home of its own.
+on_machine() { XDG_CONFIG_HOME=$work/$1/config XDG_STATE_HOME=$work/$1/state "${@:2}"; }
+is_unknown() {
+    said 5 "$@"
+    has "outcome_unknown: $liar did not prove the outcome"
+    lacks '^(sold|used|ON TRUST):|applied'
+}
+
+# --- Verdicts. A new verifier's first one pins the ledger, and is verified like every later one.
 certco=(--key city/certco/certco.key --token-file certco.token --yes --node "$liar")
 report first
 harmless=$batch
 report unseen
 lie other_batch "$harmless"
-said 4 attest "$batch" --accept --method all "${certco[@]}"
+on_machine verifier said 4 attest "$batch" --accept --method all "${certco[@]}"
 has "pinned ledger $(sha256sum city/genesis.json | cut -c1-64) "
 has 'contradicts its receipt'
 before=$(size)
@@ -67,6 +81,8 @@ other_ledger:not the pinned one
 LIES
 lie capped
 said 4 attest --all --accept --method all "${certco[@]}"
+lie swallow
+is_unknown attest --all --accept --method all "${certco[@]}"
 [ "$(size)" = "$before" ] || fail "a verdict was signed"
 lie none
 said 0 attest --all --accept --method all "${certco[@]}"
@@ -84,14 +100,6 @@ reserve() {
     code=$(tanji redeem cafe.coffee --account "$account" --instruction first.csv "${wallet[@]}" --json |
         jq -er .pickup_code)
 }
-is_unknown() {
-    said 5 "$@"
-    has "outcome_unknown: $liar did not prove the outcome"
-    lacks '^(sold|used|ON TRUST):|applied'
-}
-
-# on_machine NAME COMMAND…: runs it with a home of its own.
-on_machine() { XDG_CONFIG_HOME=$work/$1/config XDG_STATE_HOME=$work/$1/state "${@:2}"; }
 
 # A new till gets the reply to an earlier sale, and the node executes nothing.
 reserve
@@ -104,7 +112,7 @@ on_machine new is_unknown confirm "$code" "${till[@]}"
 has 'at first use'
 [ "$(size)" = "$before" ] || fail "the node has executed the sale"
 lie other_ledger
-on_machine new said 4 confirm "$code" "${till[@]}"
+on_machine new said 4 refund "$code" --points 1 "${till[@]}"
 has 'not the pinned one'
 lie none
 on_machine new said 0 confirm "$code" "${till[@]}"
@@ -203,4 +211,32 @@ lie none
 said 1 refund "$code" --points 50 "${till[@]}"
 said 0 resume
 has 'the outbox is empty'
+
+# --- Every other command. The repeat at an honest node is the same command.
+lies_fail() {
+    for words in swallow replay no_quorum; do
+        lie "$words"
+        is_unknown "$@" --node "$liar"
+    done
+    lie uncertified
+    said 7 "$@" --node "$liar"
+    lacks ' applied +[0-9]'
+    before=$(size)
+    said 0 "$@"
+    has 'counts once'
+    [ "$(size)" = "$before" ] || fail "$1 was executed twice"
+}
+lies_fail redeem cafe.coffee --account "$account" --instruction first.csv "${wallet[@]}"
+class=$(tanji list class --json | jq -rs '.[0].class')
+holder=(--account "$account" --class "$class" --amount 100g --instruction first.csv "${wallet[@]}" --yes)
+lies_fail retire "${holder[@]}" --purpose voluntary --person Li
+proposal=$(tanji role limit wallet --none --propose "${wallet[@]}" --json | jq -er .command)
+lies_fail proposal vote "$proposal" --yes --key city/metro/metro.key
+
+lie swallow
+rides swallowed
+sed -i 's/SZMC,swallowed/SZMC,unseen/; s/08:00/10:00/; s/09:00/11:00/' swallowed.csv # later rides of open accounts
+is_unknown import swallowed.csv "${importing[@]}" --node "$liar"
+said 0 import swallowed.csv "${importing[@]}"
+has '20 counted|counted 20'
 echo "lying_node: ok"

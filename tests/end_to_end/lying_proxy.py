@@ -49,6 +49,13 @@ def lie_about_command(request, lie, body):
     return status, reply
 
 
+def lie_about_many(request, body):
+    invented = {"outcome": "applied", "leaf_index": 1, "certified": True}
+    if request.path.startswith("/v1/activities"):
+        return 200, invented
+    return 200, {"answers": [{"status": 200, "body": invented} for _ in json.loads(body)["commands"]]}
+
+
 def lie_about_read(request, lie, batch):
     if lie == "other_batch" and (asked := re.match(r"/v1/activities/(\w+)", request.path)):
         status, text = forward(request, request.path.replace(asked[1], batch), None)
@@ -95,9 +102,13 @@ class Proxy(BaseHTTPRequestHandler):
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
-        if not self.path.startswith("/v1/commands") or "dry_run" in self.path:
+        lie = Path("lie").read_text().strip()
+        if "dry_run" in self.path or not (self.path.startswith("/v1/commands") or lie == "swallow"):
             return self.reply(*forward(self, self.path, body))
-        status, reply = lie_about_command(self, Path("lie").read_text().strip(), body)
+        if self.path.startswith("/v1/commands"):
+            status, reply = lie_about_command(self, lie, body)
+        else:
+            status, reply = lie_about_many(self, body)
         self.reply(status, json.dumps(reply))
 
     def log_message(self, *_):

@@ -114,11 +114,11 @@ ends_with 78 "does not count" tanjid successor show changed.json
 ends_with 78 "needs --from" init second metro --genesis two.json
 for each in "${members[@]}"; do init second "$each" --genesis two.json --from backup >/dev/null; done
 start second "${members[@]}"
-open --save second.json
+open --save second.json --policy two.json
 ends_with 78 "no successor file" tanjid witness follow city/genesis.json -c watcher/node.toml
 follow two.json log.example/drill-2
 # Whoever got no answer before the loss sends it again. It must not be signed anew, and executed twice.
-tanji submit sent.json --json | grep -q '"replayed":true' || fail "the outcome of a kept command is not known"
+tanji submit sent.json --json --policy two.json | grep -q '"replayed":true' || fail "the outcome of a kept command is not known"
 unconfirmed="the successor of the pinned ledger is unconfirmed"
 ends_with 4 "$unconfirmed" tanji refund 01a1fb67180070008000000000000005 --points 1 --key wallet/wallet.key
 ends_with 4 "$unconfirmed" tanji trust update
@@ -231,7 +231,7 @@ for each in "${members[@]}"; do
     init third "$each" --genesis three.json --from metro/second/data >/dev/null
 done
 start third "${members[@]}"
-open
+open --policy three.json
 follow three.json log.example/drill-3
 ends_with 4 "$unconfirmed" tanji trust update
 said 0 trust add three.json

@@ -19,6 +19,8 @@ using testing::SizeIs;
 // Three of the five members of the golden genesis get keys that the tests have.
 class EnvelopeTest : public PointsTest {
 protected:
+    static constexpr std::string_view for_real = "/v1/commands?until=certified&wait=1";
+
     EnvelopeTest() {
         // In alphabetical order, as in the genesis file.
         give_key("iEuIV/TqoWE8YVBNs01L6vNGUXoOMd483dTZtCAdnQs=", key);  // bike
@@ -75,6 +77,7 @@ private:
 };
 
 TEST_F(EnvelopeTest, SubmitSavesAnEnvelopeAndSendsNothing) {
+    ledger_id = log.genesis().ledger;
     const std::string command =
         write("retire.json", R"({"type":"credit.retire","body":{"amount":"500"}})");
     const std::string file = path("retire.env");
@@ -263,6 +266,7 @@ TEST_F(EnvelopeTest, AGenesisFileReplacesTheNode) {
 }
 
 TEST_F(EnvelopeTest, TheUserIsAskedBeforeARefusalIsSent) {
+    pin_genesis(trust_genesis(genesis, ""), genesis);
     verdict = {
         409,
         R"({"code":"version_not_next","detail":"version 3 is next",)"
@@ -274,15 +278,16 @@ TEST_F(EnvelopeTest, TheUserIsAskedBeforeARefusalIsSent) {
     EXPECT_THAT(err.str(), HasSubstr("nothing was sent"));
     EXPECT_EQ(node.requests().back().target, "/v1/commands?dry_run=true");
     EXPECT_EQ(run_at_terminal(publish, "y\n"), 1);
-    EXPECT_EQ(node.requests().back().target, "/v1/commands");
+    EXPECT_EQ(node.requests().back().target, for_real);
     const std::string retire = write("retire.json", R"({"type":"credit.retire","body":{}})");
     const std::size_t asked = node.requests().size();
     EXPECT_EQ(run({"submit", retire}), 1) << "a script is not asked";
-    EXPECT_EQ(node.requests().back().target, "/v1/commands");
+    EXPECT_EQ(node.requests().back().target, for_real);
     EXPECT_EQ(node.requests().size(), asked + 2);
 }
 
 TEST_F(EnvelopeTest, AScriptDoesNotSendADecisionThatWouldBeRefused) {
+    pin_genesis(trust_genesis(genesis, ""), genesis);
     verdict = {
         409,
         R"({"code":"version_not_next","detail":"version 3 is next",)"
@@ -293,7 +298,7 @@ TEST_F(EnvelopeTest, AScriptDoesNotSendADecisionThatWouldBeRefused) {
     EXPECT_THAT(err.str(), HasSubstr("version_not_next: version 3 is next; nothing was sent"));
     const auto is_sent = [&] {
         const auto requests = node.requests();
-        return std::ranges::count(requests, "/v1/commands", &FakeRequest::target);
+        return std::ranges::count(requests, for_real, &FakeRequest::target);
     };
     EXPECT_EQ(is_sent(), 0);
     // Others have signed the same bytes.

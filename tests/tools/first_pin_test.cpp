@@ -143,7 +143,10 @@ TEST_F(FirstPinTest, ADemoIsNeitherPinnedNorAcceptedInPlaceOfAPin) {
     std::string again = demo;
     again.replace(again.find("Small"), 5, "Again");
     EXPECT_TRUE(use(node_of(demo)));
-    EXPECT_TRUE(use(node_of(again)));
+    EXPECT_EQ(err.str(), "") << "the user has started this one";
+    std::string elsewhere = node_of(again);
+    elsewhere.replace(elsewhere.find("127.0.0.1"), 9, "127.1");  // the same server
+    EXPECT_TRUE(use(elsewhere));
     EXPECT_THAT(err.str(), HasSubstr("is a demo: anyone can sign for it"));
     ASSERT_TRUE(use(node_of(log_)));
     EXPECT_THAT(refusal(node_of(demo)), HasSubstr("not the pinned one"));

@@ -3,8 +3,10 @@
 #include "ledger/log/command.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
+#include "tests/tools/small_log.h"
 #include "tools/cmd/tanji/import/queued_records.h"
 #include "tools/cmd/tanji/import/record_pool.h"
+#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/client/documents.h"
 
 #include <algorithm>
@@ -27,6 +29,7 @@ using Tags = std::set<Tag>;
 
 // What a ledger does with batches.
 struct BatchLedger {
+    SmallLog log;
     Day today = start_of_june;
     Tags counted;
     std::vector<Tags> batches;
@@ -49,13 +52,14 @@ struct BatchLedger {
         FakeReply reply{.status = 200, .body = "{}", .date = date()};
         if (request.method == "POST" && !request.target.starts_with("/v1/activities")) {
             revocations += request.target.contains("dry_run=true") ? 0 : 1;
-            reply.body = R"({"outcome":"applied"})";
+            reply.body =
+                log.certify(SmallLog::leaf_of(ledger::read_envelope(request.body).value()));
         } else if (request.method == "POST") {
             take(request.body, request.target.contains("dry_run=true"), reply);
         } else if (request.target.starts_with("/v1/keys/")) {
             reply.body = R"({"owner":"metro"})";
         } else if (request.target == "/v1/ledger") {
-            reply.body = R"({"ledger":")" + std::string(64, 'a') + R"(","rules":7})";
+            reply.body = R"({"ledger":")" + log.genesis().ledger.hex() + R"(","rules":7})";
         } else {
             const auto batch = states.find(request.target.substr(request.target.rfind('/') + 1));
             reply.status = batch == states.end() ? 404 : 200;
@@ -89,14 +93,14 @@ struct BatchLedger {
             reply.body = R"({"code":"activity_conflict"})";
             return;
         }
-        reply.body = fmt::format(
-            R"({{"outcome":"applied","leaf_index":{},"result":{{"counts":{{"counted":{}}}}}}})",
-            batches.size(),
-            tags.size()
-        );
+        const auto result = fmt::format(R"("result":{{"counts":{{"counted":{}}}}})", tags.size());
         if (is_dry_run) {
+            reply.body = R"({"outcome":"applied",)" + result + "}";
             return;
         }
+        const SigningKey signer = SigningKey::generate();
+        const auto envelope = ledger::sign_command(container->payload, std::array{&signer});
+        reply.body = log.certify(SmallLog::leaf_of(envelope), result);
         fewest_people = std::min(fewest_people, people.size());
         counted.insert(tags.begin(), tags.end());
         states[command->id.hex()] = "submitted";
@@ -118,6 +122,8 @@ protected:
         setup.rules.factors = setup.factors.get();
         setup.rules.region = "US";
         setup.facts.emplace().rules = newest_rules;
+        setup.facts->ledger = ledger.log.genesis().ledger;
+        pin_genesis(trust_genesis(ledger.log.genesis_file(), ""), ledger.log.genesis_file());
         setup.genesis.emplace();
         setup.genesis->k_anonymity = 4;
         setup.key = SigningKey::generate();

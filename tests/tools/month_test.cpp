@@ -407,6 +407,47 @@ TEST_F(MonthTest, APaymentCannotBeMoreThanIsOwed) {
     );
 }
 
+// The ledger executes one command for each ID.
+TEST_F(MonthTest, APaymentHasOneIdWhicheverClosingsItPays) {
+    const auto month = [](std::string_view name, char closing) {
+        return fmt::format(
+            R"({{"programme":"green","month":"{}","members":["metro","shop"],"rows":2,)"
+            R"("owes":[{{"points":"100","value":"1000500"}},{{"points":"0","value":"0"}}],)"
+            R"("digest":"{}","currency":"CNY","payer":"metro","payee":"shop","value":"1000500",)"
+            R"("paid":"0","state":"closed","ends_at":1,"signatures_needed":2,"closing":"{}"}})",
+            name,
+            sha256(name).hex(),
+            std::string(32, closing)
+        );
+    };
+    const auto list = [](const std::string& months) {
+        return R"({"data":[)" + months + R"(],"next":null})";
+    };
+    const std::string december = month("2026-12", 'c');
+    const std::string all = month("2026-10", 'a') + "," + month("2026-11", 'b') + "," + december;
+    objects = {
+        {"/v1/keys/" + key.id().hex(), R"({"owner":"shop"})"},
+        {"/v1/clearing/months?limit=500", list(all)},
+        {"/v1/clearing/months?member=shop&limit=500", list(all)},
+        {"/v1/clearing/months?month=2026-12&member=shop&limit=500", list(december)},
+    };
+    const auto first_id = [&](std::vector<std::string> words, const char* value, const char* note) {
+        const std::size_t before = sent().size();
+        words.insert(words.begin(), {"clearing", "paid", "--value", value, "--reference", note});
+        EXPECT_EQ(run(words), 0) << err.str();
+        return ledger::read_command(sent().at(before).payload)->id.hex();
+    };
+    const std::string a(32, 'a');
+    const std::string b(32, 'b');
+    const std::string c(32, 'c');
+    const std::string id = first_id({a}, "1", "bank 7");
+    EXPECT_EQ(first_id({b}, "1", "BANK7"), id);
+    EXPECT_EQ(first_id({"2026-12"}, "1", "bank 7"), id);
+    EXPECT_EQ(first_id({a, b}, "2", "bank 7"), first_id({c, b}, "2", "bank 7"));
+    EXPECT_NE(first_id({a, b}, "2", "bank 7"), id);
+    EXPECT_NE(first_id({a}, "1", "bank 8"), id);
+}
+
 TEST_F(MonthTest, ACheckShowsWhatOnlyOneSideHas) {
     const std::string id = redemption;
     EXPECT_EQ(check("redemption,amount\n" + id + ",2.00\n" + id + ",-1.00\n"), 0) << err.str();

@@ -9,8 +9,9 @@
 #include "tests/tools/small_log.h"
 #include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/command_line.h"
+#include "tools/cmd/tanji/trust/trust.h"
+#include "tools/lib/client/proven_result.h"
 
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -59,15 +60,6 @@ protected:
 
     PointsTest() : key_file(write("key.pem", key.to_pem())) {}
 
-    // From now on the node serves a pinned ledger, and proves what it calls certified.
-    void pin_ledger() {
-        log.emplace();
-        ledger_id = log->genesis().ledger;
-        std::ostringstream unread;
-        CliContext pinning{unread, unread};
-        add_trust(pinning, {.file = write("genesis.json", log->genesis_file())});
-    }
-
     // Runs `tanji WORDS --no-input` and returns its exit status.
     int run(std::vector<std::string> words) {
         words.emplace_back("--no-input");
@@ -75,6 +67,9 @@ protected:
     }
     // The same, but questions are possible.
     int run_asking(std::vector<std::string> words) {
+        if (ledger_id == log.genesis().ledger) {
+            pin_genesis(trust_genesis(log.genesis_file(), ""), log.genesis_file());
+        }
         CliContext fresh{out, err};
         fresh.timeout_s = 1;
         words.insert(words.end(), {"--node", node.url(), "--key", key_file});
@@ -122,8 +117,8 @@ protected:
 
     const SigningKey key = SigningKey::generate();
     std::string key_file;  // of --key
-    Hash ledger_id = sha256("genesis");
-    std::optional<SmallLog> log;  // after pin_ledger()
+    SmallLog log;
+    Hash ledger_id = log.genesis().ledger;  // only this one is pinned, and has proofs
     std::uint64_t rules = newest_rules;
     std::string terms;    // more of what /v1/ledger says
     bool down = false;    // the node answers nothing but that it cannot
@@ -132,7 +127,9 @@ protected:
     std::vector<std::pair<std::string, std::string>> objects;
     // The reply to a command. If empty, the command is applied.
     FakeReply verdict;
-    bool certified = false;
+    bool certified = true;
+    std::string refusal;  // the code of `verdict`, if the ledger records it
+    std::string result;   // of an applied command, in place of what its leaf says
     FakeNode node{[this](const FakeRequest& request) { return answer(request); }};
 
 private:
@@ -162,22 +159,29 @@ private:
         if (request.method == "GET") {
             return {404, R"({"code":"not_found","detail":"there is no such thing"})"};
         }
-        if (!verdict.body.empty()) {
+        if (!verdict.body.empty() && refusal.empty()) {
             return verdict;
         }
-        return log && certified ? proven(request) : applied(request);
+        return certified && !request.target.contains("dry_run") ? proven(request)
+                                                                : applied(request);
     }
     FakeReply proven(const FakeRequest& request) {
-        log->append(SmallLog::leaf_of(ledger::read_envelope(request.body).value()));
-        const LeafIndex index = log->leaves.size() - 1;
-        return {
-            201,
-            fmt::format(
-                R"({{"outcome":"applied","leaf_index":{},"certified":true,"receipt":{}}})",
-                index,
-                to_text(log->receipt(index))
-            )
-        };
+        const auto envelope = ledger::read_envelope(request.body).value();
+        ledger::Leaf leaf = SmallLog::leaf_of(envelope);
+        if (!refusal.empty()) {
+            leaf.applied = false;
+            leaf.code = refusal;
+            const std::string problem = verdict.body.substr(0, verdict.body.size() - 1);
+            return {verdict.status, problem + R"(,"outcome":)" + log.certify(leaf) + "}"};
+        }
+        const JsonValue body = ledger::read_command(envelope.payload)->body;
+        if (leaf.type == "redemption.reserve") {
+            leaf.effects.redemption = {
+                .id = leaf.id, .state = "reserved", .until = 1'795'221'910'000
+            };
+        }
+        const std::string said = result.empty() ? proven_result(leaf, body).text() : result;
+        return {201, log.certify(leaf, R"("result":)" + said)};
     }
     FakeReply applied(const FakeRequest& request) const {
         const auto envelope = ledger::read_envelope(request.body);
@@ -186,12 +190,11 @@ private:
             201,
             fmt::format(
                 R"({{"command":"{0}","type":"{1}","outcome":"applied","leaf_index":7,)"
-                R"("certified":{2},"result":{{"id":"{0}","state":"reserved","offer":"shop.card",)"
+                R"("certified":false,"result":{{"id":"{0}","state":"reserved","offer":"shop.card",)"
                 R"("programme":"sz-green","quantity":2,"points":"100",)"
                 R"("hold_until":1795221910000}},"receipt":{{"receipt":1}}}})",
                 command ? command->id.hex() : "",
-                command ? command->type : "",
-                certified
+                command ? command->type : ""
             )
         };
     }

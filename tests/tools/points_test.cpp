@@ -27,7 +27,7 @@ TEST_F(PointsTest, RedeemUsesThePriceOfTheOffer) {
                    "\"offer\":\"shop.card\",\"quantity\":2,\"points\":\"100\",\"hold_s\":1800,"
                    "\"instruction\":null,\"pickup\":\"")
     );
-    EXPECT_THAT(out.str(), HasSubstr("reserved  2 × shop.card  100 points of sz-green"));
+    EXPECT_THAT(out.str(), HasSubstr("reserved  2 × shop.card  100 points"));
     EXPECT_THAT(out.str(), HasSubstr("held until "));
 }
 
@@ -58,7 +58,7 @@ TEST_F(PointsTest, AnAgreedPriceIsSentWithTheOffersHold) {
             sha256("one card, please").hex() + "\",\"pickup\":\""
         )
     );
-    EXPECT_EQ(read(path("receipt.json")), "{\"receipt\":1}\n");
+    EXPECT_THAT(read(path("receipt.json")), HasSubstr(R"("certified":true)"));
     EXPECT_THAT(out.str(), HasSubstr("receipt  " + path("receipt.json")));
 }
 
@@ -69,22 +69,20 @@ TEST_F(PointsTest, DryRunSendsTheSameBodyAndSavesNothing) {
     EXPECT_TRUE(load_outbox().empty());
 }
 
-TEST_F(PointsTest, UntilCertifiedWaitsForTheQuorum) {
-    EXPECT_EQ(
-        run({"redeem", "shop.card", "--points", "50", "--account", account, "--until", "certified"}
-        ),
-        7
-    ) << "the node does not say that it is certified";
+TEST_F(PointsTest, AnUncertifiedOutcomeIsNotShown) {
+    std::vector<std::string> redeem{"redeem", "shop.card", "--points", "50", "--account", account};
+    certified = false;
+    EXPECT_EQ(run(redeem), 7);
     EXPECT_THAT(node.requests().back().target, "/v1/commands?until=certified&wait=1");
-    EXPECT_THAT(out.str(), HasSubstr("reserved  2 × shop.card"));
+    EXPECT_THAT(out.str(), IsEmpty());
     EXPECT_THAT(err.str(), HasSubstr("was applied, but the quorum did not certify it in time"));
-    EXPECT_THAT(err.str(), HasSubstr("--upgrade"));
     certified = true;
-    EXPECT_EQ(
-        run({"redeem", "shop.card", "--points", "50", "--account", account, "--until", "certified"}
-        ),
-        0
-    );
+    EXPECT_EQ(run(redeem), 0);
+    EXPECT_EQ(sent().front(), sent().back()) << "the repeat is the same command";
+    certified = false;
+    redeem.insert(redeem.end(), {"--until", "committed"});
+    EXPECT_EQ(run(redeem), 0);
+    EXPECT_TRUE(load_outbox().empty());
 }
 
 TEST_F(PointsTest, AMissingCertificateHasItsOwnExitStatus) {
@@ -134,22 +132,19 @@ TEST_F(PointsTest, TimesInRefusalsAreDates) {
 }
 
 TEST_F(PointsTest, ARefusalExitsWithOneAndPrintsItsCode) {
-    verdict = {
-        409,
-        R"({"code":"insufficient_points","detail":"usable 15, needed 50","recorded":true,)"
-        R"("outcome":{"type":"redemption.reserve","outcome":"refused","leaf_index":6}})"
-    };
+    refusal = "insufficient_points";
+    verdict = {409, R"({"code":"insufficient_points","detail":"usable 15, needed 50"})"};
     EXPECT_EQ(run({"redeem", "shop.card", "--points", "50", "--account", account}), 1);
     EXPECT_THAT(err.str(), HasSubstr("insufficient_points: usable 15, needed 50"));
     EXPECT_THAT(out.str(), Not(HasSubstr("reserved  ")));
 }
 
 TEST_F(PointsTest, ARefusalIsPrintedInChinese) {
+    refusal = "insufficient_points";
     verdict = {
         409,
-        R"({"code":"insufficient_points","detail":"usable 15, needed 50","recorded":true,)"
-        R"("detail_zh":"可用 15 积分，需要 50 积分",)"
-        R"("outcome":{"type":"redemption.reserve","outcome":"refused","leaf_index":6}})"
+        R"({"code":"insufficient_points","detail":"usable 15, needed 50",)"
+        R"("detail_zh":"可用 15 积分，需要 50 积分"})"
     };
     const std::vector<std::string> redeem{
         "redeem", "shop.card", "--points", "50", "--account", account, "--lang", "zh"
@@ -201,8 +196,6 @@ TEST(Voucher, CodesDiffer) {
 }
 
 TEST_F(PointsTest, ReleaseAndRefundSendTheirOptions) {
-    pin_ledger();
-    certified = true;
     EXPECT_EQ(run({"release", redemption, "--reason", "changed my mind"}), 0);
     EXPECT_EQ(
         run({"refund", redemption, "--points", "20", "--stock", "write_off", "--reason", "broken"}),

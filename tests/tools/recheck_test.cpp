@@ -25,7 +25,6 @@ protected:
     static constexpr const char* batch = redemption;
 
     RecheckTest() {
-        pin_ledger();
         const std::string lines = golden("citibike.records.ndjson");
         for (std::string_view left = lines; records.size() < 5 && !left.empty();) {
             const std::string_view line = left.substr(0, left.find('\n'));
@@ -53,10 +52,10 @@ protected:
     }
 
     void keep_batch() {
-        log->leaves.resize(6);
-        log->append(submission());
+        log.leaves.resize(6);
+        log.append(submission());
         objects = {
-            {fmt::format("/v1/commands/{}/receipt?until=certified", batch), to_text(log->receipt(6))
+            {fmt::format("/v1/commands/{}/receipt?until=certified", batch), to_text(log.receipt(6))
             },
             {"/v1/methodologies/bike-test@1", golden("bike.json")},
             {"/v1/factors/factors-test@1", golden("factors.json")},
@@ -385,11 +384,7 @@ TEST_F(RecheckTest, PromptNamesTheVerdict) {
 }
 
 TEST_F(RecheckTest, VerdictReportsIssuance) {
-    verdict = {
-        200,
-        R"({"type":"activity.attest","outcome":"applied",)"
-        R"("result":{"state":"issued","grams":"52503","points":"52500"}})"
-    };
+    result = R"({"state":"issued","grams":"52503","points":"52500"})";
     EXPECT_EQ(attest(), 0);
     EXPECT_THAT(err.str(), HasSubstr("issued: 52\u202F503 g and 52\u202F500 points"));
 }

@@ -6,6 +6,8 @@
 #include "ledger/log/envelope.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
+#include "tests/tools/small_log.h"
+#include "tools/cmd/tanji/trust/trust.h"
 
 #include <map>
 
@@ -29,6 +31,7 @@ protected:
     const CliContext& tool_with_node() {
         tool.node = node.url();
         tool.key_file = write("metro.pem", SigningKey::generate().to_pem());
+        pin_genesis(trust_genesis(log.genesis_file(), ""), log.genesis_file());
         return tool;
     }
 
@@ -40,7 +43,7 @@ protected:
     }
     FakeReply answer(const FakeRequest& request) {
         if (request.target == "/v1/ledger") {
-            return {.body = R"({"ledger":")" + std::string(64, 'a') + R"(","rules":6})"};
+            return {.body = R"({"ledger":")" + log.genesis().ledger.hex() + R"(","rules":6})"};
         }
         if (request.target.starts_with("/v1/keys/")) {
             return {.body = R"({"owner":"metro"})"};
@@ -53,7 +56,12 @@ protected:
         }
         const auto envelope = ledger::read_envelope(request.body);
         const auto command = ledger::read_command(envelope.value().payload).value();
-        return revoke(command.body, request.target.find("dry_run=true") != std::string::npos);
+        const bool is_dry_run = request.target.contains("dry_run=true");
+        FakeReply reply = revoke(command.body, is_dry_run);
+        if (reply.status == 200 && !is_dry_run) {
+            reply.body = log.certify(SmallLog::leaf_of(*envelope));
+        }
+        return reply;
     }
     FakeReply revoke(const JsonValue& body, bool is_dry_run) {
         const auto found = batches.find(text_of(body, "batch"));
@@ -83,6 +91,7 @@ protected:
         return {.body = R"({"outcome":"applied"})"};
     }
 
+    SmallLog log;
     std::map<std::string, FakeBatch> batches;
     int refusals = 0;  // that stay in the log for ever
     FakeNode node{[this](const FakeRequest& request) { return answer(request); }};

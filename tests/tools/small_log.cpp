@@ -153,6 +153,22 @@ void SmallLog::append(Leaf leaf) {
     leaves.push_back(std::move(leaf));
 }
 
+std::string SmallLog::certify(Leaf leaf, std::string_view more) {
+    append(std::move(leaf));
+    const Leaf& last = leaves.back();
+    return fmt::format(
+        R"({{"command":"{}","type":"{}","outcome":"{}","leaf_index":{},"certified":true,)"
+        R"("receipt":{}{}{}}})",
+        last.id.hex(),
+        last.type,
+        last.applied ? "applied" : "refused",
+        leaves.size() - 1,
+        to_text(receipt(leaves.size() - 1)),
+        more.empty() ? "" : ",",
+        more
+    );
+}
+
 void SmallLog::add_genesis() {
     Leaf leaf;
     leaf.leaf_class = ledger::LeafClass::system;

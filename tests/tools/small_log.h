@@ -41,6 +41,8 @@ public:
     static ledger::Leaf leaf_of(const ledger::Envelope& envelope);
     // Appends a leaf in a block of its own, one second after the last.
     void append(ledger::Leaf leaf);
+    // Appends the leaf, and returns a node's certified outcome, with the members in `more`.
+    std::string certify(ledger::Leaf leaf, std::string_view more = {});
     // Appends a refused command with that error code. Its leaf is as long as the statement makes
     // it.
     void append_refused(std::string_view code, std::string_view statement = {});

@@ -15,8 +15,6 @@ using testing::Not;
 class Till : public PointsTest {
 protected:
     Till() {
-        pin_ledger();
-        certified = true;
         objects = {
             {"/v1/keys/" + key.id().hex(), R"({"owner":"shop"})"},
             {"/v1/redemptions/" + std::string(redemption), {}},

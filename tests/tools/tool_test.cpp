@@ -1,9 +1,11 @@
 #include "ledger/log/command.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
+#include "tests/tools/small_log.h"
 #include "tools/cmd/tanji/command/delivery.h"
 #include "tools/cmd/tanji/command_line.h"
 #include "tools/cmd/tanji/keys/keys.h"
+#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/compose.h"
 
@@ -198,13 +200,21 @@ TEST_F(ComposeTest, TheOutboxGivesBackEveryByte) {
     EXPECT_TRUE(load_outbox().empty());
 }
 
+LedgerInfo pinned_facts() {
+    const SmallLog log;
+    pin_genesis(trust_genesis(log.genesis_file(), ""), log.genesis_file());
+    LedgerInfo facts;
+    facts.ledger = log.genesis().ledger;
+    return facts;
+}
+
 TEST_F(ComposeTest, CommandStaysInOutboxWithoutReply) {
     tool.node = "http://127.0.0.1:1";
     tool.timeout_s = 1;
     Remote remote(tool);
     const std::vector<SigningKey> keys{SigningKey::generate()};
     const auto outbox_entry =
-        try_call([&] { return pack(sign(compose("credit.retire", facts(), "{}"), keys)); });
+        try_call([&] { return pack(sign(compose("credit.retire", pinned_facts(), "{}"), keys)); });
     ASSERT_TRUE(outbox_entry);
     const auto delivered = try_call([&] { return deliver(tool, remote, *outbox_entry, {}); });
     ASSERT_FALSE(delivered);
@@ -227,7 +237,7 @@ TEST_F(ComposeTest, ARefusalOfTheNodeIsNoUnknownOutcome) {
     tool.timeout_s = 2;
     const std::vector<SigningKey> keys{SigningKey::generate()};
     const auto outbox_entry =
-        try_call([&] { return pack(sign(compose("credit.retire", facts(), "{}"), keys)); });
+        try_call([&] { return pack(sign(compose("credit.retire", pinned_facts(), "{}"), keys)); });
     const auto failed = [&](std::vector<std::string> replies) {
         codes = std::move(replies);
         asked = 0;

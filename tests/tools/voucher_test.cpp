@@ -98,8 +98,6 @@ TEST_F(Vouchers, TillReportsAMissingSecret) {
 }
 
 TEST_F(Vouchers, UsedVoucherShowsTimeAndLocation) {
-    pin_ledger();
-    certified = true;
     ASSERT_EQ(run({"voucher", "secret"}), 0);
     const Voucher voucher = shop_voucher(load_voucher_secret(), redemption_id);
     const std::string target = "/v1/vouchers/" + voucher.commitment().hex();

@@ -28,8 +28,17 @@ struct Finished {
     std::string output;
 };
 
-// Runs a program without a shell and returns its exit status and output.
-Finished run(const Words& words, const std::string& output_file) {
+// Runs a program without a shell and returns its exit status and output. The program has its own
+// pins and outbox in `home`, because those of the user may belong to a real ledger.
+Finished run(const Words& words, const std::string& output_file, const std::string& home) {
+    Words own{"XDG_CONFIG_HOME=" + home + "/config", "XDG_STATE_HOME=" + home + "/state"};
+    std::vector<char*> variables{own[0].data(), own[1].data()};
+    for (char** each = environ; *each != nullptr; ++each) {
+        if (!std::string_view(*each).starts_with("XDG_")) {
+            variables.push_back(*each);
+        }
+    }
+    variables.push_back(nullptr);
     std::vector<char*> arguments;
     for (const std::string& word : words) {
         arguments.push_back(const_cast<char*>(word.c_str()));
@@ -42,8 +51,9 @@ Finished run(const Words& words, const std::string& output_file) {
     );
     posix_spawn_file_actions_adddup2(&actions, STDOUT_FILENO, STDERR_FILENO);
     pid_t child = 0;
-    const int spawned =
-        posix_spawn(&child, words.front().c_str(), &actions, nullptr, arguments.data(), environ);
+    const int spawned = posix_spawn(
+        &child, words.front().c_str(), &actions, nullptr, arguments.data(), variables.data()
+    );
     posix_spawn_file_actions_destroy(&actions);
     if (spawned != 0) {
         return {.status = 127, .output = words.front() + " cannot be run\n"};
@@ -94,7 +104,8 @@ bool Story::step(Words words, int expected) {
     }
     std::cout << "\n";
     words.insert(words.begin(), tanji_);
-    Finished finished = run(words, file("story.out"));
+    Finished finished =
+        run(words, file("story.out"), std::filesystem::absolute(file("story")).string());
     output_ = std::move(finished.output);
     std::cout << output_ << std::flush;
     if (finished.status != expected) {

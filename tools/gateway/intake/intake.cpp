@@ -270,7 +270,7 @@ void RideIntake::store_covered(OfferedRow& row) {
             row,
             "event_key_missing",
             tr("rides of {} wait, because their event key is not both on the ledger and in the "
-               "folder rides.event_keys, readable only by its owner",
+               "folder rides.event_keys, in a file that only the gateway's user can read",
                to_text(civil_from_day(day_of(fact.end))))
         );
     } else if (fact.thousandths > 0 && is_out_of_range(fact, valuer_)) {

@@ -164,7 +164,7 @@ Json show_ride_rows(Gateway& gateway, Call& call) {
 Message missing_key_message(int year) {
     return tr(
         "the event key for {} is not both on the ledger and in the folder rides.event_keys, "
-        "readable only by its owner",
+        "in a file that only the gateway's user can read",
         year
     );
 }

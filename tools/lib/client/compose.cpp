@@ -30,6 +30,7 @@ ReadLine read_line_answer(const JsonValue& value) {
     if (body != nullptr) {
         read.answer.code = node_text_of(*body, "code");
         read.answer.detail = node_text_of(*body, "detail");
+        read.answer.body = *body;
         read.wait_s = number_of(*body, "retry_after_s");
     }
     return read;
@@ -224,13 +225,17 @@ ledger::Envelope sign(std::string payload, std::span<const SigningKey> keys) {
     return ledger::sign_command(std::move(payload), pointers);
 }
 
-std::vector<CommandReply> send_many(Remote& remote, const std::vector<std::string>& envelopes) {
+std::vector<CommandReply> send_many(
+    Remote& remote, const std::vector<std::string>& envelopes, Receipts receipts
+) {
+    const std::string_view target =
+        receipts == Receipts::certified ? "/v1/commands?until=certified" : "/v1/commands";
     const auto post = [&](std::span<const std::size_t> numbers) {
         std::string lines;
         for (const std::size_t number : numbers) {
             lines += envelopes[number] + "\n";
         }
-        return remote.post("/v1/commands", "application/x-ndjson", lines);
+        return remote.post(target, "application/x-ndjson", lines);
     };
     return send_with_retries(remote, envelopes.size(), {.post = post, .read = ndjson_results});
 }
@@ -239,7 +244,8 @@ std::vector<CommandReply> sign_and_send_many(
     Remote& remote,
     const LedgerInfo& facts,
     const std::vector<ledger::Envelope>& commands,
-    const SigningKey& key
+    const SigningKey& key,
+    Receipts receipts
 ) {
     if (facts.rules < group_rules) {
         std::vector<std::string> envelopes;
@@ -250,8 +256,10 @@ std::vector<CommandReply> sign_and_send_many(
             command.signatures.insert(command.signatures.begin(), made);  // the first signer pays
             envelopes.push_back(to_text(command));
         }
-        return send_many(remote, envelopes);
+        return send_many(remote, envelopes, receipts);
     }
+    const std::string_view target =
+        receipts == Receipts::certified ? "/v1/groups?until=certified&receipts=true" : "/v1/groups";
     // What is sent again is in another group. Its digest stays, so the ledger executes it once.
     const auto post = [&](std::span<const std::size_t> numbers) {
         std::vector<ledger::Envelope> some;
@@ -259,7 +267,7 @@ std::vector<CommandReply> sign_and_send_many(
             some.push_back(commands[number]);
         }
         const auto group = sign_group(std::move(some), std::array{&key});
-        return remote.post("/v1/groups", "application/json", to_text(group));
+        return remote.post(target, "application/json", to_text(group));
     };
     return send_with_retries(remote, commands.size(), {.post = post, .read = group_results});
 }

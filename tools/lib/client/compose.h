@@ -57,16 +57,22 @@ struct CommandReply {
     std::uint64_t status = 0;
     std::string code;  // empty if it was applied
     std::string detail;
+    JsonValue body = {};
 
     bool applied() const { return status >= 200 && status < 300; }
     // The node asks for the same bytes again later, because of overload or a rate limit.
     bool is_later() const { return status == 429 || status == 503; }
 };
 
+// Whether the node waits for the quorum, so that the caller can verify each answer.
+enum class Receipts : std::uint8_t { none, certified };
+
 // Sends signed envelopes in requests of at most 500, and returns their answers in the same order.
 // Retries those that the node defers with 429 or 503. Fails as unavailable if the node takes none
 // of them within the timeout.
-std::vector<CommandReply> send_many(Remote& remote, const std::vector<std::string>& envelopes);
+std::vector<CommandReply> send_many(
+    Remote& remote, const std::vector<std::string>& envelopes, Receipts receipts = Receipts::none
+);
 
 // Like send_many(), for commands that `key` has yet to sign. They may have other signatures. Under
 // rules 3 it signs each request once, as a group, and before that each command.
@@ -75,7 +81,8 @@ std::vector<CommandReply> sign_and_send_many(
     Remote& remote,
     const LedgerInfo& facts,
     const std::vector<ledger::Envelope>& commands,
-    const SigningKey& key
+    const SigningKey& key,
+    Receipts receipts = Receipts::none
 );
 
 }  // namespace tanji::tools

@@ -2,9 +2,9 @@
 
 #include "tools/cmd/tanji/activities/activity.h"
 #include "tools/cmd/tanji/activities/row_list.h"
-#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/cmd/tanji/remote/print.h"
+#include "tools/cmd/tanji/trust/node_trust.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"

@@ -13,10 +13,10 @@
 #include "ledger/carbon/parties/scheme.h"
 #include "tools/cmd/tanji/activities/activities.h"
 #include "tools/cmd/tanji/activities/activity.h"
-#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/remote/credentials.h"
+#include "tools/cmd/tanji/trust/node_trust.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/documents.h"
@@ -505,7 +505,7 @@ void check_words(const AttestOptions& options) {
     }
     const SendOptions& send = options.send;
     if (options.all && (!options.accept || !options.looked.empty() || !send.envelope.empty() ||
-                        !send.save.empty() || send.until != "committed")) {
+                        !send.save.empty() || !send.until.empty())) {
         fail("--all needs --accept, and takes no --looked, --envelope, --save or --until");
     }
     if (!options.method.empty() && (!options.looked.empty() || options.sampled > 0)) {

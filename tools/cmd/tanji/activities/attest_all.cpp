@@ -93,7 +93,7 @@ std::vector<CommandReply> send_verdicts(
         replies.push_back(refusal.value_or(CommandReply{}));
         const bool is_full = bytes > payload_bytes_of_group || grouped_records >= records_of_group;
         if (!group.empty() && (is_full || replies.size() == drafts.size())) {
-            auto sent = sign_and_send_many(remote, facts, group, keys.front());
+            auto sent = deliver_group(tool, remote, facts, group, keys.front());
             for (std::size_t i = 0; i < places.size(); ++i) {
                 replies[places[i]] = std::move(sent.at(i));
             }

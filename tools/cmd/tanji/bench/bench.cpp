@@ -346,7 +346,8 @@ void add_mix_options(Subcommand& command, MixOptions& options) {
     command.option(
         "--node-pid", &options.node_pid, "process id of the node, to measure its time and memory"
     );
-    add_until_options(command, options.until);
+    command.option("--until", &options.until, "wait until committed (default) or certified")
+        .one_of({"committed", "certified"});
 }
 
 constexpr TimeS span_s = 3'600;  // all activities begin within one hour

@@ -1,11 +1,14 @@
 #include "tools/cmd/tanji/command/delivery.h"
 
+#include "ledger/log/batch.h"
+#include "tools/cmd/tanji/trust/node_trust.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/node_text.h"
 #include "tools/lib/text/ascii_json.h"
 
 #include <algorithm>
 #include <chrono>
+#include <optional>
 #include <thread>
 
 namespace tanji::tools {
@@ -45,26 +48,32 @@ OutboxEntry read_outbox_entry(const std::string& name) {
     return outbox_entry;
 }
 
-std::string target_of(
-    const OutboxEntry& outbox_entry, const Delivery& delivery, unsigned timeout_s
-) {
-    std::string target = outbox_entry.path;
-    if (delivery.dry_run) {
-        target += "?dry_run=true";
-    } else if (delivery.until_certified) {
-        const unsigned wait_s = std::min(timeout_s, delivery.certificate_s);
-        target += fmt::format("?until=certified&wait={}", wait_s);
+Unanswered command_of(const OutboxEntry& outbox_entry) {
+    if (outbox_entry.signature.empty()) {
+        return read_unanswered(outbox_entry.body);
     }
-    return target;
+    auto batch = unwrap(Exit::usage, ledger::read_container(outbox_entry.body));
+    auto envelope = unwrap(
+        Exit::usage,
+        ledger::detached_envelope(
+            ledger::command_payload_type, std::move(batch.payload), outbox_entry.signature
+        )
+    );
+    auto command = unwrap(Exit::usage, ledger::read_command(envelope.payload));
+    return {.envelope = std::move(envelope), .command = std::move(command)};
 }
 
-Delivered read_answer(const OutboxEntry& outbox_entry, const Reply& reply) {
+// Whether somebody waits at a till for the outcome.
+bool is_at_till(const ledger::Command& command) {
+    return command.type == "redemption.confirm" || command.type == "redemption.refund" ||
+           command.type == "voucher.use";
+}
+
+Delivered read_answer(const CommandId& id, int status, JsonValue body) {
     Delivered delivered;
-    delivered.id = outbox_entry.id;
-    delivered.status = reply.status;
-    if (auto body = parse_tolerant_json(reply.body)) {
-        delivered.reply = std::move(*body);
-    }
+    delivered.id = id;
+    delivered.status = status;
+    delivered.reply = std::move(body);
     delivered.code = node_text_of(delivered.reply, "code");
     delivered.detail = node_text_of(delivered.reply, "detail");
     delivered.detail_zh = node_text_of(delivered.reply, "detail_zh");
@@ -72,10 +81,14 @@ Delivered read_answer(const OutboxEntry& outbox_entry, const Reply& reply) {
     const JsonValue* outcome = delivered.reply.find("outcome");
     if (outcome != nullptr && outcome->object() != nullptr) {
         delivered.outcome = *outcome;
-    } else if (reply.ok()) {
+    } else if (delivered.applied()) {
         delivered.outcome = delivered.reply;
     }
     return delivered;
+}
+
+Delivered read_answer(const CommandId& id, const Reply& reply) {
+    return read_answer(id, reply.status, parse_tolerant_json(reply.body).value_or(JsonValue{}));
 }
 
 bool is_retryable(const Delivered& delivered) {
@@ -119,6 +132,135 @@ CliError gave_up(
         ),
         code,
     };
+}
+
+std::chrono::steady_clock::time_point end_of_timeout(const CliContext& tool) {
+    return std::chrono::steady_clock::now() + std::chrono::seconds(std::max(1U, tool.timeout_s));
+}
+
+Delivered post_until_final(
+    const CliContext& tool, Remote& remote, const OutboxEntry& outbox_entry, std::string_view query
+) {
+    const auto give_up = end_of_timeout(tool);
+    Fields fields;
+    if (!outbox_entry.signature.empty()) {
+        fields.emplace_back("Tanji-Signature", outbox_entry.signature);
+    }
+    bool may_be_taken = false;
+    for (;;) {
+        const std::string node = remote.url();
+        auto reply = try_call([&] {
+            return remote.post(
+                fmt::format("{}{}", outbox_entry.path, query),
+                outbox_entry.content_type,
+                outbox_entry.body,
+                fields
+            );
+        });
+        std::chrono::milliseconds pause(500);
+        std::string last;
+        std::string code;
+        bool is_worth_waiting = true;
+        if (reply) {
+            Delivered delivered = read_answer(outbox_entry.id, *reply);
+            if (!is_retryable(delivered)) {
+                return delivered;
+            }
+            const auto seconds = parse_amount(reply->field("retry-after"));
+            pause = std::chrono::milliseconds(seconds ? *seconds * 1'000 : 500);
+            last = problem_of(*reply).message;
+            // A node that was asked before this one may have taken it.
+            may_be_taken = may_be_taken || !is_not_taken(delivered) || remote.url() != node;
+            code = may_be_taken ? "" : delivered.code;
+            is_worth_waiting =
+                code != name_of(ErrorCode::storage_full) && code != name_of(ErrorCode::left_out);
+        } else {
+            may_be_taken = true;
+            last = reply.error().message;
+        }
+        if (!is_worth_waiting || std::chrono::steady_clock::now() + pause > give_up) {
+            throw gave_up(tool, outbox_entry, last, code);
+        }
+        std::this_thread::sleep_for(pause);
+    }
+}
+
+// Without a pin this asks the nodes, so it outlasts an election as the command itself does.
+Trust await_trust(const CliContext& tool, Remote& remote, const Unanswered& sent) {
+    const auto& signatures = sent.envelope.signatures;
+    const auto signer = signatures.empty() ? std::nullopt : std::optional(signatures.front().keyid);
+    const auto give_up = end_of_timeout(tool);
+    const std::chrono::milliseconds pause(500);
+    for (;;) {
+        auto trust =
+            try_call([&] { return trust_for_node(tool, remote, signer, sent.command.ledger); });
+        if (trust || trust.error().cause != Exit::unavailable ||
+            std::chrono::steady_clock::now() + pause > give_up) {
+            return unwrap(std::move(trust));
+        }
+        std::this_thread::sleep_for(pause);
+    }
+}
+
+// Whether each member of `said` that `proven` has too is equal, and `said` names no goods of its
+// own. So the reply can be printed as it is.
+bool agrees_with(const JsonValue& said, const JsonValue& proven) {
+    if (said.object() == nullptr || proven.object() == nullptr) {
+        return to_canonical_text(said) == to_canonical_text(proven);
+    }
+    return std::ranges::all_of(*said.object(), [&](const JsonMember& member) {
+        const JsonValue* value = proven.find(member.name);
+        const bool names_goods =
+            member.name == "offer" || member.name == "title" || member.name == "quantity";
+        return value != nullptr ? agrees_with(member.value, *value) : !names_goods;
+    });
+}
+
+// Fails as an unknown outcome if `verify` fails.
+void require_proof(
+    const Remote& remote, const CommandId& id, const Message& advice, const auto& verify
+) {
+    const std::string node = remote.url();
+    if (const auto verified = try_call(verify); !verified) {
+        CliError unknown = make_error(
+            Exit::unavailable,
+            tr("{} did not prove the outcome of {}: {}. {}",
+               node,
+               id.hex(),
+               verified.error().translatable(),
+               advice),
+            "outcome_unknown"
+        );
+        unknown.reason = proof_failed;
+        throw std::move(unknown);
+    }
+}
+
+Message advice_after_false_proof(bool is_sale) {
+    return is_sale ? tr("Hand over nothing. To ask another node, run tanji resume --node URL")
+                   : tr("Do not act on it. To ask another node, run tanji resume --node URL");
+}
+
+void verify_outcome(
+    ReceiptVerifier& verifier,
+    Remote& remote,
+    const ledger::Envelope& sent,
+    const Delivered& delivered
+) {
+    const ProvenCommand proven = verifier.prove(delivered.reply, sent, getter_of(remote));
+    const JsonValue& said = delivered.applied() ? delivered.reply : delivered.outcome;
+    if (proven.leaf.applied != delivered.applied() || !agrees_with(said, proven.outcome)) {
+        fail(Exit::unproven, tr("the node's reply contradicts its receipt"));
+    }
+}
+
+[[noreturn]] void fail_as_uncertified(const CommandId& id) {
+    fail(
+        Exit::uncertified,
+        tr("the node says that {} was applied, but the quorum did not certify it in time. Do not "
+           "act on it yet. To ask again, run tanji resume",
+           id.hex())
+    );
 }
 
 }  // namespace
@@ -175,66 +317,73 @@ Delivered deliver(
     const OutboxEntry& outbox_entry,
     const Delivery& delivery
 ) {
-    if (!delivery.dry_run) {
-        save_to_outbox(outbox_entry);
+    if (delivery.dry_run) {
+        return post_until_final(tool, remote, outbox_entry, "?dry_run=true");
     }
-    const auto give_up =
-        std::chrono::steady_clock::now() + std::chrono::seconds(std::max(1U, tool.timeout_s));
-    Fields fields;
-    if (!outbox_entry.signature.empty()) {
-        fields.emplace_back("Tanji-Signature", outbox_entry.signature);
+    const Unanswered sent = command_of(outbox_entry);
+    Trust trust = await_trust(tool, remote, sent);
+    ReceiptVerifier verifier(std::move(trust.pinned), std::move(trust.genesis));
+    const bool is_sale = is_at_till(sent.command);
+    const bool waits = delivery.until != "committed";
+    const unsigned wait_s =
+        std::min(tool.timeout_s, is_sale && delivery.until.empty() ? pos_timeout_s : 30U);
+
+    save_to_outbox(outbox_entry);
+    const std::string query = waits ? fmt::format("?until=certified&wait={}", wait_s) : "";
+    Delivered delivered = post_until_final(tool, remote, outbox_entry, query);
+    const bool is_certified = flag_of(delivered.outcome, "certified");
+    if (waits && delivered.applied() && !is_certified) {
+        if (!is_sale) {
+            fail_as_uncertified(delivered.id);
+        }
+        delivered.lacks_certificate = true;
+        return delivered;
     }
-    bool may_be_taken = false;
-    for (;;) {
-        const std::string node = remote.url();
-        auto reply = try_call([&] {
-            return remote.post(
-                target_of(outbox_entry, delivery, tool.timeout_s),
-                outbox_entry.content_type,
-                outbox_entry.body,
-                fields
-            );
+    if (is_certified || (waits && claims_leaf(delivered.reply))) {
+        require_proof(remote, delivered.id, advice_after_false_proof(is_sale), [&] {
+            verify_outcome(verifier, remote, sent.envelope, delivered);
         });
-        std::chrono::milliseconds pause(500);
-        std::string last;
-        std::string code;
-        bool is_worth_waiting = true;
-        if (reply) {
-            Delivered delivered = read_answer(outbox_entry, *reply);
-            if (!is_retryable(delivered)) {
-                if (!delivery.dry_run && !delivery.stays_in_outbox) {
-                    forget(outbox_entry.id);
-                }
-                delivered.wants_certificate = delivery.until_certified && !delivery.dry_run;
-                return delivered;
-            }
-            const auto seconds = parse_amount(reply->field("retry-after"));
-            pause = std::chrono::milliseconds(seconds ? *seconds * 1'000 : 500);
-            last = problem_of(*reply).message;
-            // A node that was asked before this one may have taken it.
-            may_be_taken = may_be_taken || !is_not_taken(delivered) || remote.url() != node;
-            code = may_be_taken ? "" : delivered.code;
-            is_worth_waiting =
-                code != name_of(ErrorCode::storage_full) && code != name_of(ErrorCode::left_out);
-        } else {
-            may_be_taken = true;
-            last = reply.error().message;
-        }
-        if (!is_worth_waiting || std::chrono::steady_clock::now() + pause > give_up) {
-            throw gave_up(tool, outbox_entry, last, code);
-        }
-        std::this_thread::sleep_for(pause);
     }
+    forget(outbox_entry.id);
+    return delivered;
+}
+
+std::vector<CommandReply> deliver_group(
+    const CliContext& tool,
+    Remote& remote,
+    const LedgerInfo& facts,
+    const std::vector<ledger::Envelope>& commands,
+    const SigningKey& key
+) {
+    Trust trust = trust_for_node(tool, remote, key.id(), facts.ledger);
+    ReceiptVerifier verifier(std::move(trust.pinned), std::move(trust.genesis));
+    auto replies = sign_and_send_many(remote, facts, commands, key, Receipts::certified);
+    const Message advice = tr("Do not act on it. Run this again, with another --node");
+    for (std::size_t i = 0; i < commands.size(); ++i) {
+        const CommandId id = unwrap(Exit::usage, ledger::read_command(commands[i].payload)).id;
+        const auto answer = read_answer(id, static_cast<int>(replies[i].status), replies[i].body);
+        if (answer.applied() || claims_leaf(answer.reply)) {
+            require_proof(remote, id, advice, [&] {
+                verify_outcome(verifier, remote, commands[i], answer);
+            });
+        }
+    }
+    return replies;
+}
+
+void check_applied(const CliContext& tool, Remote& remote, const CommandId& command) {
+    ReceiptVerifier verifier = pinned_verifier(tool, remote);
+    require_proof(remote, command, advice_after_false_proof(true), [&] {
+        if (!verifier.prove_leaf(command, getter_of(remote)).leaf.applied) {
+            fail(Exit::unproven, tr("the node's reply contradicts its receipt"));
+        }
+    });
 }
 
 Delivered simulate(Remote& remote, const ledger::Envelope& envelope, const Fields& fields) {
-    auto outbox_entry = pack(envelope);
-    auto reply = remote.query(
-        target_of(outbox_entry, {.dry_run = true, .until_certified = false}, 0),
-        outbox_entry.body,
-        fields
-    );
-    return read_answer(outbox_entry, reply);
+    const auto outbox_entry = pack(envelope);
+    const Reply reply = remote.query("/v1/commands?dry_run=true", outbox_entry.body, fields);
+    return read_answer(outbox_entry.id, reply);
 }
 
 void conclude(const std::vector<Delivered>& delivered) {
@@ -254,13 +403,8 @@ void conclude(const std::vector<Delivered>& delivered) {
         }
     }
     for (const Delivered& each : delivered) {
-        if (each.wants_certificate && !flag_of(each.outcome, "certified")) {
-            fail(
-                Exit::uncertified,
-                "{0} was applied, but the quorum did not certify it in time; to ask again, run "
-                "tanji receipt {0} --upgrade",
-                each.id.hex()
-            );
+        if (each.lacks_certificate) {
+            fail_as_uncertified(each.id);
         }
     }
 }

@@ -1,5 +1,7 @@
-// Delivers one command. deliver() first saves the request in an outbox on disk, where it survives a
-// crash of the program until its outcome is known. The outcome becomes output and an exit status.
+// Delivers commands. deliver() first saves the request in an outbox on disk, where it survives a
+// crash of the program until its outcome is known. An outcome counts only with a receipt that the
+// ledger's pin verifies (node_trust.h): a false proof is an unknown outcome, never a refusal. The
+// outcome becomes output and an exit status.
 
 #pragma once
 
@@ -8,6 +10,7 @@
 #include "tools/lib/client/compose.h"
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace tanji::tools {
@@ -48,20 +51,28 @@ struct Delivered {
     std::string detail;
     std::string detail_zh;
     std::string reason;
-    bool wants_certificate = false;  // the caller asked to wait for a certificate
+    bool lacks_certificate = false;  // only for a sale, and then conclude() fails
 
     bool applied() const { return status >= 200 && status < 300; }
 };
 
+// How long a node may take to certify a sale by default. Short, because a customer is waiting.
+inline constexpr unsigned pos_timeout_s = 3;
+
+// Failure::reason after a receipt did not verify.
+inline constexpr std::string_view proof_failed = "proof_failed";
+
 struct Delivery {
     bool dry_run = false;
-    bool until_certified = false;
-    unsigned certificate_s = 30;   // how long the node may wait for the certificate
-    bool stays_in_outbox = false;  // after a final answer, until the caller has verified it
+    // `committed` takes the node's word. `certified` differs from the default only for a sale,
+    // which then waits as long as other commands.
+    std::string until = {};
 };
 
 // Saves the entry in the outbox and sends it. Retries while there is no reply or a retryable one,
-// for at most --timeout seconds. A final answer removes it from the outbox.
+// for at most --timeout seconds. Only a verified outcome, or a refusal that the ledger has not
+// recorded, removes it from the outbox. Fails as uncertified if the quorum has not signed in time,
+// except for a sale, whose till shows that state.
 Delivered deliver(
     const CliContext& tool,
     Remote& remote,
@@ -69,13 +80,25 @@ Delivered deliver(
     const Delivery& delivery
 );
 
+// Like sign_and_send_many(), with the outcomes verified. Nothing is saved.
+std::vector<CommandReply> deliver_group(
+    const CliContext& tool,
+    Remote& remote,
+    const LedgerInfo& facts,
+    const std::vector<ledger::Envelope>& commands,
+    const SigningKey& key
+);
+
+// For a command that a node only lists as applied. Fails unless its receipt says so.
+void check_applied(const CliContext& tool, Remote& remote, const CommandId& command);
+
 // Asks the node for a dry run, once and without saving anything. The envelope needs no signatures,
 // so that the node never gets a command that it could execute. What such a dry run tells about
 // single rides and accounts is shown only with a credential for them, in `fields`.
 Delivered simulate(Remote& remote, const ledger::Envelope& envelope, const Fields& fields = {});
 
 // The exit status for several commands: that of the first refused one, otherwise that of the first
-// one that was to be certified and is not, otherwise success.
+// one that lacks its certificate, otherwise success.
 void conclude(const std::vector<Delivered>& delivered);
 
 // Prints the outcomes as a table, or as one JSON document per line.

@@ -19,8 +19,8 @@ void add_until_options(Subcommand& command, std::string& until) {
         .option(
             "--until",
             &until,
-            "wait until committed (default) or certified; exit status 7 if the quorum did not sign "
-            "in time"
+            "certified (default): verify the receipt; exit status 7 if the quorum did not sign in "
+            "time. committed: take the node's word"
         )
         .one_of({"committed", "certified"});
 }
@@ -76,7 +76,7 @@ TimeMs ttl_of(const SendOptions& send) {
 }
 
 Delivery delivery_of(const SendOptions& send) {
-    return {.dry_run = send.dry_run, .until_certified = send.until == "certified"};
+    return {.dry_run = send.dry_run, .until = send.until};
 }
 
 std::optional<Hash> digest_of(const std::string& hex_or_file) {

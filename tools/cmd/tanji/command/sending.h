@@ -23,8 +23,8 @@ struct SendOptions {
     std::string envelope;                 // save the signed envelope here and do not send it
     // how long the command stays valid: 3d, 12h; empty: one hour
     std::string valid;
-    std::string save;                 // file for the receipt
-    std::string until = "committed";  // or certified
+    std::string save;   // file for the receipt
+    std::string until;  // as in Delivery
     bool dry_run = false;
     bool anyway = false;  // send it even if the ledger would refuse it
     // Decisions of governors only: let them vote on a proposal, which is open for `days`.

@@ -263,7 +263,7 @@ private:
     }
 
     void send(const std::filesystem::path& file) {
-        const auto replies = sign_and_send_many(reader_.remote(), facts_, group_, keys_[0]);
+        const auto replies = deliver_group(tool_, reader_.remote(), facts_, group_, keys_[0]);
         std::string rows;
         std::vector<Json> outcomes;  // of what phones signed
         for (std::size_t i = 0; i < replies.size(); ++i) {

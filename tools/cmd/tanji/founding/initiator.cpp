@@ -338,7 +338,7 @@ void launch(CliContext& tool, const Initiator& self) {
         if (!is_applied(remote, document, action)) {
             // A refusal would use up the command's ID.
             conclude({deliver(tool, remote, entry, {.dry_run = true})});
-            conclude({deliver(tool, remote, entry, {.until_certified = true})});
+            conclude({deliver(tool, remote, entry, {})});
         }
         tool.tick(true, action.type + " " + action.subject);
     }

@@ -293,7 +293,7 @@ std::optional<CommandId> BatchSender::send(BatchDraft& draft, PreparedBatch prep
     const OutboxEntry outbox_entry =
         interrupted ? *interrupted : make_outbox_entry(prepared.batch, stem);
     report_.expect(draft);
-    const Delivery delivery{.dry_run = false, .until_certified = options_.until == "certified"};
+    const Delivery delivery{.until = options_.until};
     Delivered delivered = deliver(tool_, remote_, outbox_entry, delivery);
     if (interrupted && delivered.code == command_expired) {  // it never reached the ledger
         delivered = deliver(tool_, remote_, make_outbox_entry(prepared.batch, stem), delivery);

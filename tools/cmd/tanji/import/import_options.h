@@ -54,7 +54,7 @@ struct ImportOptions {
     bool dry_run = false;
     bool demo = false;
     bool make_map = false;
-    std::string until = "committed";
+    std::string until;
     std::string gateway;  // where to ask the provider's gateway what it reports, or `none`
     std::string via;      // the URL of a gateway. The next three are only for it
     std::string api_key_file;

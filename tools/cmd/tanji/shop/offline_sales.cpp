@@ -1,7 +1,6 @@
 #include "tools/cmd/tanji/shop/offline_sales.h"
 
 #include "ledger/base/text.h"
-#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
@@ -66,9 +65,7 @@ public:
         OfflineSale sending = accepted;
         sending.command = draft.id->hex();
         list_.save(sending);  // so that an unknown outcome is not taken for another till's sale
-        SendOptions options;
-        options.until.clear();
-        const auto sent = send_proven(tool_, counter_.remote, counter_.facts, draft, options);
+        const auto sent = send_draft(tool_, counter_.remote, counter_.facts, draft, {});
         is_applied(*sent) ? confirmed(accepted) : report(accepted, refusal_of(*sent));
     }
 
@@ -76,8 +73,7 @@ private:
     // Sends a confirmation again whose answer was lost. Returns whether it was applied.
     bool repeat(const OfflineSale& accepted) {
         const auto lost = unanswered_confirmation(accepted.redemption);
-        return lost &&
-               is_applied(deliver_proven(tool_, counter_.remote, pack(lost->envelope), "", {}));
+        return lost && is_applied(deliver(tool_, counter_.remote, pack(lost->envelope), {}));
     }
 
     // Fails if it is applied, but still lacks its certificate.

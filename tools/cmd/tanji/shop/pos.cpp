@@ -8,6 +8,7 @@
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/remote/day_option.h"
 #include "tools/cmd/tanji/shop/offline_sales.h"
+#include "tools/cmd/tanji/trust/node_trust.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/node_urls.h"
@@ -372,7 +373,7 @@ GoodsAgreement compare_goods(
         unconfirmed.reason = goods_unconfirmed;
         throw std::move(unconfirmed);
     }
-    if (!remote.url().contains("://127.0.0.1:") && !remote.url().contains("://localhost:")) {
+    if (!is_on_this_machine(remote)) {
         tool.log_info(
             tr("warning: only {} vouches for offer and quantity: list another member's node in "
                "--node",

@@ -8,7 +8,6 @@
 #include "ledger/base/text.h"
 #include "ledger/carbon/points/offer.h"
 #include "ledger/log/command.h"
-#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/remote/credentials.h"
@@ -287,7 +286,7 @@ void register_refund_redemption(Group& top) {
         "--units", "how many units return to the stock; default: those that --points pays for"
     );
     const auto& reason = command.text("--reason", "why");
-    const auto& send = command.include(add_proven_options);
+    const auto& send = command.include(add_send_options);
     command.run([&](CliContext& tool) {
         const auto shown = parse_presented_code(id);
         const auto points = read_points(given_points);
@@ -320,7 +319,7 @@ void register_refund_redemption(Group& top) {
             !tool.confirm(tr("Refund it anyway?"))) {
             fail(Exit::usage, tr("nothing was refunded"));
         }
-        const auto sent = send_proven(tool, remote, facts, refund.draft(), send);
+        const auto sent = send_draft(tool, remote, facts, refund.draft(), send);
         if (sent) {
             conclude_step(tool, *sent, send);
         }

@@ -1,10 +1,10 @@
 // `tanji resume`: sends the commands of the outbox again, and finishes interrupted lists. A sale
-// gets the checks of the till: its receipt is verified, and a refund since then ends it.
+// gets the check of the till: a refund since then ends it.
 
 #include "ledger/log/command.h"
-#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/command/kept_lists.h"
 #include "tools/cmd/tanji/command/repeats.h"
+#include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/shop/pos.h"
 
 #include <algorithm>
@@ -12,13 +12,6 @@
 
 namespace tanji::tools {
 namespace {
-
-bool hands_over(const OutboxEntry& outbox_entry) {
-    const auto envelope = ledger::read_envelope(outbox_entry.body);
-    const auto command = ledger::read_command(envelope ? envelope->payload : Bytes());
-    return command && (command->type == "redemption.confirm" ||
-                       command->type == "redemption.refund" || command->type == "voucher.use");
-}
 
 void check_sale_stands(const CliContext& tool, Remote& remote, const ledger::Command& command) {
     if (command.type == "redemption.confirm") {
@@ -55,10 +48,7 @@ public:
 
 private:
     void send(const OutboxEntry& entry) {
-        delivered_.push_back(
-            hands_over(entry) ? deliver_proven(tool_, remote_, entry, "", {})
-                              : deliver(tool_, remote_, entry, {})
-        );
+        delivered_.push_back(deliver(tool_, remote_, entry, {}));
     }
 
     void send_unless_stale(const OutboxEntry& entry) {

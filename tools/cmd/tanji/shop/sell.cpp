@@ -3,7 +3,6 @@
 // because an unanswered or uncertified confirmation is resent from the outbox. It retries during a
 // leader election, and can fall back to an offline sale (offline_sales.h).
 
-#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/shop/offline_sales.h"
 #include "tools/cmd/tanji/shop/pos.h"
@@ -18,13 +17,6 @@
 
 namespace tanji::tools {
 namespace {
-
-// A sale that gets no certificate in time stays in the outbox, so the same code asks for it again.
-Delivered send_sale(
-    const CliContext& tool, Remote& remote, const OutboxEntry& outbox_entry, const SendOptions& send
-) {
-    return deliver_proven(tool, remote, outbox_entry, send.until, delivery_of(send));
-}
 
 // `sold: 1 × Latte, 200 points`. If the sale is not certified, says that it is too early for that.
 void print_sale(
@@ -201,7 +193,7 @@ std::optional<Delivered> ask_again(
 ) {
     const SendOptions& send = sale.options.send;
     const auto redemption = fetch_agreed_redemption(tool, counter, sale.shown.redemption);
-    auto delivered = send_sale(tool, counter.remote, pack(lost.envelope), send);
+    auto delivered = deliver(tool, counter.remote, pack(lost.envelope), delivery_of(send));
     if (!delivered.applied()) {
         return std::nullopt;
     }
@@ -242,7 +234,7 @@ void sell_here(const CliContext& tool, PosSession& counter, const Sale& sale) {
     if (!outbox_entry) {
         return;  // saved for others
     }
-    const auto sent = send_sale(tool, counter.remote, *outbox_entry, send);
+    const auto sent = deliver(tool, counter.remote, *outbox_entry, delivery_of(send));
     save_receipt(sent, send.save);
     if (tool.json) {
         print_outcomes(tool, {sent});
@@ -385,7 +377,7 @@ void register_sale(Group& top) {
             "if no node answers, accept codes on trust up to this sum; needs --points"
         )
         .or_env("TANJI_OFFLINE_POINTS");
-    add_proven_options(command, options.send);
+    add_send_options(command, options.send);
 }
 
 }  // namespace tanji::tools

@@ -5,7 +5,6 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/rules.h"
-#include "tools/cmd/tanji/check/proven_sending.h"
 #include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/shop/pos.h"
@@ -216,7 +215,7 @@ void register_use_voucher(Group& vouchers) {
     Subcommand command = vouchers.add("use", "mark a code as used");
     command.examples("tanji voucher use G4G8-YQC5-WSBP --key till.pem");
     const auto& subject = command.required("CODE");
-    const auto& send = command.include(add_proven_options);
+    const auto& send = command.include(add_send_options);
     command.run([&](CliContext& tool) {
         Remote remote(tool);
         const auto facts = fetch_ledger_info(remote);
@@ -227,7 +226,7 @@ void register_use_voucher(Group& vouchers) {
         if (!Repeats(tool, remote, facts).has(draft)) {
             check_usable(known);
         }
-        const auto sent = send_proven(tool, remote, facts, draft, send);
+        const auto sent = send_draft(tool, remote, facts, draft, send);
         if (sent && sent->code == "voucher_used") {
             // Says when another till used it, if the node shows that.
             if (auto again = try_call([&] { return find_by_code(tool, remote, subject); })) {

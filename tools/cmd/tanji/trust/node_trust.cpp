@@ -170,7 +170,9 @@ Trust trust_by_pin(
     }
     const auto nodes = pin ? node_urls_in(tool.node) : agreeing_nodes(tool, remote, ledger);
     if (served.is_demo()) {
-        tool.log_info(tr("ledger {} is a demo: anyone can sign for it", ledger.hex()));
+        if (!is_on_this_machine(remote)) {
+            tool.log_info(tr("ledger {} is a demo: anyone can sign for it", ledger.hex()));
+        }
         return served;
     }
     pin_at_first_use(tool, served, nodes);
@@ -183,8 +185,11 @@ Trust trust_by_pin(
 
 }  // namespace
 
-Trust trust_for_node(const CliContext& tool, Remote& remote, const std::optional<KeyId>& signer) {
-    const Hash ledger = fetch_ledger_info(remote).ledger;
+Trust trust_for_node(
+    const CliContext& tool, Remote& remote, const std::optional<KeyId>& signer, const Hash& expected
+) {
+    const bool is_known = pin_of(expected) && !known_successor(tool, expected);
+    const Hash ledger = is_known ? expected : fetch_ledger_info(remote).ledger;
     if (known_successor(tool, ledger)) {
         fail(Exit::unproven, tr("{} serves a ledger that has ended", remote.url()));
     }
@@ -200,6 +205,16 @@ Trust trust_for_node(const CliContext& tool, Remote& remote, const std::optional
         bind_key(*signer, trust);
     }
     return trust;
+}
+
+ReceiptVerifier pinned_verifier(const CliContext& tool, Remote& remote) {
+    const auto key = try_call([&] { return load_keys(tool, {}).front().id(); });
+    Trust trust = trust_for_node(tool, remote, key ? std::optional(*key) : std::nullopt);
+    return {std::move(trust.pinned), std::move(trust.genesis)};
+}
+
+bool is_on_this_machine(const Remote& remote) {
+    return remote.url().contains("://127.0.0.1:") || remote.url().contains("://localhost:");
 }
 
 }  // namespace tanji::tools

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "tools/cmd/tanji/trust/trust.h"
+#include "tools/lib/client/receipt_verifier.h"
 
 #include <optional>
 
@@ -13,6 +14,17 @@ namespace tanji::tools {
 // The trust for the node's ledger: from --policy, from a pin, or from a pin that this call makes if
 // there is none and all answering nodes of --node serve that ledger. A demo is trusted without
 // being pinned. Fails as unproven if the node serves another ledger, or not that of `signer`.
-Trust trust_for_node(const CliContext& tool, Remote& remote, const std::optional<KeyId>& signer);
+// If the ledger `expected` is pinned, the node is not asked for its own.
+Trust trust_for_node(
+    const CliContext& tool,
+    Remote& remote,
+    const std::optional<KeyId>& signer,
+    const Hash& expected = {}
+);
+
+// A verifier with that trust, for the key of --key if there is one.
+ReceiptVerifier pinned_verifier(const CliContext& tool, Remote& remote);
+
+bool is_on_this_machine(const Remote& remote);
 
 }  // namespace tanji::tools
