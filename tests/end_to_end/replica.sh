@@ -28,7 +28,7 @@ start() {
     await size
 }
 stop() { kill "$node" && wait "$node"; }
-open() { said 0 open --until certified --yes; }
+open() { said 0 open --yes "$@"; }
 # Runs a command, and prints its ID.
 id_of() {
     said 0 "$@" --yes --until certified --save receipt.json >&2
@@ -350,7 +350,7 @@ stop
         --listen "127.0.0.1:$port" --peers "127.0.0.1:$((port + 1))" --admin "127.0.0.1:$((port + 2))"
 } >>steps.log
 start next
-open
+open --policy next.json
 said 9 replica "$TANJI_NODE" "$db" --follow
 has 'because: a fire'
 expect 'SELECT count(*) FROM leaves' "$loaded"

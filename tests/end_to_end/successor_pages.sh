@@ -43,6 +43,7 @@ make_keys second
 tanjid successor plan --from backup --origin log.example/drill-2 --reason "all disks were lost" \
     --out two.json ./*.member.json >/dev/null
 tanjid successor sign two.json --key metro.key --disk-lost >/dev/null
+tanji trust add two.json >/dev/null 2>&1
 start second --genesis two.json --from backup
 for _ in 1 2; do open; done # as many entries as before, so that the last tile has the same address
 browse after "$(sha256sum two.json | cut -c1-64)"

@@ -15,6 +15,7 @@ found() {
         --loopback --port "$port" "${@:2}" --scheme sz-ph --role certco:verifier:metro-shenzhen,office-electricity \
         --role metro:provider:metro-shenzhen,office-electricity:operator --role metro:programme:green-points \
         --role shop:merchant --role registry:registrar:sz-ph >/dev/null
+    tanji trust add "$1/genesis.json" >/dev/null
     start "$1"
     governors=(--key "$1/metro/metro.key" --also-key "$1/certco/certco.key" --also-key "$1/shop/shop.key" --yes)
     said 0 publish programme green-points.json "${governors[@]}"

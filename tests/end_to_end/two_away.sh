@@ -28,6 +28,7 @@ found() {
     rm -rf city
     tanjid cluster new --members "$(IFS=, && echo "${members[*]}")" --origin "log.example/$#" --out city --loopback \
         --port "$port" --snapshot-every 5 >/dev/null
+    tanji trust add city/genesis.json >/dev/null
     for member in "${members[@]}"; do start "$member"; done
     for member in "${members[@]}"; do await is_ready "$member"; done
 }
@@ -57,7 +58,7 @@ found metro wallet registry certco ev
 lose_two ev certco
 certified=$(metric metro certified_size)
 before=$(metric metro snapshot_block)
-has_two_more() { open && [ "$(metric metro snapshot_block)" -gt $((before + 10)) ]; }
+has_two_more() { open --until committed && [ "$(metric metro snapshot_block)" -gt $((before + 10)) ]; }
 await has_two_more
 [ "$(metric metro certified_size)" -le $((certified + 1)) ] || fail "three of five made a certificate"
 echo "three nodes have written on without a certificate, and their newest snapshots have none"
@@ -79,7 +80,7 @@ is_waiting() { grep -q "enough voters that name the same snapshot" <<<"$(tanjid 
 await is_waiting certco
 await is_waiting ev
 echo "two nodes wait for a snapshot that only two others have"
-tanji membership decide --remove 5 --key city/metro/metro.key \
+tanji membership decide --remove 5 --until committed --key city/metro/metro.key \
     --also-key city/wallet/wallet.key --also-key city/registry/registry.key --also-key city/certco/certco.key
 stop ev
 members=(metro wallet registry certco)
@@ -89,8 +90,9 @@ digest=$(curl -sf "$TANJI_NODE/log/policy" | sha256sum | cut -d' ' -f1)
 stop certco
 start certco --set "node.confirmed_policy=$digest"
 # fsck needs a snapshot, and registry writes its next one in the background.
-has_new_snapshot() { open && [ "$(metric registry snapshot_block)" -gt "$last" ]; }
+has_new_snapshot() { open --until committed && [ "$(metric registry snapshot_block)" -gt "$last" ]; }
 await has_new_snapshot
+await tanji trust update --confirmed-policy "$digest"
 await_all
 
 found metro wallet registry certco

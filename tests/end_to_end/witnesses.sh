@@ -31,6 +31,7 @@ for side in north south; do
     tanjid init --member metro --data-dir "$work/$side/data" --out "$work/$side" \
         --origin "log.example/$side" --listen "127.0.0.1:${port_of[$side]}" \
         --admin "127.0.0.1:$((port_of[$side] + 2))" >"$work/$side.steps"
+    tanji trust add "$work/$side/genesis.json" >/dev/null
     log[$side]=$(jq -r '.nodes[0].log' "$work/$side/genesis.json")
     witness[$side]=$(tanjid witness key -c "$work/$side/node.toml" \
         --set "witnesses.name=$side.example/witness")
@@ -79,7 +80,6 @@ publish south new
 publish south newer
 proof() { ls "$work"/south/data/evidence/checkpoint-fork-*.json; }
 await proof
-tanji trust add "$work/south/genesis.json"
 tanji verify evidence "$(proof)" | tee "$work/guilty"
 grep '^log.example/south/metro+' "$work/guilty" >/dev/null || fail "the evidence convicts no member"
 grep anchor.contradicts "$work/south.log" >/dev/null || fail "the node raised no alarm"

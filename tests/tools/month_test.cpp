@@ -426,7 +426,6 @@ TEST_F(MonthTest, APaymentHasOneIdWhicheverClosingsItPays) {
     const std::string december = month("2026-12", 'c');
     const std::string all = month("2026-10", 'a') + "," + month("2026-11", 'b') + "," + december;
     objects = {
-        {"/v1/keys/" + key.id().hex(), R"({"owner":"shop"})"},
         {"/v1/clearing/months?limit=500", list(all)},
         {"/v1/clearing/months?member=shop&limit=500", list(all)},
         {"/v1/clearing/months?month=2026-12&member=shop&limit=500", list(december)},
@@ -434,7 +433,7 @@ TEST_F(MonthTest, APaymentHasOneIdWhicheverClosingsItPays) {
     const auto first_id = [&](std::vector<std::string> words, const char* value, const char* note) {
         const std::size_t before = sent().size();
         words.insert(words.begin(), {"clearing", "paid", "--value", value, "--reference", note});
-        EXPECT_EQ(run(words), 0) << err.str();
+        EXPECT_EQ(run_month(words), 0) << err.str();
         return ledger::read_command(sent().at(before).payload)->id.hex();
     };
     const std::string a(32, 'a');
@@ -442,7 +441,7 @@ TEST_F(MonthTest, APaymentHasOneIdWhicheverClosingsItPays) {
     const std::string c(32, 'c');
     const std::string id = first_id({a}, "1", "bank 7");
     EXPECT_EQ(first_id({b}, "1", "BANK7"), id);
-    EXPECT_EQ(first_id({"2026-12"}, "1", "bank 7"), id);
+    EXPECT_EQ(first_id({"2026-12", "--member", "shop"}, "1", "bank 7"), id);
     EXPECT_EQ(first_id({a, b}, "2", "bank 7"), first_id({c, b}, "2", "bank 7"));
     EXPECT_NE(first_id({a, b}, "2", "bank 7"), id);
     EXPECT_NE(first_id({a}, "1", "bank 8"), id);

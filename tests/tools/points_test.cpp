@@ -86,6 +86,7 @@ TEST_F(PointsTest, AnUncertifiedOutcomeIsNotShown) {
 }
 
 TEST_F(PointsTest, AMissingCertificateHasItsOwnExitStatus) {
+    certified = false;
     const std::string command = write("retire.json", R"({"type":"credit.retire","body":{}})");
     for (const std::vector<std::string>& words : std::vector<std::vector<std::string>>{
              {"submit", command, "--save", path("receipt.json")},
@@ -93,10 +94,10 @@ TEST_F(PointsTest, AMissingCertificateHasItsOwnExitStatus) {
              {"release", redemption},
              {"offer", "restock", "shop.card", "5"},
          }) {
-        std::vector<std::string> waiting = words;
-        waiting.insert(waiting.end(), {"--until", "certified"});
-        EXPECT_EQ(run(words), 0) << testing::PrintToString(words);
-        EXPECT_EQ(run(waiting), 7) << testing::PrintToString(words);
+        std::vector<std::string> trusting = words;
+        trusting.insert(trusting.end(), {"--until", "committed"});
+        EXPECT_EQ(run(trusting), 0) << testing::PrintToString(words);
+        EXPECT_EQ(run(words), 7) << testing::PrintToString(words);
     }
     EXPECT_EQ(read(path("receipt.json")), "{\"receipt\":1}\n");
 }

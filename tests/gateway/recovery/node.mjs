@@ -1,5 +1,6 @@
 // The city's only node: its process, commands and reads, its clock, and its backups.
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
 import { Key } from '../../end_to_end/story.mjs';
 import { edit, launchNode, read } from '../founding.mjs';
 import { request, until } from '../http.mjs';
@@ -108,5 +109,7 @@ export async function replaceLedger(backup = lastBackup) {
   await run('tanjid', `init --member city --genesis ${plan} --from ${backup} --data-dir ${data} --out ${home}`);
   edit(`${home}/node.toml`, (made) => read(city.settings).replace(/^(data_dir|genesis) *=.*/gm, (_, name) => RegExp(`^${name} *=.*`, 'm').exec(made)[0]));
   Object.assign(city, { settings: `${home}/node.toml`, data });
+  // Tests make rival successors, which `tanji trust add` refuses. So `tanji` pins this one at first use.
+  for (const pins of ['.config/tanji/trust', '.local/state/tanji/ledgers']) fs.rmSync(`${env.HOME}/${pins}`, { recursive: true, force: true });
   await startNode();
 }
