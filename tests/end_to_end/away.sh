@@ -50,11 +50,14 @@ await is_ready wallet-4
 leads() { curl -sf "$(admin "$1")/metrics" | grep -q '^tanji_raft_is_leader 1'; }
 hand_over() { leads wallet-4 || { tanjid transfer 4 --admin "$(admin ev)" && false; }; }
 await hand_over
-writes wallet-4 >/dev/null
+writes_after_confirming() {
+    digest=$(curl -sf "$(api wallet-4)/log/policy" | sha256sum | cut -d' ' -f1)
+    tanji trust update "$(api wallet-4)" --confirmed-policy "$digest" && writes wallet-4
+}
+await writes_after_confirming
 echo "one node is away, and another one was replaced"
 
 await jq -e '.membership == 5 and .checkpoint != ""' wallet-4/data/alliance.json
-digest=$(curl -sf "$(api wallet-4)/log/policy" | sha256sum | cut -d' ' -f1)
 stop ev KILL
 start metro
 sleep 5

@@ -140,6 +140,14 @@ TEST_F(PointsTest, ARefusalExitsWithOneAndPrintsItsCode) {
     EXPECT_THAT(out.str(), Not(HasSubstr("reserved  ")));
 }
 
+TEST_F(PointsTest, AProxysErrorPageIsNoRefusal) {
+    verdict = {404, "<html>Not Found</html>"};
+    EXPECT_EQ(run({"release", redemption}), 5);
+    verdict = {};
+    EXPECT_EQ(run({"release", redemption}), 0);
+    EXPECT_EQ(sent().front(), sent().back()) << "the repeat is the same command";
+}
+
 TEST_F(PointsTest, ARefusalIsPrintedInChinese) {
     refusal = "insufficient_points";
     verdict = {
