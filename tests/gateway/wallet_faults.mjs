@@ -1,7 +1,7 @@
 // What the web wallet says when its gateway is slow or down, and after ordinary mistakes. wallet_tasks.test.mjs runs it.
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { city, wallet } from './city.mjs';
+import { city, shop, wallet } from './city.mjs';
 import { grant, person } from './people.mjs';
 
 async function withSlowGateway(me, { page, does, follow }) {
@@ -25,7 +25,7 @@ async function withoutGateway({ page, does, follow }) {
 
 async function withMistakes({ page, does, fills, follow }) {
   await does(() => follow('groups'), () => fills({ name: '  ' }), () => page.check('[name=share]'), '创建小组', /填写的内容为空或有误/);
-  await does(() => follow('offset'), () => fills({ grams: '99999' }));
+  await does(() => follow('offset'), /560 克 · .* · 20\d\d/, () => fills({ grams: '99999' }));
   assert.ok(await page.$eval('[name=grams]', ({ validity }) => validity.rangeOverflow));
   const offer = await city.get('/v1/offers/shop.coffee');
   await does(() => follow('rewards/shop.coffee'), () => page.fill('.w-quantity input', '3'), new RegExp(`还差 ${3 * offer.price - 560} 积分`));
@@ -40,6 +40,16 @@ async function withWrongLogin({ page, does, follow }) {
   await does('换个账号登录', /系统繁忙/);
   assert.ok(attempts < 10, `${attempts} attempts`);
   await does('开通新账户', /立即开通/);
+}
+
+/** The shop changes a price while its sheet is open, and then charges less than was reserved. */
+async function withShopChanges(me, { does, follow }) {
+  const { offer } = await shop.ok('/v1/offers', { offer: 'tea', title: { zh: '绿茶' }, price: 30 });
+  await does(() => follow(`rewards/${offer}`), /确认兑换 · 30 积分/);
+  await shop.ok(`/v1/offers/${offer}`, { price: 40 });
+  await does(/确认兑换 · 40 积分/);
+  await shop.ok('/v1/redemptions/confirm', { code: (await me.buy(offer)).code, points: 25 });
+  await does(() => follow('orders'), /绿茶 25 /);
 }
 
 /** A ride is listed under the day of its end, so an earlier start needs its date. */
@@ -58,6 +68,7 @@ export async function meetFaults(wallets) {
     await withSlowGateway(me, holder);
     await withMistakes(holder);
     await withoutGateway(holder);
+    await withShopChanges(me, holder);
     await withNightRide(me, holder);
   }
   await Promise.all([asHolder(), withWrongLogin(stranger)]);

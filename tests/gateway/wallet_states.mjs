@@ -100,7 +100,9 @@ export async function goThroughStates(wallets, cause) {
   };
   const phones = [await wallets.web(me), await wallets.mini(me)];
   for (const [state, change] of Object.entries(changes)) {
+    if (state === 'disputed') await phones[0].does(() => phones[0].follow(`give/${cause}`), '捐 500 克', /确认捐出/);
     await change();
+    if (state === 'disputed') await phones[0].does(/^(?!.*确认捐出).*不可撤回/, '再想想'); // an open sheet loses its button too
     const home = await me.wallet.home();
     assert.equal(app.standing().state, state);
     await Promise.all(phones.map((phone) => learns(phone, home)));

@@ -23,6 +23,7 @@ export type { CheckIn } from './app/daily.js';
 export type { Cause, Gift } from './app/giving.js';
 export type { Look } from './app/look.js';
 export type { PartName } from './app/opening.js';
+export { pointsOfOrder } from './app/orders.js';
 export type { OrderState } from './app/orders.js';
 export { windowGrams } from './app/overview.js';
 export type { House, Overview, Points, Street, Unsent, Waiting, Year } from './app/overview.js';

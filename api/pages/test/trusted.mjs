@@ -175,6 +175,7 @@ assert.equal(fates(), 'other 30');
 purchases.set(late.redemption, known);
 await settleAll(till);
 assert.equal(fates(), 'short 10', 'the customer had reserved less');
+assert.deepEqual(trusted(till)[0].order, { points: '20', quantity: 1 }, 'the till can say what was paid');
 see();
 
 // The cashier enters too few points, or another quantity. The customer pays what was entered.

@@ -57,6 +57,8 @@ describe('rebinding', () => {
     const { approval } = await manager.ok(pathOf(other), accomplice.asked);
     const { digest } = (await manager.ok(`/v1/cases/${approval}`)).request;
     assert.equal(refusal(await manager.post(`/v1/cases/${approval}/approve`, { digest })), '403 own_request');
+    assert.equal(refusal(await clerk.post(pathOf(other), accomplice.asked)), '409 request_pending');
+    await manager.ok(`/v1/cases/${approval}/close`, {});
     const second = await clerk.ok(pathOf(other), accomplice.asked);
     await clerk.ok(`/v1/cases/${accomplice.asked.case}/answer`, { text: 'Not identified' });
     assert.equal(await stateOf(accomplice), 'refused');
@@ -65,7 +67,7 @@ describe('rebinding', () => {
     await clerk.ok(`/v1/cases/${next.asked.case}/answer`, { text: 'Not identified' });
     assert.equal(refusal(await clerk.post(pathOf(other), next.asked)), '409 number_not_proven');
     assert.equal((await other.wallet.home()).warnings.length, 0);
-    assert.equal((await manager.ok(`/v1/cases/${approval}`)).outcome, 'obsolete');
+    assert.equal((await manager.ok(`/v1/cases/${second.approval}`)).outcome, 'obsolete');
     await clerk.ok(`/v1/cases/${complaint.case}/answer`, { text: 'An answer' });
   });
 

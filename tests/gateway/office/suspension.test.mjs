@@ -136,13 +136,14 @@ describe('a suspension', () => {
       assert.deepEqual([await reviewer.page.isVisible('h1'), await reviewer.page.isVisible('.item[aria-current]')], [true, false]);
       await reviewer.page.setViewportSize(size);
       await press(reviewer, 'Approve');
-      await office.page.reload();
+      assert.match(await textIn(office), /As of \d+:\d\d/);
+      await press(office, 'Refresh');
     }
     await press(office, 'Suspend the account');
     await office.page.getByLabel('Reason').selectOption('Unlawful content');
     await look(office, 'suspension-form');
     await lookOnPhone(office, 'suspension-form');
-    await approve('suspension', RegExp(`Suspend an account\\s+Account\\s+${pupil.account}[^]*Not suspended[^]*Unlawful content[^]*already reported`));
+    await approve('suspension', RegExp(`Suspend an account\\s+Account\\s+${pupil.account}[^]*Before the approval\\s+Not suspended[^]*Unlawful content[^]*already reported`));
     assert.match(await textIn(office), /Renew the suspension[^]*Suspended until .* Reason: Unlawful content/);
     assert.doesNotMatch(await textIn(office), /Frozen|sign a thaw|first recover it/);
     await look(office, 'suspended');

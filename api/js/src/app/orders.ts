@@ -1,6 +1,6 @@
 // An order's state. It is `certified` only after this phone has verified the receipt of its sale.
 import { sleep } from '../client.js';
-import type { Redemption } from '../contract.js';
+import type { Order, Redemption } from '../contract.js';
 import { type Context, type Proof, nullIf } from './context.js';
 
 export interface OrderState {
@@ -9,6 +9,10 @@ export interface OrderState {
   redemption: Redemption;
   proof: Proof | null;
 }
+
+/** What the shop has charged, which can be less than was reserved. Before a sale, what is or was reserved. */
+export const pointsOfOrder = ({ points, confirmed }: Order): string =>
+  confirmed === '0' ? points : confirmed;
 
 export function orderCalls({ wallet, prove }: Context) {
   const { read, eventsAfter } = wallet.internal;

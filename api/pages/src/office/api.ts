@@ -113,6 +113,8 @@ export const post = <T>(path: string, body: unknown = {}): Promise<T> => send('P
 
 export interface Loaded<T> {
   value: T | null;
+  /** When `value` was read, in Unix milliseconds. */
+  readAt: number;
   error: unknown;
   reload: () => void;
 }
@@ -129,24 +131,30 @@ function isOutage(error: unknown): boolean {
  */
 export function useLoaded<T>(key: string, load: () => Promise<T>, moves = 0): Loaded<T> {
   const [version, setVersion] = useState(0);
-  const [state, setState] = useState({ key: '', value: null as T | null, error: null as unknown });
+  const [state, setState] = useState({
+    key: '',
+    value: null as T | null,
+    readAt: 0,
+    error: null as unknown,
+  });
   useEffect(() => {
     let isWanted = true;
     const fail = (error: unknown): void =>
       setState((last) => ({
+        ...last,
         key,
         value: last.key === key && isOutage(error) ? last.value : null,
         error,
       }));
     load().then(
-      (value) => isWanted && setState({ key, value, error: null }),
+      (value) => isWanted && setState({ key, value, readAt: answeredMs, error: null }),
       (error: unknown) => isWanted && fail(error),
     );
     return () => {
       isWanted = false;
     };
   }, [key, version, moves]);
-  const current = state.key === key ? state : { value: null, error: null };
+  const current = state.key === key ? state : { value: null, readAt: 0, error: null };
   return { ...current, reload: () => setVersion((last) => last + 1) };
 }
 

@@ -127,7 +127,9 @@ function problemTitle(problem: Problem): string {
 
 const Advice = ({ problem }: { problem: Problem }): View => html`
   <p>${advice(problem)}</p>
-  ${(problem.status === 400 || problem.code === 'no_answer') && html`<p class="soft">
+  ${(problem.status === 400 || (problem.code === 'no_answer' && problem.status !== 0)) && html`<p
+    class="soft"
+  >
     ${reasonText(problem)}
   </p>`}
 `;

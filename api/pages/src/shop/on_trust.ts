@@ -129,6 +129,22 @@ function mismatchText({ points, quantity = 1, order }: Trusted): string {
   );
 }
 
+function excessText({ points, order }: Trusted): string {
+  const [excess, paid] = [pointsText(points), order ? pointsText(order.points) : ''];
+  return (
+    say(
+      `离线时比订单多输入了 ${excess}，只有这部分未付款。`,
+      `The till had ${excess} more than the order, and only that is unpaid. `,
+    ) +
+    (order
+      ? say(
+          `订单的 ${order.quantity} 份、${paid}已付。`,
+          `The order, for ${order.quantity} at ${paid} in all, is paid.`,
+        )
+      : '')
+  );
+}
+
 const fateText = (each: Trusted): string =>
   ({
     amiss: mismatchText(each),
@@ -140,7 +156,7 @@ const fateText = (each: Trusted): string =>
     ),
     wrong: say('取货码与订单不符', 'The pickup code does not match the order'),
     spent: say('取货码已核销或已过期', 'The code was used or had expired'),
-    short: say('订单积分少于输入的积分', 'The order is for fewer points'),
+    short: excessText(each),
   })[each.fate];
 
 /** What waits for the line, and what did not end as the cashier entered it. */

@@ -28,7 +28,7 @@ export interface Trusted extends Shown {
   points: string;
   /** Absent in what 0.7.0 stored. */
   quantity?: number;
-  /** Only if it is `amiss`. */
+  /** Only if it is `amiss` or `short`. */
   order?: Handed;
   /** When it was handed over. */
   at: number;
@@ -119,7 +119,8 @@ async function sold(till: Till, each: Trusted, { points, quantity }: Handed): Pr
   if (!isIts || leaf.type !== 'redemption.confirm') return false;
   noteSold(each.redemption);
   const missing = BigInt(each.points) - pointsTo('redeemed', leaf);
-  if (missing > 0n) return decide(till, each, 'short', `${missing}`);
+  if (missing > 0n)
+    return decide(till, { ...each, order: { points, quantity } }, 'short', `${missing}`);
   if (points !== each.points || quantity !== (each.quantity ?? quantity))
     return decide(till, { ...each, order: { points, quantity } }, 'amiss');
   forget(till, each);

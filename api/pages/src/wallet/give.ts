@@ -80,14 +80,14 @@ function Confirm({
           )}
         </small>
       </label>
-      ${fault}
+      ${obstacleTo('spend', { overview }) ?? fault}
       <div class="w-actions">
         <button type="button" class="quiet" disabled=${isBusy} onClick=${close}>
           ${isPending ? say('关闭', 'Close') : say('再想想', 'Not yet')}
         </button>
-        <button data-give-now disabled=${isBusy || isPending}>
+        ${!overview.obstacles.spend && html`<button data-give-now disabled=${isBusy || isPending}>
           ${isBusy ? say('正在捐出…', 'Giving…') : say('确认捐出', 'Give')}
-        </button>
+        </button>`}
       </div>
     </form>
   <//>`;

@@ -1,5 +1,5 @@
 // Orders, and everything that changed the account, with where it came from.
-import { type App, balanceNote } from '../../../js/src/app.js';
+import { type App, balanceNote, pointsOfOrder } from '../../../js/src/app.js';
 import type { HistoryLine, Order } from '../../../js/src/contract.js';
 import type { Wallet } from '../../../js/src/wallet.js';
 import { useWork } from '../parts/work.js';
@@ -121,7 +121,9 @@ export function Orders({ app, wallet, overview: { home }, version }: Shown): Vie
       ${titleOf(order.title, order.offer)}
       ${order.quantity > 1 && ` × ${order.quantity}`}
     </a>
-    <span class="amount">${count(order.points)} ${programmeName(home, order.programme)}</span>
+    <span class="amount">
+      ${count(pointsOfOrder(order))} ${programmeName(home, order.programme)}
+    </span>
     <small>
       <span data-order=${order.state}>${stateName(order)}</span>
       ${' '}· ${titleOf(order.merchant_name, order.merchant)} · ${time(

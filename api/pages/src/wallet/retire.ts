@@ -98,7 +98,9 @@ export function Retire({ app, overview: { home } }: Shown): View {
         >
           ${held.map(
             (each) => html`<option value=${each.class}>
-              ${massText(each.held)} · ${titleOf(each.title, each.class)}
+              ${massText(each.held)} · ${titleOf(each.title, each.class)} · ${each.class
+                .split(':')
+                .pop()}
             </option>`,
           )}
         </select>

@@ -1,12 +1,14 @@
 // The rewards that points buy. `#/wallet/rewards/OFFER` opens an offer's terms, which come before any reservation.
 import type { Points, Reward } from '../../../js/src/app.js';
+import type { Offer } from '../../../js/src/contract.js';
+import { askJson } from '../node.js';
 import { type PictureName, icon, picture, pictureFor } from '../parts/icons.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
 import { useKept } from '../parts/position.js';
 import { told, useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { count, say, time, titleOf } from '../text.js';
-import { type View, html, useAnswer, useLast, useState } from '../view.js';
+import { type View, html, useAnswer, useEffect, useLast, useState } from '../view.js';
 import { Pickups } from './home.js';
 import { Screen, Sheet, fact, figure, go, more, stacked } from './layout.js';
 import { withPhoto } from './look.js';
@@ -153,6 +155,28 @@ function Terms({
   <//>`;
 }
 
+const offerPollMs = 8000;
+
+/** Grows when the shop revises or closes the offer whose sheet is open. The account's events do not tell of that. */
+function useOfferChanges(id: string | undefined): number {
+  const [changes, setChanges] = useState(0);
+  useEffect(() => {
+    let seen = '';
+    const look = async (): Promise<void> => {
+      if (!id || document.hidden) return;
+      const offer = await askJson<Offer>(`v1/offers/${encodeURIComponent(id)}`).catch(() => null);
+      const terms = offer
+        ? `${offer.revision} ${offer.open} ${offer.stock?.remaining === '0'}`
+        : seen;
+      if (terms !== seen) setChanges((last) => last + 1);
+      seen = terms;
+    };
+    const timer = setInterval(() => void look(), offerPollMs);
+    return () => clearInterval(timer);
+  }, [id]);
+  return changes;
+}
+
 function notesOn({ expiring, pending, held }: Points): string {
   return parts(
     expiring &&
@@ -189,7 +213,8 @@ export function Rewards(shown: Shown): View {
     version,
     rest: [wanted],
   } = shown;
-  const answer = useAnswer(JSON.stringify(points), () => told(app.rewards()), version);
+  const changes = useOfferChanges(wanted);
+  const answer = useAnswer(JSON.stringify(points), () => told(app.rewards()), version + changes);
   const all = useLast('rewards', answer.value);
   const labelled = useAnswer('labels', () => app.lowCarbonShops(), version).value;
   const isLowCarbon = ({ offer }: Reward): boolean => labelled?.includes(offer.merchant) ?? false;

@@ -1,7 +1,7 @@
 // One person, as a clerk sees them: the account's state, and with a support code or an open case also its details.
 import type { Suspension } from '../../../../js/src/gateway.js';
 import { listPath } from '../../node.js';
-import { type Bilingual, count, dayName, say, titleOf } from '../../text.js';
+import { type Bilingual, clock, count, dayName, say, titleOf } from '../../text.js';
 import { type View, html } from '../../view.js';
 import { localTime, startOfDay } from '../../zone.js';
 import { post, useCursor, useGet } from '../api.js';
@@ -386,6 +386,7 @@ export function PersonDetail({
 }): View {
   const path = `v1/people/${encodeURIComponent(account)}`;
   const { cursor, paging } = useCursor(path);
+  // Each read is shown to the person, so the page does not refresh itself.
   const loaded = useGet<Person>(listPath(path, { orders_after: cursor }));
   const pager = html`<${Pager} list=${paging(loaded.value?.details?.orders_next)} />`;
   const name = `${say('账户', 'Account')} ${account.slice(0, 4)}…${account.slice(-4)}`;
@@ -426,6 +427,11 @@ export function PersonDetail({
         </div>
       </div>
       <p class="soft state">${person.phone && `${name} · `}${stateText(person)}</p>
+      <p class="soft">
+        ${say(`以下为 ${clock(loaded.readAt)} 的情况`, `As of ${clock(loaded.readAt)}`)}
+        ${' · '}
+        <button class="plain" onClick=${loaded.reload}>${say('刷新', 'Refresh')}</button>
+      </p>
       ${person.requests?.map((each) => pendingNote(each.case, requestKinds()[each.kind]?.title))}
       ${person.partner && partnerNote(person.partner)}
       ${person.suspension

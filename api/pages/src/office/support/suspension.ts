@@ -40,7 +40,7 @@ function previewFacts({ account, reason, suspension }: Preview): View {
     : say('未封禁', 'Not suspended');
   return facts([
     [say('账户', 'Account'), html`<code>${account}</code>`],
-    [say('目前状态', 'At present'), state],
+    [say('批准前的状态', 'Before the approval'), state],
     ...pairs,
   ]);
 }

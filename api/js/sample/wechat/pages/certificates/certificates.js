@@ -23,7 +23,10 @@ Page({
     this.setData({
       lines: data.map(({ source, amount, time }) => ({ id: source && source.retirement, mass: massOf(-Number(amount)), day: dateOf(time) })),
       hasMore: Boolean(next),
-      sources: held.map((each) => ({ id: each.class, grams: numberOf(each.held), title: titleOf(each.title) || each.class })),
+      sources: held.map((each) => ({
+        ...{ id: each.class, grams: numberOf(each.held) },
+        title: `${titleOf(each.title) || each.class} · ${each.class.split(':').pop()}`, // its year
+      })),
       source: chosen ? chosen.class : '',
     });
   },

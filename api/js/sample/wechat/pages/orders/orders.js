@@ -1,4 +1,5 @@
 // The newest orders. Each opens its pickup code, voucher or outcome.
+const { pointsOfOrder } = require('tanji-kit/app');
 const { common, commonData } = require('../../page');
 const { numberOf, timeOf, titleOf } = require('../../words');
 
@@ -8,9 +9,9 @@ Page({
 
   /** @param {import('../../page').Session} session */
   async load({ wallet }) {
-    const orders = (await wallet.orders()).data.map(({ redemption, title, merchant_name: shop, points, reserved_at: time }) => ({
-      ...{ redemption, title: titleOf(title), points: numberOf(points) },
-      detail: `${titleOf(shop)} · ${timeOf(time)}`,
+    const orders = (await wallet.orders()).data.map((order) => ({
+      ...{ redemption: order.redemption, title: titleOf(order.title), points: numberOf(pointsOfOrder(order)) },
+      detail: `${titleOf(order.merchant_name)} · ${timeOf(order.reserved_at)}`,
     }));
     this.setData({ orders });
   },
