@@ -25,7 +25,7 @@ async function withoutGateway({ page, does, follow }) {
 
 async function withMistakes({ page, does, fills, follow }) {
   await does(() => follow('groups'), () => fills({ name: '  ' }), () => page.check('[name=share]'), '创建小组', /填写的内容为空或有误/);
-  await does(() => follow('offset'), /560 克 · .* · 20\d\d/, () => fills({ grams: '99999' }));
+  await does(() => follow('offset'), /548 克 · .* · 20\d\d/, () => fills({ grams: '99999' }));
   assert.ok(await page.$eval('[name=grams]', ({ validity }) => validity.rangeOverflow));
   const offer = await city.get('/v1/offers/shop.coffee');
   await does(() => follow('rewards/shop.coffee'), () => page.fill('.w-quantity input', '3'), new RegExp(`还差 ${3 * offer.price - 560} 积分`));

@@ -114,6 +114,8 @@ describe('coupons', () => {
       assert.doesNotMatch(await customer.page.locator(item, { hasText: '单车 7 天卡' }).innerText(), /\sleft/);
     }
     await customer.page.click(`[data-buy="${offer}"]`);
+    assert.match(await customer.page.innerText('.w-facts'), /^(?![^]*Collect by)[^]*A code appears under My orders/);
+    if (process.env.PICTURES) await customer.page.screenshot({ path: `${process.env.PICTURES}/coupons-terms.png` });
     await customer.page.click('[data-redeem]');
     await shows(customer.page, '[data-voucher=open] code', codes[0]);
     if (process.env.PICTURES) await customer.page.screenshot({ path: `${process.env.PICTURES}/coupons-wallet.png` });

@@ -67,7 +67,11 @@ export function Closure(shown: Shown): View {
         )}
       </label>
       <div class="w-actions">
-        <button class="w-danger" disabled=${isBusy}>${say('确认注销', 'Close for good')}</button>
+        <button class="w-danger" disabled=${isBusy}>
+          ${isBusy
+            ? say('正在处理，请勿关闭本页…', 'Working. Keep this page open…')
+            : say('确认注销', 'Close for good')}
+        </button>
       </div>
     </form>`;
   }

@@ -1,6 +1,7 @@
 // The rewards that points buy. `#/wallet/rewards/OFFER` opens an offer's terms, which come before any reservation.
 import type { Points, Reward } from '../../../js/src/app.js';
 import type { Offer } from '../../../js/src/contract.js';
+import { suitsCoupons } from '../../../js/src/stock.js';
 import { askJson } from '../node.js';
 import { type PictureName, icon, picture, pictureFor } from '../parts/icons.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
@@ -52,6 +53,7 @@ function Conditions({
 }): View {
   const [hold, deadline] = [durationText(holdSeconds), time(now + holdSeconds * 1000)];
   const { limit, refund_days: days } = offer;
+  const isCoupon = suitsCoupons(offer);
   const period =
     limit &&
     {
@@ -61,19 +63,35 @@ function Conditions({
     }[limit.window];
   return html`<dl class="w-facts">
     ${fact(
-      say('领取门店', 'Where'),
+      isCoupon ? say('商户', 'Shop') : say('领取门店', 'Where'),
       html`${titleOf(merchantName)}${' '}${isLowCarbon && lowCarbonTag()}`,
       stacked(titleOf(details?.address), titleOf(details?.hours)),
     )}
-    ${fact(
-      say('领取时限', 'When'),
-      html`<b>${say(`${hold}内`, `Within ${hold}`)}</b>`,
-      say(`${deadline} 前出示取货码`, `Collect by ${deadline}`),
-    )}
-    ${fact(say('过期未领', 'If missed'), say('积分自动退回', 'Your points are returned'))}
+    ${isCoupon
+      ? fact(
+          say('如何领取', 'How'),
+          say(
+            '商户确认后发放，券码见「我的兑换」',
+            'When the shop confirms. A code appears under My orders',
+          ),
+          say(
+            `${hold}内未确认，积分自动退回`,
+            `Unless it does within ${hold}, your points are returned`,
+          ),
+        )
+      : [
+          fact(
+            say('领取时限', 'When'),
+            html`<b>${say(`${hold}内`, `Within ${hold}`)}</b>`,
+            say(`${deadline} 前出示取货码`, `Collect by ${deadline}`),
+          ),
+          fact(say('过期未领', 'If missed'), say('积分自动退回', 'Your points are returned')),
+        ]}
     ${fact(
       say('取消退还', 'Cancelling'),
-      say('领取前可随时取消', 'Any time before pickup'),
+      isCoupon
+        ? say('商户可能立即确认，此后不能取消', 'Not after the shop confirms, which can be at once')
+        : say('领取前可随时取消', 'Any time before pickup'),
       days
         ? say(`领取后 ${days} 天内，可联系商户退积分`, `The shop has a ${days}-day refund period`)
         : say('领取后不可退', 'No refund after pickup'),

@@ -97,11 +97,17 @@ export function Warnings({ wallet, gateway, overview: { home, me, state }, refre
   const stop = (): void =>
     ask({
       title: say('阻止这次变更？', 'Stop this change?'),
-      text: say(
-        '如果是您自己换手机，或者被移除的手机已丢失、被盗，请不要阻止。阻止找回后，账户会冻结，直至登记机构裁定。',
-        'Do not stop it if you are changing phones yourself, or if the phone that is removed was lost or stolen. ' +
-          'Stopping a recovery freezes the account until a registrar rules.',
-      ),
+      text:
+        state === 'closing'
+          ? say(
+              '账户将保留。已注销的减排量和已删除的数据不会恢复。',
+              'The account stays open. Grams that were retired and data that was deleted do not come back.',
+            )
+          : say(
+              '如果是您自己换手机，或者被移除的手机已丢失、被盗，请不要阻止。阻止找回后，账户会冻结，直至登记机构裁定。',
+              'Do not stop it if you are changing phones yourself, or if the phone that is removed was lost or stolen. ' +
+                'Stopping a recovery freezes the account until a registrar rules.',
+            ),
       button: say('不是我，阻止', 'It was not me: stop it'),
       act: async () => {
         await told(wallet.object());
