@@ -100,14 +100,16 @@ export async function goThroughStates(wallets, cause) {
   };
   const phones = [await wallets.web(me), await wallets.mini(me)];
   for (const [state, change] of Object.entries(changes)) {
+    if (state === 'disputed') await phones[0].does(() => phones[0].follow(`give/${cause}`), '捐 500 克', /确认捐出/);
     await change();
+    if (state === 'disputed') await phones[0].does(/^(?!.*确认捐出).*不可撤回/, '再想想'); // an open sheet loses its button too
     const home = await me.wallet.home();
     assert.equal(app.standing().state, state);
     await Promise.all(phones.map((phone) => learns(phone, home)));
     const verdicts = new Map();
     for (const phone of phones) await offersWhatWorks(me, phone, cause, verdicts, state);
     assert.ok(state !== 'active' || ![...verdicts.values()].includes(false), 'an active account can do everything');
-    if (state === 'closing') await phones[0].does(() => phones[0].follow('history/all'), /申请注销账号/);
+    if (state === 'closing') await phones[0].does(phones[0].goHome, '阻止', /账户将保留/, () => phones[0].page.keyboard.press('Escape'));
     await Promise.all(phones.map((phone) => phone.follow('orders')));
   }
   await Promise.all(phones.map(({ page }) => page.close()));

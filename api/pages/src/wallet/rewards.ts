@@ -1,12 +1,15 @@
 // The rewards that points buy. `#/wallet/rewards/OFFER` opens an offer's terms, which come before any reservation.
 import type { Points, Reward } from '../../../js/src/app.js';
+import type { Offer } from '../../../js/src/contract.js';
+import { suitsCoupons } from '../../../js/src/stock.js';
+import { askJson } from '../node.js';
 import { type PictureName, icon, picture, pictureFor } from '../parts/icons.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
 import { useKept } from '../parts/position.js';
 import { told, useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { count, say, time, titleOf } from '../text.js';
-import { type View, html, useAnswer, useLast, useState } from '../view.js';
+import { type View, html, useAnswer, useEffect, useLast, useState } from '../view.js';
 import { Pickups } from './home.js';
 import { Screen, Sheet, fact, figure, go, more, stacked } from './layout.js';
 import { withPhoto } from './look.js';
@@ -50,6 +53,7 @@ function Conditions({
 }): View {
   const [hold, deadline] = [durationText(holdSeconds), time(now + holdSeconds * 1000)];
   const { limit, refund_days: days } = offer;
+  const isCoupon = suitsCoupons(offer);
   const period =
     limit &&
     {
@@ -59,19 +63,35 @@ function Conditions({
     }[limit.window];
   return html`<dl class="w-facts">
     ${fact(
-      say('领取门店', 'Where'),
+      isCoupon ? say('商户', 'Shop') : say('领取门店', 'Where'),
       html`${titleOf(merchantName)}${' '}${isLowCarbon && lowCarbonTag()}`,
       stacked(titleOf(details?.address), titleOf(details?.hours)),
     )}
-    ${fact(
-      say('领取时限', 'When'),
-      html`<b>${say(`${hold}内`, `Within ${hold}`)}</b>`,
-      say(`${deadline} 前出示取货码`, `Collect by ${deadline}`),
-    )}
-    ${fact(say('过期未领', 'If missed'), say('积分自动退回', 'Your points are returned'))}
+    ${isCoupon
+      ? fact(
+          say('如何领取', 'How'),
+          say(
+            '商户确认后发放，券码见「我的兑换」',
+            'When the shop confirms. A code appears under My orders',
+          ),
+          say(
+            `${hold}内未确认，积分自动退回`,
+            `Unless it does within ${hold}, your points are returned`,
+          ),
+        )
+      : [
+          fact(
+            say('领取时限', 'When'),
+            html`<b>${say(`${hold}内`, `Within ${hold}`)}</b>`,
+            say(`${deadline} 前出示取货码`, `Collect by ${deadline}`),
+          ),
+          fact(say('过期未领', 'If missed'), say('积分自动退回', 'Your points are returned')),
+        ]}
     ${fact(
       say('取消退还', 'Cancelling'),
-      say('领取前可随时取消', 'Any time before pickup'),
+      isCoupon
+        ? say('商户可能立即确认，此后不能取消', 'Not after the shop confirms, which can be at once')
+        : say('领取前可随时取消', 'Any time before pickup'),
       days
         ? say(`领取后 ${days} 天内，可联系商户退积分`, `The shop has a ${days}-day refund period`)
         : say('领取后不可退', 'No refund after pickup'),
@@ -153,6 +173,28 @@ function Terms({
   <//>`;
 }
 
+const offerPollMs = 8000;
+
+/** Grows when the shop revises or closes the offer whose sheet is open. The account's events do not tell of that. */
+function useOfferChanges(id: string | undefined): number {
+  const [changes, setChanges] = useState(0);
+  useEffect(() => {
+    let seen = '';
+    const look = async (): Promise<void> => {
+      if (!id || document.hidden) return;
+      const offer = await askJson<Offer>(`v1/offers/${encodeURIComponent(id)}`).catch(() => null);
+      const terms = offer
+        ? `${offer.revision} ${offer.open} ${offer.stock?.remaining === '0'}`
+        : seen;
+      if (terms !== seen) setChanges((last) => last + 1);
+      seen = terms;
+    };
+    const timer = setInterval(() => void look(), offerPollMs);
+    return () => clearInterval(timer);
+  }, [id]);
+  return changes;
+}
+
 function notesOn({ expiring, pending, held }: Points): string {
   return parts(
     expiring &&
@@ -189,7 +231,8 @@ export function Rewards(shown: Shown): View {
     version,
     rest: [wanted],
   } = shown;
-  const answer = useAnswer(JSON.stringify(points), () => told(app.rewards()), version);
+  const changes = useOfferChanges(wanted);
+  const answer = useAnswer(JSON.stringify(points), () => told(app.rewards()), version + changes);
   const all = useLast('rewards', answer.value);
   const labelled = useAnswer('labels', () => app.lowCarbonShops(), version).value;
   const isLowCarbon = ({ offer }: Reward): boolean => labelled?.includes(offer.merchant) ?? false;
