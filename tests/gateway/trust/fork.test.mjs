@@ -53,6 +53,13 @@ async function sell() {
   sales.push(order);
 }
 
+/** With this signature the file would be complete, and so spare the last honest member its checks. */
+async function signedByCulprit(file) {
+  write('certco/successor.json', file);
+  await run('tanjid', 'successor sign certco/successor.json --key certco/member/certco.key --disk-lost');
+  return read('certco/successor.json');
+}
+
 await found();
 const buyer = await person({ card: '' });
 await give(grant(buyer, fresh(), 10 * coffeePrice));
@@ -129,7 +136,7 @@ test('three printed commands repair each member, and all sales survive', async (
     for (const member of honest) {
       const [own, waits] = [`${member}/member/successor.json`, waitsOf(member)];
       if (repairs[member] && (read(own) === file || !isAlive(repairs[member]))) continue;
-      if (file) write(own, file);
+      if (file) write(own, member === 'metro' && !repairs.metro ? await signedByCulprit(file) : file);
       repairs[member] ??= launch('tanjid', printed[member], { cwd: `${folder}/${member}/member` });
       await until(() => waitsOf(member) > waits || !isAlive(repairs[member]), () => repairs[member].output);
       assert.ok(isAlive(repairs[member]) || (await repairs[member].ended) === 0, repairs[member].output);
@@ -138,6 +145,7 @@ test('three printed commands repair each member, and all sales survive', async (
     }
     await sleep(100);
   }
+  assert.match(repairs.metro.output, /signed .*cafe, city, metro\n/);
   const next = (member, program) => RegExp(` ${program} (.*)`).exec(repairs[member].output)[1].split(' ');
   const forked = city.ledger;
   await startNodes(honest, (member) => next(member, 'tanjid(?= start)'));

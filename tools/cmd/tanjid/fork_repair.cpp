@@ -6,6 +6,7 @@
 #include "node/base/file.h"
 #include "node/permissions/permissions.h"
 #include "node/setup/setup.h"
+#include "node/storage/superblock.h"
 #include "tools/cmd/tanjid/stopped_node.h"
 #include "tools/cmd/tanjid/successor_file.h"
 
@@ -24,7 +25,6 @@ namespace tanji::node {
 namespace {
 
 constexpr std::chrono::seconds stop_timeout(90);
-constexpr TimeMs plan_lead_max_ms = 60'000;
 constexpr std::string_view repair_command = "a repair";
 
 // What describes the old ledger, or holds its personal data where no erasure would reach it.
@@ -102,7 +102,9 @@ std::vector<ledger::Evidence> read_contradictions(const DataDirectory& directory
     return found;
 }
 
-Result<ledger::Succession> own_plan(const DataDirectory& directory, BlockIndex until, TimeMs time) {
+// It begins at the time of its last kept block, so members that each begin a file get the same
+// plan.
+Result<ledger::Succession> own_plan(const DataDirectory& directory, BlockIndex until) {
     return plan_successor({
         .from = directory.path,
         .until = until,
@@ -111,7 +113,7 @@ Result<ledger::Succession> own_plan(const DataDirectory& directory, BlockIndex u
         .member_files = {},
         .revoked = {},
         .scratch = directory.path + "/successor.state",
-        .now = time,
+        .now = 0,
         .evidence = read_contradictions(directory),
     });
 }
@@ -215,7 +217,7 @@ Status stop_node(const DataDirectory& directory) {
 }
 
 Result<ledger::Succession> plan_repair(const DataDirectory& directory, BlockIndex until) {
-    TRY_ASSIGN(auto succession, own_plan(directory, until, now_ms()));
+    TRY_ASSIGN(auto succession, own_plan(directory, until));
     TRY(check_keeps_certified(directory, succession.plan.cut));
     return succession;
 }
@@ -234,13 +236,10 @@ Status check_repair(
             until
         );
     }
-    TRY_ASSIGN(const auto own, own_plan(directory, has_cut ? plan.cut.block : 0, plan.time));
+    TRY_ASSIGN(const auto own, own_plan(directory, has_cut ? plan.cut.block : 0));
     if (!has_cut) {
         const auto doubt = fmt::format("this node lacks block {} of the file", plan.cut.block);
         return check_signed_by_others(own, offered, doubt);
-    }
-    if (plan.time > std::max(plan.cut.time, now_ms() + plan_lead_max_ms)) {
-        return refuse(ErrorCode::bad_request, "the file is dated ahead of this machine's clock");
     }
     if (members_of(plan) != members_of(own.plan)) {
         const auto doubt = fmt::format(
@@ -256,7 +255,31 @@ Status check_repair(
             "the file is not the repair that follows from this node's data: do not sign it"
         );
     }
+    // Without advice from its status, a node cannot tell whether it was the only one to cosign.
+    TRY_ASSIGN(const auto mark, read_superblock(directory));
+    if (until == 0 && mark.cosigned_size > plan.cut.size) {
+        const auto doubt = fmt::format(
+            "the file drops block {}, which this node has cosigned", mark.cosigned_block
+        );
+        return check_signed_by_others(own, offered, doubt);
+    }
     return {};
+}
+
+ledger::Succession without_convicted(ledger::Succession succession) {
+    const ledger::SuccessorPlan& plan = succession.plan;
+    for (const ledger::OldVoter& voter : plan.terms.voters) {
+        if (std::ranges::contains(members_of(plan), voter.member)) {
+            continue;
+        }
+        std::erase_if(succession.ends, [&](const auto& end) { return end.node == voter.node; });
+        std::erase_if(succession.signatures, [&](const auto& signature) {
+            return std::ranges::any_of(plan.terms.governors, [&](const auto& governor) {
+                return governor.member == voter.member && key_id(governor.key) == signature.key;
+            });
+        });
+    }
+    return succession;
 }
 
 Status check_continues(const DataDirectory& directory, const ledger::Succession& offered) {

@@ -11,6 +11,10 @@
 
 namespace tanji::node {
 
+// Drops the signatures of members whose nodes the plan leaves out. They could otherwise complete a
+// file that an honest member has refused.
+ledger::Succession without_convicted(ledger::Succession succession);
+
 // Refuses a file for another ledger than the node's, so that it stops no node in vain.
 Status check_continues(const DataDirectory& directory, const ledger::Succession& offered);
 

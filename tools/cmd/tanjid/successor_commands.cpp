@@ -327,7 +327,8 @@ Result<Succession> complete_repair(
     std::string shown;
     while (true) {
         // The file may be half copied.
-        succession = read_successor_at(options.file).value_or(succession);
+        succession =
+            read_successor_at(options.file).transform(without_convicted).value_or(succession);
         if (to_text(succession.plan) != plan) {
             return refuse(
                 ErrorCode::bad_request, "{} now has another plan: repeat this command", options.file
@@ -340,6 +341,8 @@ Result<Succession> complete_repair(
             }
         }
         if (succession.check_complete()) {
+            // The ledger's ID is the digest of exactly this text.
+            TRY(write_for_repair(succession, options.file, config, Existing::replace));
             return succession;
         }
         if (std::exchange(shown, to_file(succession)) != to_file(succession)) {
@@ -375,8 +378,8 @@ Result<Succession> begin_repair(const SuccessorOptions& options, const Config& c
 }
 
 Result<Succession> join_repair(const SuccessorOptions& options, const Config& config) {
-    TRY_ASSIGN(auto succession, read_successor_at(options.file));
-    if (!succession.check_complete()) {
+    TRY_ASSIGN(auto succession, read_successor_at(options.file).transform(without_convicted));
+    if (!succession.check_complete() || succession.plan.cut.block < options.until) {
         const DataDirectory directory{config.node.data_dir};
         TRY(check_continues(directory, succession));
         TRY(stop_node(directory));
