@@ -85,7 +85,8 @@ export function receiptCheck(
   /** The commands of a group share one attempt. */
   let advancing: Promise<unknown> | null = null;
 
-  return async (envelope, { command, receipt }) => {
+  return async (envelope, outcome) => {
+    const { command, receipt, result } = { ...outcome }; // a node can also answer null
     const verify = () =>
       verifyOutcome(envelope, JSON.stringify(receipt || {}), pin.policy, isSigned);
     let verdict = verify();
@@ -96,9 +97,11 @@ export function receiptCheck(
         .then(() => (advancing = null)));
       verdict = verify();
     }
-    if (!verdict.ok || verdict.leaf?.id !== command) throw refuse(unproven, true);
-    if (verdict.leaf?.outcome === 'applied') return;
-    const code = verdict.leaf?.code as Problem['code'];
+    if (!verdict.ok || !verdict.leaf || verdict.leaf.id !== command) throw refuse(unproven, true);
+    const { redemption } = verdict.leaf.effects;
+    if (result?.hold_until && result.hold_until !== redemption?.until) throw refuse(unproven, true);
+    if (verdict.leaf.outcome === 'applied') return;
+    const code = verdict.leaf.code as Problem['code'];
     throw refuse({ code, detail: 'the ledger refused this', detail_zh: '账本已拒绝该操作' });
   };
 }

@@ -4,7 +4,7 @@ import type { RequireApplied } from './applied.js';
 import type { Client } from './client.js';
 import type { Outcome } from './contract.js';
 import { type Refusal, refuse } from './refusal.js';
-import type { Hold, Sent, State, Surroundings } from './types.js';
+import type { Sent, State, Surroundings } from './types.js';
 
 /** Nobody should do again what may have been done. */
 export function refuseAgain(problem?: object): never {
@@ -46,8 +46,9 @@ export function openOutbox(
       state.outbox = state.outbox.filter((other) => other.body !== body);
       if (!outcome && account) state.account = '';
       if (!outcome || !hold) return;
-      const { index = 0, result } = outcome; // the result says until when it is held
-      state.bought = (state.bought || []).concat({ ...hold, ...(result as Partial<Hold>), index });
+      const { index = 0, result } = outcome;
+      const until = result?.hold_until || 0;
+      state.bought = (state.bought || []).concat({ ...hold, hold_until: until, index });
     });
 
   async function prove({ path, body }: Sent): Promise<Outcome> {

@@ -153,25 +153,45 @@ async function aSuccessNeedsItsReceipt() {
   let lie;
   let earlier;
   const lying = async (method, url, ...rest) => {
-    if (method === 'POST' && lie) return { status: 200, body: JSON.stringify(lie) };
+    if (method === 'POST' && lie !== undefined) return { status: lie?.code ?? 200, body: JSON.stringify(lie) };
     const answer = await plain(method, url, ...rest);
     if (method === 'POST') earlier = JSON.parse(answer.body);
     return answer;
   };
-  const wallet = await walletWith([api], lying);
+  const wallet = await walletWith([api], lying, 0);
   await wallet.retire('1');
-  for (lie of [{ outcome: 'applied', certified: true }, earlier]) {
+  for (lie of [{ outcome: 'applied', certified: true }, null, earlier]) {
     await assert.rejects(wallet.cancel(randomBytes(16).toString('hex')), { code: 'outcome_unknown', isPending: true });
   }
+  lie = { code: 404, message: 'an API gateway has no route' };
   await assert.rejects(wallet.retire('1'), { isPending: true });
-  assert.equal(wallet.unanswered(), 3);
+  assert.equal(wallet.unanswered(), 4);
   lie = undefined;
-  while (wallet.unanswered()) await wallet.home(); // each read sends them again
+  while (wallet.unanswered()) await wallet.home().then(() => sleep(100)); // each read sends them again
+}
+
+/** The receipt is true, and the result around it is not. */
+async function aHoldIsTheWalletsOwn() {
+  let invented = { points: '1', redemption: '0'.repeat(32) };
+  const changing = async (method, url, ...rest) => {
+    const answer = await plain(method, url, ...rest);
+    if (!url.includes('/v1/redemptions?')) return answer;
+    const outcome = JSON.parse(answer.body);
+    return { ...answer, body: JSON.stringify({ ...outcome, result: { ...outcome.result, ...invented } }) };
+  };
+  const wallet = await walletWith([api], changing);
+  const [offer] = (await wallet.offers({ affordable: true })).filter(({ limit }) => !limit).sort((a, b) => a.price - b.price);
+  const bought = await wallet.buy(offer);
+  const { points, hold_until: until } = wallet.codes().find(({ code }) => code === bought.code);
+  assert.deepEqual([points, until], [offer.price, bought.until]);
+  await bought.cancel();
+  invented = { hold_until: 1 };
+  await assert.rejects(wallet.buy(offer), { isPending: true });
 }
 
 const cases = [
   ...[readsMoveOnAndStay, aCommandMovesOn, aSlowLineStillWorks, aFailedCallMovesTheNextOn, aCachedAnswerSetsNoClock],
-  ...[abandonedRequestsAreAborted, aServerGetsFourSlots, readsAreFinishedOrNamedAsMissing, aSuccessNeedsItsReceipt],
+  ...[abandonedRequestsAreAborted, aServerGetsFourSlots, readsAreFinishedOrNamedAsMissing, aSuccessNeedsItsReceipt, aHoldIsTheWalletsOwn],
 ];
 const results = await Promise.allSettled(cases.map((each) => each()));
 const failed = results.flatMap(({ reason }, i) => (reason ? [`kit: ${cases[i].name}: ${reason.stack}`] : []));

@@ -57,7 +57,7 @@ export interface Leaf {
   code: string | null;
   effects: {
     batch?: { id: string };
-    redemption?: { id: string };
+    redemption?: { id: string; until?: number };
     offer?: { id: string; revision: number };
     points?: { unit: string; from: string; to: string; amount: string }[];
     policy?: { version: number; digest: string };
