@@ -75,6 +75,7 @@ private:
     // Runs a `tanji` command. Returns whether it ended with the expected status.
     bool step(Words words, int expected = 0);
     std::string file(const std::string& name) const { return setup_.folder + "/" + name; }
+    std::string home() const { return std::filesystem::absolute(file("story")).string(); }
     const std::string& url() const { return setup_.urls.front(); }
     std::string key(const std::string& name) const { return file("keys/" + name); }
     bool import_rides(const std::string& provider);
@@ -104,8 +105,7 @@ bool Story::step(Words words, int expected) {
     }
     std::cout << "\n";
     words.insert(words.begin(), tanji_);
-    Finished finished =
-        run(words, file("story.out"), std::filesystem::absolute(file("story")).string());
+    Finished finished = run(words, file("story.out"), home());
     output_ = std::move(finished.output);
     std::cout << output_ << std::flush;
     if (finished.status != expected) {
@@ -250,7 +250,7 @@ bool Story::verify_anchor() {
     const std::string saved = file("anchored.json");
     const Words fetch = {tanji_, "receipt", "1", "--node", url(), "--anchored", "--save", saved};
     await_demo("the chain has no anchor", [&] {
-        return run(fetch, file("story.out")).status == 0;
+        return run(fetch, file("story.out"), home()).status == 0;
     });
     return step({"verify", saved, "--policy", file("policy.txt"), "--anchors", file("anchors.toml")}
     );
