@@ -13,7 +13,7 @@ export function watchResponses({ context, faults }) {
   context.on('response', (reply) => reply.status() >= 400 && faults.push(`${reply.status()} for ${reply.url()}`));
 }
 
-/** Gateways work in rounds, and these screens do not refresh themselves. The pauses grow, so a slow load ends too. */
+/** Gateways work in rounds, and not every screen refreshes itself. The pauses grow, so a slow load ends too. */
 async function reloadUntil(page, selector, hasText) {
   const wanted = page.locator(selector, { hasText }).first();
   for (let loads = 1; !(await wanted.waitFor({ timeout: 3_000 * loads }).then(() => true, () => false)); loads += 1) {
