@@ -100,8 +100,8 @@ export function Warnings({ wallet, gateway, overview: { home, me, state }, refre
       text:
         state === 'closing'
           ? say(
-              '账户将保留。已注销的减排量和已删除的数据不会恢复。',
-              'The account stays open. Grams that were retired and data that was deleted do not come back.',
+              '账户将保留。已作废的积分、已注销的减排量和已删除的数据不会恢复。',
+              'The account stays open. Forfeited points, retired grams and deleted data do not come back.',
             )
           : say(
               '如果是您自己换手机，或者被移除的手机已丢失、被盗，请不要阻止。阻止找回后，账户会冻结，直至登记机构裁定。',
