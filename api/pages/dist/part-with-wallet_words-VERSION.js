@@ -392,7 +392,7 @@ ${$s()}`)}/${e}`;return vt([gt()],on,0).call(t,{"Content-Type":"application/json
     </p>
     <button onClick=${d}>${$("取消换绑","Cancel the change")}</button>
     ${s}
-  </div>`}function Em({wallet:e,gateway:t,overview:{home:r,me:i,state:s},refresh:l}){let{ask:f,asked:d}=lo(),m=()=>f({title:$("阻止这次变更？","Stop this change?"),text:s==="closing"?$("账户将保留。已注销的减排量和已删除的数据不会恢复。","The account stays open. Grams that were retired and data that was deleted do not come back."):$("如果是您自己换手机，或者被移除的手机已丢失、被盗，请不要阻止。阻止找回后，账户会冻结，直至登记机构裁定。","Do not stop it if you are changing phones yourself, or if the phone that is removed was lost or stolen. Stopping a recovery freezes the account until a registrar rules."),button:$("不是我，阻止","It was not me: stop it"),act:async()=>(await Tn(e.object()),l(),"")}),y=s==="suspended"||s==="disputed",w=r.warnings.filter(({kind:g})=>g!=="frozen"||!y);return N`<div>
+  </div>`}function Em({wallet:e,gateway:t,overview:{home:r,me:i,state:s},refresh:l}){let{ask:f,asked:d}=lo(),m=()=>f({title:$("阻止这次变更？","Stop this change?"),text:s==="closing"?$("账户将保留。已作废的积分、已注销的减排量和已删除的数据不会恢复。","The account stays open. Forfeited points, retired grams and deleted data do not come back."):$("如果是您自己换手机，或者被移除的手机已丢失、被盗，请不要阻止。阻止找回后，账户会冻结，直至登记机构裁定。","Do not stop it if you are changing phones yourself, or if the phone that is removed was lost or stolen. Stopping a recovery freezes the account until a registrar rules."),button:$("不是我，阻止","It was not me: stop it"),act:async()=>(await Tn(e.object()),l(),"")}),y=s==="suspended"||s==="disputed",w=r.warnings.filter(({kind:g})=>g!=="frozen"||!y);return N`<div>
     ${s==="suspended"&&N`<${Fc}
       gateway=${t}
       ...${li(r,i)}
