@@ -27,7 +27,7 @@ def lie_about_command(request, lie, body):
     if lie in ("swallow", "uncertified"):
         return 200, {**invented, "certified": lie == "swallow"}
     if lie == "used":
-        return 409, {"code": "voucher_used", "detail": "\x1b" + 3_000 * " " + "sold"}
+        return 409, {"code": "voucher_used", "retryable": False, "detail": "\x1b" + 3_000 * " " + "sold"}
     if lie == "replay":
         return 200, {**invented, "certified": True, "receipt": last_outcome["receipt"]}
     status, text = forward(request, request.path, body)

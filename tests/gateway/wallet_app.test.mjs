@@ -276,7 +276,7 @@ describe('wallet app', () => {
       assert.match((await verifyWith(alter)).reason, reason);
       assert.equal((await me.app.overview()).verification.state, 'failed');
     }
-    const pruned = (pattern) => (url) => pattern.test(url) && { status: 410, code: 'pruned' };
+    const pruned = (pattern) => (url) => pattern.test(url) && { status: 410, code: 'pruned', retryable: false };
     assert.deepEqual(await verifyWith(pruned(/receipt|result-proof/)), { state: 'partial', provenGrams: 0, unproven: 'pruned', reason: null });
     assert.equal(me.app.last().totalGrams, 560);
     assert.equal((await me.app.ride(batch, 0)).proof, null);

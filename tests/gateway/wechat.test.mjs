@@ -137,7 +137,7 @@ describe('the WeChat mini-program', { skip }, () => {
   });
 
   step('dates its balances during a halt', async () => {
-    await page.route(`${city.url}/v1/**`, (route) => route.fulfill({ status: 503, json: { status: 503, code: 'no_leader' } }));
+    await page.route(`${city.url}/v1/**`, (route) => route.fulfill({ status: 503, json: { status: 503, code: 'no_leader', retryable: false } }));
     await page.reload();
     await sees(page, '账本暂停更新，请稍后再试。余额截至');
     await page.unrouteAll();

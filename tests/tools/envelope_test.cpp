@@ -269,7 +269,7 @@ TEST_F(EnvelopeTest, TheUserIsAskedBeforeARefusalIsSent) {
     pin_genesis(trust_genesis(genesis, ""), genesis);
     verdict = {
         409,
-        R"({"code":"version_not_next","detail":"version 3 is next",)"
+        R"({"retryable":false,"code":"version_not_next","detail":"version 3 is next",)"
         R"("outcome":{"type":"factors.publish","outcome":"refused","simulated":true}})"
     };
     const std::vector<std::string> publish{"publish", "factors", golden_file("factors.json")};
@@ -290,7 +290,7 @@ TEST_F(EnvelopeTest, AScriptDoesNotSendADecisionThatWouldBeRefused) {
     pin_genesis(trust_genesis(genesis, ""), genesis);
     verdict = {
         409,
-        R"({"code":"version_not_next","detail":"version 3 is next",)"
+        R"({"retryable":false,"code":"version_not_next","detail":"version 3 is next",)"
         R"("outcome":{"type":"factors.publish","outcome":"refused","simulated":true}})"
     };
     std::vector<std::string> publish{"publish", "factors", golden_file("factors.json")};
@@ -310,7 +310,10 @@ TEST_F(EnvelopeTest, AScriptDoesNotSendADecisionThatWouldBeRefused) {
     EXPECT_EQ(is_sent(), 1);
     EXPECT_EQ(sent().back().payload, envelope_in(file).payload);
     // A refusal that leaves no trace, such as that of a node without dry runs, stops nothing.
-    verdict = {400, R"({"code":"query_invalid","detail":"there is no parameter dry_run"})"};
+    verdict = {
+        400,
+        R"({"retryable":false,"code":"query_invalid","detail":"there is no parameter dry_run"})"
+    };
     EXPECT_EQ(run(publish), 1);
     EXPECT_EQ(is_sent(), 2);
 }
@@ -318,7 +321,8 @@ TEST_F(EnvelopeTest, AScriptDoesNotSendADecisionThatWouldBeRefused) {
 TEST_F(EnvelopeTest, ADecisionWithTooFewSignaturesIsNotSent) {
     verdict = {
         403,
-        R"({"code":"signatures_insufficient","detail":"1 of 5 governors signed, 4 are needed",)"
+        R"({"retryable":false,"code":"signatures_insufficient",)"
+        R"("detail":"1 of 5 governors signed, 4 are needed",)"
         R"("outcome":{"type":"factors.publish","outcome":"refused","simulated":true}})"
     };
     EXPECT_EQ(run({"publish", "factors", golden_file("factors.json")}), 1);

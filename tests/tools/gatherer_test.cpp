@@ -70,7 +70,7 @@ struct BatchLedger {
     void take(const std::string& body, bool is_dry_run, FakeReply& reply) {
         if (std::exchange(has_expired, false)) {
             reply.status = 422;
-            reply.body = R"({"code":"command_expired"})";
+            reply.body = R"({"code":"command_expired","retryable":false})";
             return;
         }
         const auto container = ledger::read_container(body);
@@ -90,7 +90,7 @@ struct BatchLedger {
         if (tags.empty()) {
             ++refused;
             reply.status = 409;
-            reply.body = R"({"code":"activity_conflict"})";
+            reply.body = R"({"code":"activity_conflict","retryable":false})";
             return;
         }
         const auto result = fmt::format(R"("result":{{"counts":{{"counted":{}}}}})", tags.size());

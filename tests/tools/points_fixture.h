@@ -157,7 +157,9 @@ private:
             return {200, R"({"status":"unknown"})"};
         }
         if (request.method == "GET") {
-            return {404, R"({"code":"not_found","detail":"there is no such thing"})"};
+            return {
+                404, R"({"retryable":false,"code":"not_found","detail":"there is no such thing"})"
+            };
         }
         if (!verdict.body.empty() && refusal.empty()) {
             return verdict;

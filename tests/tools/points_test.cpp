@@ -125,7 +125,11 @@ TEST_F(PointsTest, TimesOfARecordAreDates) {
 }
 
 TEST_F(PointsTest, TimesInRefusalsAreDates) {
-    verdict = {409, R"({"code":"reservation_expired","detail":"the hold ended at 1797641306053"})"};
+    verdict = {
+        409,
+        R"({"retryable":false,"code":"reservation_expired",)"
+        R"("detail":"the hold ended at 1797641306053"})"
+    };
     EXPECT_EQ(run({"release", redemption}), 1);
     EXPECT_THAT(err.str(), HasSubstr("the hold ended at " + local_time_text(1'797'641'306'053)));
     EXPECT_EQ(run({"release", redemption, "--json"}), 1);
@@ -134,7 +138,9 @@ TEST_F(PointsTest, TimesInRefusalsAreDates) {
 
 TEST_F(PointsTest, ARefusalExitsWithOneAndPrintsItsCode) {
     refusal = "insufficient_points";
-    verdict = {409, R"({"code":"insufficient_points","detail":"usable 15, needed 50"})"};
+    verdict = {
+        409, R"({"retryable":false,"code":"insufficient_points","detail":"usable 15, needed 50"})"
+    };
     EXPECT_EQ(run({"redeem", "shop.card", "--points", "50", "--account", account}), 1);
     EXPECT_THAT(err.str(), HasSubstr("insufficient_points: usable 15, needed 50"));
     EXPECT_THAT(out.str(), Not(HasSubstr("reserved  ")));
@@ -142,6 +148,8 @@ TEST_F(PointsTest, ARefusalExitsWithOneAndPrintsItsCode) {
 
 TEST_F(PointsTest, AProxysErrorPageIsNoRefusal) {
     verdict = {404, "<html>Not Found</html>"};
+    EXPECT_EQ(run({"release", redemption}), 5);
+    verdict = {403, R"({"code":"forbidden","message":"denied"})"};
     EXPECT_EQ(run({"release", redemption}), 5);
     verdict = {};
     EXPECT_EQ(run({"release", redemption}), 0);
@@ -152,7 +160,7 @@ TEST_F(PointsTest, ARefusalIsPrintedInChinese) {
     refusal = "insufficient_points";
     verdict = {
         409,
-        R"({"code":"insufficient_points","detail":"usable 15, needed 50",)"
+        R"({"retryable":false,"code":"insufficient_points","detail":"usable 15, needed 50",)"
         R"("detail_zh":"可用 15 积分，需要 50 积分"})"
     };
     const std::vector<std::string> redeem{

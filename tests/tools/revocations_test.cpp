@@ -39,7 +39,10 @@ protected:
         return *CommandId::from_hex(fmt::format("{:032x}", number));
     }
     static FakeReply refused(std::string_view code) {
-        return {.status = 409, .body = fmt::format(R"({{"code":"{}","detail":"no"}})", code)};
+        return {
+            .status = 409,
+            .body = fmt::format(R"({{"retryable":false,"code":"{}","detail":"no"}})", code)
+        };
     }
     FakeReply answer(const FakeRequest& request) {
         if (request.target == "/v1/ledger") {

@@ -94,7 +94,7 @@ export function connect(
       if (told && !/\/(certificate$|genesis|methodologies)/.test(path)) ahead = told - Date.now();
       const reply = JSON.parse(text) as Problem;
       if (status < 400) return { from, reply };
-      return { from, problem: typeof reply.code === 'string' ? reply : unreachable }; // of a proxy
+      return { from, problem: 'retryable' in reply ? reply : unreachable }; // of a proxy
     };
     const attempt = await within(
       answered().catch(failed),

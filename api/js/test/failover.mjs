@@ -163,7 +163,7 @@ async function aSuccessNeedsItsReceipt() {
   for (lie of [{ outcome: 'applied', certified: true }, null, earlier]) {
     await assert.rejects(wallet.cancel(randomBytes(16).toString('hex')), { code: 'outcome_unknown', isPending: true });
   }
-  lie = { code: 404, message: 'an API gateway has no route' };
+  lie = { code: 'not_found', message: 'an API gateway has no route' };
   await assert.rejects(wallet.retire('1'), { isPending: true });
   assert.equal(wallet.unanswered(), 4);
   lie = undefined;

@@ -246,7 +246,7 @@ async function printSheet(browser, id) {
   assert.deepEqual(window.faults, []);
   await page.emulateMedia({ media: 'screen' });
   await showsOwnSaving(browser, id);
-  await window.context.route('**/v1/inventories/*/code', (route) => route.fulfill({ status: 404, json: { status: 404, code: 'not_found', detail: 'any words' } }));
+  await window.context.route('**/v1/inventories/*/code', (route) => route.fulfill({ status: 404, json: { status: 404, code: 'not_found', retryable: false, detail: 'any words' } }));
   await page.reload();
   await page.getByText('暂无可打印的证明').waitFor();
   await show(window, `#/inventory/${'0'.repeat(32)}/sheet`);

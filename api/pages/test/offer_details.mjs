@@ -48,7 +48,7 @@ export async function editOfferDetails(browser, url) {
   await page.fill('[name=price]', '1,550');
   await review();
   assert.match(await page.innerText('.preview'), /1,550 积分[^]*示例路 8 号[^]*照片：更新/);
-  await page.route(/offer-details$/, (route) => route.fulfill({ status: 409, json: { status: 409, code: 'details_outdated' } }), { times: 1 });
+  await page.route(/offer-details$/, (route) => route.fulfill({ status: 409, json: { status: 409, code: 'details_outdated', retryable: false } }), { times: 1 });
   await page.click('[data-sign]');
   await page.getByText('价格等已保存，但照片').waitFor();
   const [sent] = await Promise.all([page.waitForRequest(/offer-details$/), page.click('[data-sign]')]);

@@ -91,10 +91,10 @@ Delivered read_answer(const CommandId& id, const Reply& reply) {
     return read_answer(id, reply.status, parse_tolerant_json(reply.body).value_or(JsonValue{}));
 }
 
-// An error without a code is a proxy's, and says nothing about an earlier attempt.
+// An error without `retryable` is a proxy's, and says nothing about an earlier attempt.
 bool is_retryable(const Delivered& delivered) {
     return delivered.status == 429 || delivered.status == 408 || delivered.status >= 500 ||
-           (!delivered.applied() && delivered.code.empty());
+           (!delivered.applied() && delivered.reply.find("retryable") == nullptr);
 }
 
 // Whether the node says that it has not taken the command. A reply without a code is not from the
