@@ -9,6 +9,9 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
+
+#include <fmt/ranges.h>
 
 namespace tanji::tools {
 namespace {
@@ -125,6 +128,21 @@ void send_payment(
     throw;
 }
 
+// `tanji resume` knows only the command that was being sent.
+void name_unsent_parts(
+    const CliContext& tool, std::span<const PaymentPart> parts, const PaymentOptions& options
+) {
+    for (const PaymentPart& part : parts) {
+        tool.log_info(tr(
+            "a further part of this payment was not sent. Afterwards, run tanji clearing paid {} "
+            "--value {} with the reference {}",
+            fmt::to_string(fmt::join(part.closings, " ")),
+            exact_money(part.value),
+            options.reference
+        ));
+    }
+}
+
 void confirm_new_payment(
     const CliContext& tool,
     Remote& remote,
@@ -163,7 +181,17 @@ void confirm_new_payment(
             .reference = options.reference,
         };
         const bool may_repeat = options.is_instalment || !is_first;
-        send_payment(tool, unused_payment_id(remote, payment, all, may_repeat), part, options);
+        const CommandId id = unused_payment_id(remote, payment, all, may_repeat);
+        try {
+            send_payment(tool, id, part, options);
+        } catch (const Failure& failure) {
+            if (!is_first || failure.cause != Exit::refused) {
+                name_unsent_parts(
+                    tool, std::span(&part + 1, std::to_address(parts.cend())), options
+                );
+            }
+            throw;
+        }
     }
 }
 
