@@ -647,7 +647,7 @@ void OpenedAccounts::open_some(
             "role_missing"
         );
     }
-    const auto answers = sign_and_send_many(remote, facts_, commands, operator_key);
+    const auto answers = deliver_group(tool_, remote, facts_, commands, operator_key);
     std::optional<CliError> error;
     for (std::size_t i = 0; i < accounts.size(); ++i) {
         const CommandReply& answer = answers[i];
