@@ -134,7 +134,10 @@ Status check_signed_by_others(
     const std::size_t needed = std::max<std::size_t>((own.plan.terms.voters.size() + 2) / 3, 1);
     if (offered.signed_by().size() < needed) {
         return refuse(
-            ErrorCode::signatures_insufficient, "{}: let {} other members sign first", doubt, needed
+            ErrorCode::signatures_insufficient,
+            "{}. This node signs it once {} other members have",
+            doubt,
+            needed
         );
     }
     return {};
@@ -230,9 +233,9 @@ Status check_repair(
     if (until != 0 && (!has_cut || plan.cut.block < until)) {
         return refuse(
             ErrorCode::bad_request,
-            "the file does not keep block {} of this node, which may be certified: begin a new "
-            "file here, and pass that on. If another member's status asks to keep a later block, "
-            "repeat this without --until",
+            "the file may drop block {} of this node, which may be certified. If it keeps a later "
+            "block, as another member's status asks, repeat this without --until. Otherwise delete "
+            "the file, and repeat this to begin a new one",
             until
         );
     }
@@ -243,7 +246,9 @@ Status check_repair(
     }
     if (members_of(plan) != members_of(own.plan)) {
         const auto doubt = fmt::format(
-            "the file keeps the nodes of {}, but by its evidence/ this node would keep those of {}",
+            "the file keeps the nodes of {}, but by its evidence/ this node would keep those of "
+            "{}. Copy the files in evidence/ from the member that began it, and repeat this "
+            "command",
             fmt::join(members_of(plan), ", "),
             fmt::join(members_of(own.plan), ", ")
         );
@@ -280,6 +285,25 @@ ledger::Succession without_convicted(ledger::Succession succession) {
         });
     }
     return succession;
+}
+
+std::string finisher_of(const ledger::Succession& succession) {
+    const std::vector<std::string> kept = members_of(succession.plan);
+    const auto first = std::ranges::find_first_of(kept, succession.signed_by());
+    return first != kept.end() ? *first : kept.front();
+}
+
+// Others end only for a plan with two signatures, so that members can still agree on a plan.
+Result<bool> is_due_to_end(const DataDirectory& directory, const ledger::Succession& succession) {
+    TRY_ASSIGN(const auto identity, read_log_identity(directory));
+    const auto& terms = succession.plan.terms;
+    const auto voter = std::ranges::find(terms.voters, identity.node, &ledger::OldVoter::node);
+    const std::size_t signers = succession.signed_by().size();
+    const bool lacks_only_one = succession.ends.size() + 1 >= terms.ends;
+    if (voter != terms.voters.end() && voter->member == finisher_of(succession)) {
+        return signers >= terms.signatures && lacks_only_one;
+    }
+    return signers >= std::min<std::size_t>(2, terms.signatures) && !lacks_only_one;
 }
 
 Status check_continues(const DataDirectory& directory, const ledger::Succession& offered) {

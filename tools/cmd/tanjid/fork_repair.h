@@ -15,6 +15,11 @@ namespace tanji::node {
 // file that an honest member has refused.
 ledger::Succession without_convicted(ledger::Succession succession);
 
+// A ledger's ID depends on the signatures in its file, so copies must not be completed in parallel.
+// Only this member, the first signer in the order of the nodes, adds the last end.
+std::string finisher_of(const ledger::Succession& succession);
+Result<bool> is_due_to_end(const DataDirectory& directory, const ledger::Succession& succession);
+
 // Refuses a file for another ledger than the node's, so that it stops no node in vain.
 Status check_continues(const DataDirectory& directory, const ledger::Succession& offered);
 

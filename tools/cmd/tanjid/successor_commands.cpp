@@ -303,16 +303,13 @@ Status write_for_repair(
     return written;
 }
 
-// A node ends only for a plan that another governor has signed. So two members that begin a file
-// each can still agree on one.
 Status sign_repair(Succession& succession, const SuccessorOptions& options, const Config& config) {
     if (!options.key.empty()) {
         TRY_ASSIGN(const auto key, read_key(options.key));
         TRY(sign_successor(succession, key, false));
     }
-    const std::size_t signers = succession.signed_by().size();
-    if (signers >= std::min<std::size_t>(2, succession.plan.terms.signatures) &&
-        succession.ends.size() < succession.plan.terms.ends) {
+    TRY_ASSIGN(const bool is_due, is_due_to_end({config.node.data_dir}, succession));
+    if (is_due) {
         const std::string& key = options.key.empty() ? config.keys.log : options.key;
         TRY(end_node(succession, {config.node.data_dir}, key));
     }
@@ -347,6 +344,9 @@ Result<Succession> complete_repair(
         }
         if (std::exchange(shown, to_file(succession)) != to_file(succession)) {
             print_successor(succession);
+            if (succession.signed_by().size() >= succession.plan.terms.signatures) {
+                fmt::print("last        {}, which completes the file\n", finisher_of(succession));
+            }
             fmt::print(
                 "\nSend {} to the next member, which runs the command that its `tanjid status` "
                 "prints, or else `tanjid successor repair FILE --key KEY -c node.toml`.\nWaiting "
