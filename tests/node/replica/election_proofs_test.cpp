@@ -195,14 +195,16 @@ TEST_F(Election, TwoLeadersOfATermConvictThoseWhoVotedForBoth) {
     ASSERT_TRUE(follows(5, votes_for(2, 5, {2, 3, 4})));
     EXPECT_FALSE(follows(5, votes_for(3, 5, {1, 3, 4}), 3));
     std::vector<ledger::NoteKey> keys;
+    keys.reserve(membership_history_.nodes.size());
     for (const ledger::NodeRow& node : membership_history_.nodes) {
         keys.push_back(*ledger::parse_vkey(node.log));
     }
     std::vector<ledger::NoteKey> guilty;
     for (const ledger::Evidence& evidence : evidence_) {
-        const auto convicted = ledger::read_evidence(to_text(evidence)).and_then([&](auto read) {
-            return convict(read, keys);
-        });
+        const auto convicted =
+            ledger::read_evidence(to_text(evidence)).and_then([&](const auto& read) {
+                return convict(read, keys);
+            });
         ASSERT_TRUE(convicted) << convicted.error().detail;
         guilty.append_range(*convicted);
     }

@@ -222,7 +222,7 @@ bool agrees_with(const JsonValue& said, const JsonValue& proven) {
 void require_proof(
     const Remote& remote, const CommandId& id, const Message& advice, const auto& verify
 ) {
-    const std::string node = remote.url();
+    const std::string& node = remote.url();
     if (const auto verified = try_call(verify); !verified) {
         CliError unknown = make_error(
             Exit::unavailable,
