@@ -8,9 +8,19 @@ namespace {
 
 constexpr TimeS seen_freeze_s = TimeS{30} * 86'400;
 
+// `at` is the entry's time in milliseconds. `leaf` is NULL once a freeze has been sent in its
+// place.
+constexpr std::string_view seen_freeze_table = R"(
+CREATE TABLE seen_freezes (account TEXT PRIMARY KEY REFERENCES users ON DELETE CASCADE,
+    leaf BIGINT, at BIGINT NOT NULL, is_doubted BIGINT NOT NULL);
+CREATE INDEX doubted_freezes ON seen_freezes (account) WHERE is_doubted=1
+)";
+
 }  // namespace
 
 void add_lost_freezes(Gateway& gateway) {
+    // A part of its own, so that the previous release still starts on this database.
+    gateway.on_start([&gateway] { gateway.db().upgrade("seen_freezes", {seen_freeze_table}); });
     gateway.outbox().on("lost freeze", [&gateway](const Answer& answer, const JsonValue& note) {
         const std::string account = text_of(note, "account");
         if (answer.ok() && user_of_account(gateway, account)) {

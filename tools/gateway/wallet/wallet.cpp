@@ -84,14 +84,6 @@ ALTER TABLE user_groups ADD COLUMN founder TEXT;
 CREATE INDEX groups_by_founder ON user_groups (founder)
 )";
 
-// See lost_freezes.h. `at` is the entry's time in milliseconds. `leaf` is NULL once a freeze has
-// been sent in its place.
-constexpr std::string_view seen_freeze_table = R"(
-CREATE TABLE seen_freezes (account TEXT PRIMARY KEY REFERENCES users ON DELETE CASCADE,
-    leaf BIGINT, at BIGINT NOT NULL, is_doubted BIGINT NOT NULL);
-CREATE INDEX doubted_freezes ON seen_freezes (account) WHERE is_doubted=1
-)";
-
 constexpr std::string_view wallet_example = R"([wallet]
 policy = "privacy-policy.txt"
 # providers = { metro = "https://app.metro.example/link" }
@@ -184,8 +176,7 @@ Part wallet_part() {
              board_tables,
              group_name_verdicts,
              first_login_keys,
-             suspension_columns,
-             seen_freeze_table},
+             suspension_columns},
         .example = wallet_example,
         .files =
             [](const JsonValue*) {
