@@ -87,6 +87,7 @@ lose metro-5 ledger snapshots
 lose ev-6 ledger snapshots log alliance.json peers.json
 echo "voters that lost their state are back"
 
+tanji trust update "$(api registry)"  # ev-6 may still lack the earlier hand-over certificates
 via=ev-6
 replace 8 registry 4
 await votes ev-6 '[5,6,7,8]'

@@ -49,6 +49,7 @@ tanjid status --admin "$(admin_of metro)"
 grep records.missing "$work/metro.log" | grep "$needs" >/dev/null || fail "the log does not say it"
 curl -sf "$TANJI_NODE/v1/activities/$batch?consistency=local" | grep '"state":"issued"' >/dev/null ||
     fail "the node answers no reads"
+tanji trust add city/genesis.json
 if tanji --timeout 3 open --key wallet/wallet.key >refused 2>&1; then fail "a command was taken"; fi
 grep "$needs" refused || fail "the refusal does not say why"
 

@@ -59,7 +59,14 @@ std::optional<std::string> agreed_policies(
         std::unexpected(make_error(Cause::unavailable, tr("no node names the ledger's voters")));
     std::vector<NamedVoters> answers;
     for (const std::string& url : urls) {
-        ignore_errors([&] { answers.push_back(voters_named_by(url, ledger)); });
+        if (auto named = try_call([&] { return voters_named_by(url, ledger); })) {
+            answers.push_back(std::move(*named));
+        } else {
+            const Message why = named.error().translatable();
+            policies = std::unexpected(
+                make_error(Cause::unavailable, tr("no node names the ledger's voters: {}", why))
+            );
+        }
     }
     const auto differs = [&](const NamedVoters& each) { return each.policy != answers[0].policy; };
     if (std::ranges::any_of(answers, differs)) {
