@@ -13,5 +13,6 @@ if [ ! -x "$released/tanji-gateway" ]; then
 fi
 TANJI_RELEASED=$(cd "$released" && pwd)
 export TANJI_RELEASED
+export TANJI_FOUNDING_RULES=6  # the newest that the release knows
 "$here/gateway.sh" "$1" upgrade
 exec "$here/gateway_postgresql.sh" "$1" upgrade

@@ -122,6 +122,7 @@ for name in "${@%/*}"; do
 
     here_and_now pruned pruned/metro/node.toml
     open pruned/metro/node.toml
+    tanji trust add pruned/genesis.json
     tanji open --key pruned/metro/metro.key --until certified ||
         fail "the ledger that begins with a snapshot takes no command"
     for ((next = $(rules) + 1; next <= newest_rules; next++)); do

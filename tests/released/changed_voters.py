@@ -50,7 +50,8 @@ def replace_the_node(consortium):
 
     consortium.run("tanjid", "init", "--genesis", "city/genesis.json", "--member", "city", "--join", 3, "--data-dir",
                    "new/data", "--out", "new", "--listen", api, "--address", peers, "--peers", peers, "--admin", admin)
-    consortium.run("tanji", "membership", "decide", "--add", "new/node-3.json", "--remove", 1, "--yes", *GOVERNORS)
+    consortium.run("tanji", "membership", "decide", "--add", "new/node-3.json", "--remove", 1, "--yes",
+                   "--until", "committed", *GOVERNORS)
     node = start_node(consortium.programs / "tanjid", "new/node.toml", consortium.folder / "node.log",
                       cwd=consortium.folder, env=consortium.environment)
     consortium.node.may_end = lambda: True

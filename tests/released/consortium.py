@@ -262,7 +262,7 @@ class Consortium(Release):
     def reserve(self):
         account = self.call("city", "/v1/users/li")["account"]
         return self.json("tanji", "redeem", "city.coffee", "--account", account, "--instruction", "plan.toml",
-                         "--key", "city/member/city.key")["pickup_code"]
+                         "--key", "city/member/city.key", "--until", "committed")["pickup_code"]
 
     def sell(self, order, code):
         return self.call("city", "/v1/redemptions/confirm", {"code": code}, order)
