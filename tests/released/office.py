@@ -109,7 +109,7 @@ class Office:
         """The code that the customer reads."""
         key = ("--key", "city/member/city.key")
         order = self.consortium.json("tanji", "redeem", "city.pass", "--account", self.wang, "--instruction",
-                                     "plan.toml", *key)["result"]["id"]
+                                     "plan.toml", "--until", "committed", *key)["result"]["id"]
 
         def is_served():
             self.consortium.call("city", "/v1/jobs", {"jobs": ["coupons"]})
