@@ -41,7 +41,8 @@ def lie_about_command(request, lie, body):
     elif lie == "more_goods":
         reply["result"].update(offer="cafe.cake", quantity=5)
     elif lie == "refused":
-        return 409, {"code": "redemption_state", "recorded": True, "outcome": {**reply, "outcome": "refused"}}
+        refused = {**reply, "outcome": "refused"}
+        return 409, {"code": "redemption_state", "retryable": False, "recorded": True, "outcome": refused}
     elif lie == "status_200":
         return 200, reply
     elif status == 200:

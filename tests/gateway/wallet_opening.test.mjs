@@ -211,7 +211,7 @@ describe('the opening of a wallet', () => {
     const { promise: held, resolve: answer } = Promise.withResolvers();
     const through = (atGateway) => start({ ...commuter }, (...asked) => (asked[1].startsWith(wallet.url) ? atGateway : overHttp)(...asked));
     const slow = await through((...asked) => held.then(() => overHttp(...asked)));
-    const refusing = await through(async () => ({ status: 401, body: '{"code":"login_refused"}' }));
+    const refusing = await through(async () => ({ status: 401, body: '{"code":"login_refused","retryable":false}' }));
     const isLate = async (app) => (await app.opening()).isGatewayLate;
     assert.deepEqual([await isLate(slow.app), await isLate(slow.alone), await isLate(refusing.app)], [true, false, false]);
     answer();

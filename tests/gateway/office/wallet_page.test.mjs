@@ -215,7 +215,7 @@ describe('the wallet with a back office', { skip }, () => {
     await visit('');
     await shows('[data-total]', /^1\.40? kg/);
     await visit('me');
-    const refused = { status: 403, contentType: 'application/json', body: '{"code":"forbidden","detail":"No"}' };
+    const refused = { status: 403, contentType: 'application/json', body: '{"code":"forbidden","detail":"No","retryable":false}' };
     await page.route('**/orders?limit=500', (route) => route.fulfill(refused), { times: 1 });
     await press('Download my data');
     await shows('dialog', 'no file was made');

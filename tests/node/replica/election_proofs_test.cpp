@@ -132,6 +132,7 @@ TEST_F(Election, BeforeRules7ALeaderMayBeOfAReleaseWithoutProofs) {
 TEST_F(Election, LearnersAndFormerVotersDoNotCount) {
     change_voters({1, 4}, {2, 3});
     complete_change(membership_history_);
+    proven_ = std::make_shared<const ledger::MembershipHistory>(membership_history_);
     start();
     EXPECT_FALSE(follows(5, votes_for(2, 5, {2, 3, 4})));
 }
