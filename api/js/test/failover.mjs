@@ -153,7 +153,7 @@ async function aSuccessNeedsItsReceipt() {
   let lie;
   let earlier;
   const lying = async (method, url, ...rest) => {
-    if (method === 'POST' && lie !== undefined) return { status: lie?.code ?? 200, body: JSON.stringify(lie) };
+    if (method === 'POST' && lie !== undefined) return { status: lie?.status ?? 200, body: JSON.stringify(lie) };
     const answer = await plain(method, url, ...rest);
     if (method === 'POST') earlier = JSON.parse(answer.body);
     return answer;
@@ -163,7 +163,7 @@ async function aSuccessNeedsItsReceipt() {
   for (lie of [{ outcome: 'applied', certified: true }, null, earlier]) {
     await assert.rejects(wallet.cancel(randomBytes(16).toString('hex')), { code: 'outcome_unknown', isPending: true });
   }
-  lie = { code: 'not_found', message: 'an API gateway has no route' };
+  lie = { status: 404, code: 'not_found', message: 'an API gateway has no route' };
   await assert.rejects(wallet.retire('1'), { isPending: true });
   assert.equal(wallet.unanswered(), 4);
   lie = undefined;
