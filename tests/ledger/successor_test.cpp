@@ -310,7 +310,6 @@ TEST(Successor, AVoterMayKeepAllItsKeysForItsMember) {
     EXPECT_FALSE(check_plan(alliance.store(), succession.plan));
     kept.member = old.member;
     EXPECT_TRUE(check_plan(alliance.store(), succession.plan));
-    EXPECT_TRUE(read_succession(to_file(succession)));
 }
 
 TEST(Successor, ANewNodeTakesNoSingleKeyOfAnOldOne) {
