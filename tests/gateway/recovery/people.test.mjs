@@ -270,7 +270,8 @@ test('only the freezes that a successor lacks come back, also after their recove
   await wallet.recover(`--ledger ${ok(await request(`${node}/v1/ledger`)).ledger}`);
   for (const gateway of gateways) await gateway.finish();
 
-  await until(async () => (await Promise.all(all.map(messages))).flat().length === 4, 'the holders are told');
+  const told = () => Promise.all(all.map(messages)).catch(() => []); // logins fail until the gateway has followed
+  await until(async () => (await told()).flat().length === 4, 'the holders are told');
   await compare();
   assert.deepEqual(await Promise.all(all.map(stateOf)), ['open', 'frozen', 'frozen', 'open', 'frozen']);
   assert.deepEqual(await Promise.all(all.map(messages)), [[], ['request_lost'], ['request_lost'], [], ['request_lost', 'objected']]);
