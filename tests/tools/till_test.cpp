@@ -278,7 +278,7 @@ TEST_F(Till, SendsNothingThatTheLedgerWouldRefuse) {
     show("confirmed", R"("sold_at":1795221010000,"till":2)");
     EXPECT_EQ(run({"confirm", code}), 1);
     EXPECT_THAT(err.str(), HasSubstr("redemption_state: sold at "));
-    EXPECT_THAT(err.str(), HasSubstr(" by till 2"));
+    EXPECT_THAT(err.str(), HasSubstr(" by till 2, according to the node"));
     EXPECT_THAT(sent(), IsEmpty());
 }
 

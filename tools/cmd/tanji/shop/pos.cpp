@@ -421,9 +421,9 @@ CliError why_not(const client::Redemption& redemption) {
         clock_text(redemption.sold_at.value_or(redemption.confirmed_at.value_or(0)));
     const Message sold =
         redemption.till ? tr("sold at {} by till {}", at, *redemption.till) : tr("sold at {}", at);
-    return make_error(
-        Exit::refused, state == "refunded" ? tr("{}, and refunded", sold) : sold, "redemption_state"
-    );
+    const Message told = state == "refunded" ? tr("{}, and refunded", sold) : sold;
+    // No receipt proves it, so it must not read like a sale.
+    return make_error(Exit::refused, tr("{}, according to the node", told), "redemption_state");
 }
 
 void check_not_refunded(const client::Redemption& redemption) {
