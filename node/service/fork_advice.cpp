@@ -31,6 +31,15 @@ std::string about_culprits(const Fork& fork, const NodeNames& names) {
     );
 }
 
+std::string advised_command(const std::string& until, const RepairOptions& own) {
+    return fmt::format(
+        "tanjid successor repair successor.json{} -c {} --key {}.key",
+        until,
+        own.config_file,
+        own.member
+    );
+}
+
 std::string about_successor(const Fork& fork, const NodeNames& names, const RepairOptions& own) {
     std::string text = "No majority shares one history. ";
     Fork::Nodes missing = fork.silent;
@@ -43,13 +52,8 @@ std::string about_successor(const Fork& fork, const NodeNames& names, const Repa
     if (!fork.ahead.empty()) {
         text += fmt::format("It must come to you from {}. ", listed(fork.ahead, names));
     }
-    return fmt::format(
-        "{}Run: tanjid successor repair successor.json{} -c {} --key {}.key",
-        text,
-        fork.ahead.empty() ? fmt::format(" --until {}", fork.last_to_keep) : "",
-        own.config_file,
-        own.member
-    );
+    const auto until = fork.ahead.empty() ? fmt::format(" --until {}", fork.last_to_keep) : "";
+    return fmt::format("{}Run: {}", text, advised_command(until, own));
 }
 
 std::string about_repair(const Fork& fork, const NodeNames& names, const RepairOptions& own) {
@@ -61,7 +65,12 @@ std::string about_repair(const Fork& fork, const NodeNames& names, const RepairO
                 listed(fork.dissenters, names)
             );
         case Fork::Repair::replace_this_node:
-            return "Most voters share the other history, so replace this node";
+            // A quarantined node does not hear when the others lose their majority.
+            return fmt::format(
+                "Most voters share the other history, so replace this node. If they send you a "
+                "successor file instead, run: {}",
+                advised_command("", own)
+            );
         case Fork::Repair::successor:
             break;
     }

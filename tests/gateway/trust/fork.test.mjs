@@ -75,6 +75,7 @@ const faulty = await FaultyVoter.start('certco', faultyNode, honest);
 after(() => faulty.leave());
 let lastCommon;
 let pending;
+const printed = {};
 
 test('a voter that was not elected changes nothing', async () => {
   const last = await until(commonEnd);
@@ -125,9 +126,25 @@ test('the evidence convicts the leader offline', async () => {
   assert.deepEqual(JSON.parse(/^\{.*/m.exec(verdict)[0]).guilty, [log]);
 });
 
-test('three printed commands repair each member, and all sales survive', async () => {
-  const printed = {};
+test('the word of two members does not make a node drop what it has cosigned, if one of them may be faulty', async () => {
   for (const member of honest) printed[member] = /Run: tanjid (.*)/.exec((await warningOf(member, 'fork')).detail)[1].split(' ');
+  // Without its evidence, metro plans as after a fork that convicts no one.
+  const evidence = `${folder}/metro/data/evidence`;
+  fs.renameSync(evidence, `${evidence}.hidden`);
+  const begin = `successor repair successor.json --until ${lastCommon} -c ../node.toml --key metro.key`;
+  const begun = launch('tanjid', begin.split(' '), { cwd: `${folder}/metro/member` });
+  await until(() => begun.output.includes('Waiting until'), () => begun.output);
+  begun.kill('SIGKILL');
+  fs.renameSync(`${evidence}.hidden`, evidence);
+  write('cafe/member/short.json', await signedByCulprit(read('metro/member/successor.json')));
+  fs.rmSync(`${folder}/metro/member/successor.json`);
+
+  const join = 'successor repair short.json -c ../node.toml --key cafe.key';
+  const refusal = await run('tanjid', join, { cwd: `${folder}/cafe/member`, status: 78 });
+  assert.match(refusal, /which this node has cosigned.* once 3 other members have/);
+});
+
+test('three printed commands repair each member, and all sales survive', async () => {
   const repairs = {};
   const waitsOf = (member) => repairs[member]?.output.split('Waiting until').length ?? 1;
   let file;

@@ -2,6 +2,7 @@
 
 #include "ledger/governance/successor_state.h"
 #include "ledger/ledger.h"
+#include "ledger/log/checkpoint.h"
 #include "ledger/log/evidence.h"
 #include "node/base/file.h"
 #include "node/permissions/permissions.h"
@@ -122,21 +123,50 @@ std::vector<std::string> members_of(const ledger::SuccessorPlan& plan) {
     return {std::from_range, plan.nodes | std::views::transform(&ledger::GenesisNode::member)};
 }
 
-// For a plan that this node cannot check: enough members must have signed that one is honest.
-Status check_signed_by_others(
-    const ledger::Succession& own, const ledger::Succession& offered, const std::string& doubt
-) {
-    if (offered.plan.terms != own.plan.terms) {
-        return refuse(
-            ErrorCode::bad_request, "the file names other governors than this node knows"
-        );
-    }
-    const std::size_t needed = std::max<std::size_t>((own.plan.terms.voters.size() + 2) / 3, 1);
-    if (offered.signed_by().size() < needed) {
+std::size_t tolerated_faults(const ledger::SuccessorPlan& plan) {
+    return (plan.terms.voters.size() - 1) / 3;
+}
+
+// Each has checked the plan before it signed or ended, unless it is faulty.
+std::size_t agreeing_voters(const ledger::Succession& succession) {
+    const auto has_agreed = [&](const ledger::OldVoter& voter) {
+        return std::ranges::contains(succession.signed_by(), voter.member) ||
+               std::ranges::contains(succession.ends, voter.node, &ledger::NodeEnd::node);
+    };
+    return static_cast<std::size_t>(std::ranges::count_if(succession.plan.terms.voters, has_agreed)
+    );
+}
+
+// For a plan that this node cannot check: so many voters must have agreed that one is honest.
+Status check_one_is_honest(const ledger::Succession& offered, const std::string& doubt) {
+    const std::size_t needed = tolerated_faults(offered.plan) + 1;
+    if (agreeing_voters(offered) < needed) {
         return refuse(
             ErrorCode::signatures_insufficient,
             "{}. This node signs it once {} other members have",
             doubt,
+            needed
+        );
+    }
+    return {};
+}
+
+// A block that this node has cosigned may be certified, although only a faulty member has the
+// certificate. It is not, if so many honest voters give it up that the others are no quorum.
+Status check_none_is_certified(const ledger::Succession& offered, BlockIndex cosigned) {
+    const ledger::SuccessorPlan& plan = offered.plan;
+    const std::size_t voters = plan.terms.voters.size();
+    const std::size_t convicted = voters - std::min(plan.nodes.size(), voters);
+    const std::size_t unconvicted = std::max(tolerated_faults(plan), convicted) - convicted;
+    const std::size_t needed = voters - ledger::cosign_quorum(voters) + 1 + unconvicted;
+    if (agreeing_voters(offered) < needed) {
+        return refuse(
+            ErrorCode::signatures_insufficient,
+            "the file may drop block {}, which this node has cosigned, and which a till may have "
+            "shown as sold. This node signs it once {} other members have. If one of them refuses, "
+            "ask it why. Add --drop-cosigned only if you are sure that this member is the faulty "
+            "one",
+            cosigned,
             needed
         );
     }
@@ -226,23 +256,34 @@ Result<ledger::Succession> plan_repair(const DataDirectory& directory, BlockInde
 }
 
 Status check_repair(
-    const DataDirectory& directory, const ledger::Succession& offered, BlockIndex until
+    const DataDirectory& directory, const ledger::Succession& offered, const RepairTerms& terms
 ) {
     const ledger::SuccessorPlan& plan = offered.plan;
     TRY_ASSIGN(const bool has_cut, check_keeps_certified(directory, plan.cut));
-    if (until != 0 && (!has_cut || plan.cut.block < until)) {
+    if (terms.until != 0 && (!has_cut || plan.cut.block < terms.until)) {
         return refuse(
             ErrorCode::bad_request,
             "the file may drop block {} of this node, which may be certified. If it keeps a later "
             "block, as another member's status asks, repeat this without --until. Otherwise delete "
             "the file, and repeat this to begin a new one",
-            until
+            terms.until
         );
     }
     TRY_ASSIGN(const auto own, own_plan(directory, has_cut ? plan.cut.block : 0));
+    if (plan.terms != own.plan.terms) {
+        return refuse(
+            ErrorCode::bad_request, "the file names other governors than this node knows"
+        );
+    }
+    // Without advice from its status, a node cannot tell whether it was the only one to cosign.
+    TRY_ASSIGN(const auto mark, read_superblock(directory));
+    const bool may_drop = terms.until == 0 && (!has_cut || mark.cosigned_size > plan.cut.size);
+    if (may_drop && !terms.drops_cosigned) {
+        TRY(check_none_is_certified(offered, mark.cosigned_block));
+    }
     if (!has_cut) {
         const auto doubt = fmt::format("this node lacks block {} of the file", plan.cut.block);
-        return check_signed_by_others(own, offered, doubt);
+        return check_one_is_honest(offered, doubt);
     }
     if (members_of(plan) != members_of(own.plan)) {
         const auto doubt = fmt::format(
@@ -252,21 +293,13 @@ Status check_repair(
             fmt::join(members_of(plan), ", "),
             fmt::join(members_of(own.plan), ", ")
         );
-        return check_signed_by_others(own, offered, doubt);
+        return check_one_is_honest(offered, doubt);
     }
     if (to_text(plan) != to_text(own.plan)) {
         return refuse(
             ErrorCode::bad_request,
             "the file is not the repair that follows from this node's data: do not sign it"
         );
-    }
-    // Without advice from its status, a node cannot tell whether it was the only one to cosign.
-    TRY_ASSIGN(const auto mark, read_superblock(directory));
-    if (until == 0 && mark.cosigned_size > plan.cut.size) {
-        const auto doubt = fmt::format(
-            "the file drops block {}, which this node has cosigned", mark.cosigned_block
-        );
-        return check_signed_by_others(own, offered, doubt);
     }
     return {};
 }
@@ -288,9 +321,7 @@ ledger::Succession without_convicted(ledger::Succession succession) {
 }
 
 std::string finisher_of(const ledger::Succession& succession) {
-    const std::vector<std::string> kept = members_of(succession.plan);
-    const auto first = std::ranges::find_first_of(kept, succession.signed_by());
-    return first != kept.end() ? *first : kept.front();
+    return succession.plan.nodes.front().member;
 }
 
 // Others end only for a plan with two signatures, so that members can still agree on a plan.
@@ -312,8 +343,7 @@ Status check_continues(const DataDirectory& directory, const ledger::Succession&
         return refuse(
             ErrorCode::wrong_ledger,
             "the file continues ledger {}, which this node does not run. If it is repaired "
-            "already, "
-            "the file is an outdated copy: delete it",
+            "already, the file is an outdated copy: delete it",
             offered.plan.cut.ledger.hex()
         );
     }

@@ -16,7 +16,8 @@ namespace tanji::node {
 ledger::Succession without_convicted(ledger::Succession succession);
 
 // A ledger's ID depends on the signatures in its file, so copies must not be completed in parallel.
-// Only this member, the first signer in the order of the nodes, adds the last end.
+// Only this member adds the last end. It follows from the plan alone, and so is the same in each
+// copy.
 std::string finisher_of(const ledger::Succession& succession);
 Result<bool> is_due_to_end(const DataDirectory& directory, const ledger::Succession& succession);
 
@@ -31,10 +32,16 @@ Status stop_node(const DataDirectory& directory);
 // The plan that keeps this node's history up to block `until`.
 Result<ledger::Succession> plan_repair(const DataDirectory& directory, BlockIndex until);
 
-// Refuses another member's plan unless it equals this node's, and keeps block `until`. With 0, it
-// may continue a history that this node lacks, if an honest governor must be among its signers.
+// What the operator allows a plan to drop.
+struct RepairTerms {
+    BlockIndex until = 0;  // the last block that it must keep; 0 if the status names none
+    bool drops_cosigned = false;
+};
+
+// Refuses another member's plan unless it equals this node's, and meets the terms. It may continue
+// a history that this node lacks, if enough other voters have agreed to it.
 Status check_repair(
-    const DataDirectory& directory, const ledger::Succession& offered, BlockIndex until
+    const DataDirectory& directory, const ledger::Succession& offered, const RepairTerms& terms
 );
 
 // Whether the node already belongs to that ledger.

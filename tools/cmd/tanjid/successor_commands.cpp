@@ -39,6 +39,7 @@ struct SuccessorOptions {
     std::vector<std::string> copies;
     std::string data_dir = "/var/lib/tanji";
     std::string log_key;
+    bool drops_cosigned = false;
     ConfigSelection config;
 };
 
@@ -345,7 +346,13 @@ Result<Succession> complete_repair(
         if (std::exchange(shown, to_file(succession)) != to_file(succession)) {
             print_successor(succession);
             if (succession.signed_by().size() >= succession.plan.terms.signatures) {
-                fmt::print("last        {}, which completes the file\n", finisher_of(succession));
+                fmt::print(
+                    "last        {}, which completes the file. If it never will, agree on one "
+                    "member that has not ended, which runs `tanjid end --for {} --data-dir {}`\n",
+                    finisher_of(succession),
+                    options.file,
+                    config.node.data_dir
+                );
             }
             fmt::print(
                 "\nSend {} to the next member, which runs the command that its `tanjid status` "
@@ -383,7 +390,8 @@ Result<Succession> join_repair(const SuccessorOptions& options, const Config& co
         const DataDirectory directory{config.node.data_dir};
         TRY(check_continues(directory, succession));
         TRY(stop_node(directory));
-        TRY(check_repair(directory, succession, options.until));
+        const RepairTerms terms{.until = options.until, .drops_cosigned = options.drops_cosigned};
+        TRY(check_repair(directory, succession, terms));
     }
     return succession;
 }
@@ -490,7 +498,7 @@ void add_successor(CLI::App& app, int& status) {
     const auto shared_options = std::make_shared<SuccessorOptions>();
     SuccessorOptions& options = *shared_options;
     auto* sub = app.add_subcommand(
-        "successor", "go on after a fork, or after the loss of a majority of the nodes"
+        "successor", "continue the ledger after a fork, or after the loss of most nodes"
     );
     sub->require_subcommand(1);
     auto* repair = sub->add_subcommand(
@@ -499,6 +507,11 @@ void add_successor(CLI::App& app, int& status) {
     take_successor_file(*repair, options);
     repair->add_option("--until", options.until, "the last block to keep, from `tanjid status`");
     repair->add_option("--key", options.key, "governor key of the member, if it has one");
+    repair->add_flag(
+        "--drop-cosigned",
+        options.drops_cosigned,
+        "give up blocks that this node has cosigned, although a member has not agreed"
+    );
     add_config_options(*repair, options.config);
     repair->callback([&status, shared_options] { status = run_successor_repair(*shared_options); });
     add_successor_plan(*sub, shared_options, status);
