@@ -499,6 +499,12 @@ void Replica::on_role_change() {
     term_ = status.term;
     leader_ = status.leader;
     ports_.observer.role_changed(status);
+    if (leader_ != 0) {
+        const auto early = std::exchange(early_cosign_requests_, {});
+        if (const auto request = early.find(leader_); request != early.end()) {
+            certification_.received(leader_, request->second);
+        }
+    }
 }
 
 Result<void> Replica::may_take() const {

@@ -353,6 +353,8 @@ void Replica::received(consensus::NodeId from, const PeerMessage& message) {
             [&](const CosignRequest& request) {
                 if (from == raft_.status().leader) {
                     certification_.received(from, request);
+                } else {
+                    early_cosign_requests_[from] = request;
                 }
             },
             [&](const LeaderQuery& query) {

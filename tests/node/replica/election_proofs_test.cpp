@@ -123,6 +123,14 @@ TEST_F(Election, OnlyTheLeaderGetsAnAnswerToACosignRequest) {
     EXPECT_TRUE(has_sent<CosignReply>());
 }
 
+TEST_F(Election, ACosignRequestThatOvertakesTheProofIsAnsweredAfterIt) {
+    start();
+    replica_->received(2, CosignRequest{.round = 1, .block = 1, .note = "note"});
+    EXPECT_FALSE(has_sent<CosignReply>());
+    ASSERT_TRUE(follows(5, votes_for(2, 5, {2, 3, 4})));
+    EXPECT_TRUE(has_sent<CosignReply>());
+}
+
 TEST_F(Election, BeforeRules7ALeaderMayBeOfAReleaseWithoutProofs) {
     rules_ = 6;
     start();
