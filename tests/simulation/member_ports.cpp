@@ -355,7 +355,8 @@ void Member::role_changed(const consensus::Status& status) {
 
 void Member::peer_event(NodeId peer, std::string_view event, const std::string& message) {
     trace(fmt::format("about {}: {}: {}", peer, event, message));
-    if (world_.judge.is_honest(node_)) {
+    const bool is_about_usurper = peer != 0 && peer == world_.weather.usurper;
+    if (world_.judge.is_honest(node_) && !is_about_usurper) {
         world_.judge.saw_event(node_, event, message);
     }
 }
