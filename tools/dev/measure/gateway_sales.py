@@ -138,7 +138,7 @@ class Market:
         self.gateway_port = self.port + 10 * options.nodes
         self.demo = demo = place.start("demo.log", [
             options.programs / "tanjid", "demo", "--keep", "demo", "--nodes", options.nodes,
-            "--port", self.port, "--json"], stdout=subprocess.PIPE)
+            "--port", self.port, "--rules", "latest", "--json"], stdout=subprocess.PIPE)
         if demo.stdout is None or not demo.stdout.readline():
             raise Failed(f"tanjid demo does not start: {(place.folder / 'demo.log').read_text()[-500:]}")
         self.ledger: str = json.loads(get(self.port, "/v1/ledger"))["ledger"]

@@ -62,7 +62,7 @@ class City:
         self.set_clock()
         self.run("tanjid", "cluster", "new", "--members", ",".join(MEMBERS[:nodes]), "--guests",
                  ",".join(MEMBERS[nodes:]), "--out", "city", "--origin", "log.example/city", "--loopback", "--port",
-                 self.port, "--scheme", "sz-ph", *(f"--role={role}" for role in ROLES))
+                 self.port, "--rules", "latest", "--scheme", "sz-ph", *(f"--role={role}" for role in ROLES))
         self.key_files = {member: next(place.folder.rglob(f"{member}.key")) for member in MEMBERS}
         self.keys = {member: Key(file) for member, file in self.key_files.items()}
         if archives:  # nothing uploads the files, so the folder's size is the archive's
