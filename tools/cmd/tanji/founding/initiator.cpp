@@ -7,6 +7,7 @@
 #include "tools/cmd/tanji/founding/commands.h"
 #include "tools/cmd/tanji/founding/costs.h"
 #include "tools/cmd/tanji/founding/document.h"
+#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/base/external_key.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/compose.h"
@@ -314,6 +315,9 @@ void launch(CliContext& tool, const Initiator& self) {
     if (document.plan.has_chain()) {
         PlannedContract(tool, founding.body).require_funds();
     }
+    // The members approved this genesis file, so the first node to answer has no say in the pin.
+    const std::string& genesis = document.genesis.file;
+    pin_genesis(trust_genesis(genesis, self.beside("founding.json")), genesis);
     tool.node = fmt::to_string(fmt::join(document.plan.node_urls(), ","));
     await_quorum(tool);
     Remote remote(tool);
