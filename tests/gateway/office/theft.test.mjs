@@ -263,9 +263,9 @@ describe('a stolen phone', () => {
     const freeze = () => city.tanji(`account freeze ${account} --instruction ${evidence}`, { by: 'wallet' });
     const finder = await phone();
     await finder.logIn();
-    for (const report of [freeze, () => assert.rejects(freeze(), /account_frozen/)]) {
+    // Of three quick repeats, at least one is in the second of its code.
+    for (const report of [freeze, ...Array(3).fill(() => assert.rejects(freeze(), /account_frozen/))]) {
       const { code } = await wallet.ok('/v1/claim-codes', { user });
-      if (report !== freeze) await city.advance(2);
       const claim = (await finder.ask('/claim', { code })).body;
       await report();
       const joining = { claim: code, policy: sha256(policyText), over_14: true };

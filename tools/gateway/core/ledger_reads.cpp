@@ -1,5 +1,6 @@
 #include "tools/gateway/core/ledger_reads.h"
 
+#include "ledger/base/text.h"
 #include "ledger/log/leaf.h"
 
 #include <algorithm>
@@ -62,6 +63,48 @@ LedgerEntry read_entry(Gateway& gateway, std::int64_t leaf_index) {
         .body = member_of(json_of(leaf.payload), "body"),
         .is_of_gateway = std::ranges::any_of(leaf.signers, is_own),
     };
+}
+
+std::string notices_from_now(Gateway& gateway) {
+    return required_text(gateway.node().read("/v1/notices?after=now"), "next");
+}
+
+// A cursor begins with its leaf and line (api/routes/notices.cpp).
+TreeSize leaf_of_cursor(std::string_view cursor) {
+    const Bytes bytes = from_base64url(cursor).value_or("");
+    return bytes.size() >= sizeof(TreeSize) ? read_u64(bytes) : 0;
+}
+
+std::string cursor_at_leaf(std::string_view cursor, TreeSize leaf) {
+    Bytes position;
+    append_u64(position, leaf);
+    append_u32(position, 0);
+    return to_base64url(from_base64url(cursor).value_or("").replace(0, position.size(), position));
+}
+
+std::int64_t leaf_of_notice(const JsonValue& notice) {
+    const std::string id = required_text(notice, "id");
+    return parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0);
+}
+
+bool each_notice_after(
+    Gateway& gateway, std::string cursor, const std::function<void(const JsonValue&)>& take
+) {
+    for (bool is_caught_up = false; !is_caught_up;) {
+        gateway.need_running();
+        const Answer page =
+            gateway.node().get("/v1/notices?limit=500&after=" + tools::query_value(cursor));
+        if (page.code() == "pruned") {
+            return false;
+        }
+        if (!page.ok()) {
+            throw page.problem();
+        }
+        std::ranges::for_each(required_list(page.json, "notices"), take);
+        cursor = required_text(page.json, "next");
+        is_caught_up = flag_of(page.json, "caught_up");
+    }
+    return true;
 }
 
 }  // namespace tanji::gateway

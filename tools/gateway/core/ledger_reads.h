@@ -35,4 +35,17 @@ struct LedgerEntry {
 };
 LedgerEntry read_entry(Gateway& gateway, std::int64_t leaf_index);
 
+// --- The notices of this member's accounts ---
+
+std::string notices_from_now(Gateway& gateway);
+// The first leaf whose notices are not wholly before the cursor, or 0 if that is no cursor.
+TreeSize leaf_of_cursor(std::string_view cursor);
+std::string cursor_at_leaf(std::string_view cursor, TreeSize leaf);
+// 0 for the notice of an expiry, which has none.
+std::int64_t leaf_of_notice(const JsonValue& notice);
+// Calls `take` with each notice after the cursor. Returns false if the node has pruned one.
+bool each_notice_after(
+    Gateway& gateway, std::string cursor, const std::function<void(const JsonValue&)>& take
+);
+
 }  // namespace tanji::gateway

@@ -1,7 +1,6 @@
 #include "tools/gateway/users/login_changes.h"
 
 #include "ledger/base/rules.h"
-#include "ledger/base/text.h"
 #include "tools/gateway/core/ledger_reads.h"
 #include "tools/gateway/core/marks.h"
 #include "tools/gateway/core/recovery.h"
@@ -216,9 +215,7 @@ bool was_claimed_twice(Gateway& gateway, const std::string& account) {
 }
 
 bool is_signed_by_staff(Gateway& gateway, const JsonValue& notice) {
-    const std::string id = required_text(notice, "id");
-    const std::int64_t leaf = parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0);
-    return !read_entry(gateway, leaf).is_of_gateway;
+    return !read_entry(gateway, leaf_of_notice(notice)).is_of_gateway;
 }
 
 // The recovery may be over before a review sees it, and its notice names no keys. They are those

@@ -246,10 +246,9 @@ void note_change_of_keys(Gateway& gateway, const std::string& account, const std
 }
 
 // Whoever has found the code would end the freeze.
-void void_claim_code_if_frozen(Database& db, const JsonValue& notice) {
+void void_claim_code_if_frozen(Gateway& gateway, const JsonValue& notice) {
     if (required_text(notice, "kind") == "frozen") {
-        const TimeS time = required_number(notice, "time") / ms_per_s;
-        delete_older_claim_code(db, required_text(notice, "account"), time);
+        delete_older_claim_code(gateway, required_text(notice, "account"), leaf_of_notice(notice));
     }
 }
 
@@ -266,7 +265,7 @@ void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
     }
     const User user = user_of_row(*row);
     const std::string id = required_text(notice, "id");
-    const std::int64_t leaf = parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0);
+    const std::int64_t leaf = leaf_of_notice(notice);
     const bool awaits_recount = row->is_null("counted_to") || user.account > page.recounted;
     const bool is_counted = !row->is_null("counted_to") && leaf < row->integer("counted_to");
     if (kind == "earned" && required_text(notice, "cause") == "issue") {
@@ -293,7 +292,7 @@ void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
         erase_user(gateway, user, required_number(notice, "time"));
         page.read_users(db, {account});
     }
-    void_claim_code_if_frozen(db, notice);
+    void_claim_code_if_frozen(gateway, notice);
     note_seen_freeze(db, user, notice, leaf);
     note_change_of_keys(gateway, account, kind);
     tell_holder(gateway, user, notice);
@@ -322,10 +321,6 @@ void apply_notices(Gateway& gateway, const JsonValue::Array& notices) {
         apply_notice(gateway, *notice, page);
     }
     page.earnings.flush();
-}
-
-std::string notices_from_now(Gateway& gateway) {
-    return required_text(gateway.node().read("/v1/notices?after=now"), "next");
 }
 
 // Locks the cursor, and throws if it has moved. The job's own lock ends with its database session,
@@ -617,15 +612,13 @@ void review_users(Gateway& gateway) {
 }  // namespace
 
 void follow_unread_freezes(Gateway& gateway) {
-    std::string after = notice_cursor_mark.read(gateway.db()).value_or("now");
-    for (bool is_caught_up = false; !is_caught_up;) {
-        const JsonValue page =
-            gateway.node().read("/v1/notices?limit=500&after=" + tools::query_value(after));
-        for (const JsonValue& notice : required_list(page, "notices")) {
-            void_claim_code_if_frozen(gateway.db(), notice);
-        }
-        after = required_text(page, "next");
-        is_caught_up = flag_of(page, "caught_up");
+    const bool is_complete = each_notice_after(
+        gateway,
+        notice_cursor_mark.read(gateway.db()).value_or("now"),
+        std::bind_front(void_claim_code_if_frozen, std::ref(gateway))
+    );
+    if (!is_complete) {
+        throw Answer().problem();
     }
 }
 

@@ -5,6 +5,7 @@
 // one opening or claim at a time.
 
 #include "ledger/log/command.h"
+#include "tools/gateway/core/ledger_reads.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/users/credentials.h"
 #include "tools/gateway/users/freezes.h"
@@ -15,6 +16,7 @@
 #include "tools/gateway/wallet/wallet.h"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 namespace tanji::gateway {
@@ -74,6 +76,17 @@ Problem claim_unknown() {
 
 std::string claim_digest(Gateway& gateway, std::string_view typed) {
     return gateway.mac({"claim", normal_claim_code(typed)});
+}
+
+// The ledger's size when the account's code was made. A mark is never deleted, so its name hides
+// the account.
+Mark<TreeSize> claim_size_mark(const Gateway& gateway, const std::string& account) {
+    return Mark<TreeSize>("claim code").of(gateway.mac({"claim code", account}));
+}
+
+// After a loss, nothing shows which codes a freeze has voided.
+void delete_unused_claim_codes(Database& db) {
+    db.run("DELETE FROM claims WHERE login IS NULL");
 }
 
 std::string account_of_claim_code(Gateway& gateway, std::string_view code) {
@@ -546,9 +559,8 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
         need_user(std::nullopt);
     }
     const std::string code = claim_code_of(random_bytes(claim_characters));
-    // A freeze voids the codes of its own second too, so one that follows it is dated a second
-    // later.
-    const TimeS expires = now() + claim_seconds + (view->state == "frozen" ? 1 : 0);
+    const TimeS expires = now() + claim_seconds;
+    const TreeSize size = leaf_of_cursor(notices_from_now(gateway));
     gateway.db().transaction([&] {
         const auto stored = gateway.db().run(
             "INSERT INTO claims (account, code, expires) VALUES ($1, $2, $3) ON CONFLICT (account) "
@@ -561,6 +573,7 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
             "account_has_keys",
             tr("This account already has a phone. Its holder recovers it by logging in")
         );
+        claim_size_mark(gateway, account).write(gateway.db(), size);
         add_older_user(gateway.db(), *view);
         gateway.charge(call, "codes");
     });
@@ -569,11 +582,12 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
 
 }  // namespace
 
-void delete_older_claim_code(Database& db, const std::string& account, TimeS time) {
-    db.run(
-        "DELETE FROM claims WHERE account=$1 AND expires<=$2 AND login IS NULL",
-        {account, time + claim_seconds}
-    );
+void delete_older_claim_code(Gateway& gateway, const std::string& account, std::int64_t leaf) {
+    if (std::cmp_less_equal(
+            claim_size_mark(gateway, account).read_or_default(gateway.db()), leaf
+        )) {
+        gateway.db().run("DELETE FROM claims WHERE account=$1 AND login IS NULL", {account});
+    }
 }
 
 void delete_claim_code(Database& db, const std::string& account) {
@@ -605,6 +619,7 @@ void add_signup(Gateway& gateway, FieldReader& in) {
             .name = "sign-ups",
             .on_rewind =
                 [&gateway](const LedgerCut& cut) {
+                    delete_unused_claim_codes(gateway.db());
                     doubt_accounts_since(gateway.db(), cut.time - clock_tolerance_ms / ms_per_s);
                 },
             .report = std::bind_front(report_user_recovery, std::ref(gateway)),

@@ -35,8 +35,8 @@ void show_founded_groups(Database& db, const std::string& account);
 bool withdraw_pooling(Database& db, const std::string& account);
 // These delete a closed account's claim code, and its pooling consent and assignments.
 void delete_claim_code(Database& db, const std::string& account);
-// Only an unused code that was made in that second or before.
-void delete_older_claim_code(Database& db, const std::string& account, TimeS time);
+// Only an unused code that was made before the ledger had that leaf.
+void delete_older_claim_code(Gateway& gateway, const std::string& account, std::int64_t leaf);
 void delete_pooling_data(Database& db, const std::string& account);
 // Voids claim codes for the freezes that the job `notices` has not read yet. Throws if the node
 // does not answer. REQUIRES: outside a transaction.
