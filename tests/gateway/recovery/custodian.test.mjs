@@ -113,24 +113,21 @@ test('so does one that is admitted by envelopes, or gets the role later, unless 
   assert.deepEqual(types.slice(-6), ['member.admit', 'role.limit', 'role.grant', 'role.limit', 'role.limit', 'role.grant']);
 });
 
-async function recover(me, lost = false) {
+async function recover(me) {
   const { key } = new Citizen();
   const { token, evidence } = await me.logIn();
   const envelope = command(key, 'account.recover', { account: me.account, keys: [Buffer.from(key.publicKey).toString('base64')], evidence });
-  return me.ask('/v1/me/cosign', { envelope, lost }, token);
+  return me.ask('/v1/me/cosign', { envelope }, token);
 }
 
-test('a recovery that a restore has forgotten gets a case and no freeze, and new ones wait for the review', async () => {
-  const [me, robbed] = [new Citizen(), new Citizen()];
-  for (const each of [me, robbed]) ok(await each.open());
+test('a recovery that a restore has forgotten gets a case and no freeze', async () => {
+  const me = new Citizen();
+  ok(await me.open());
   const backup = await wallet.backup();
   ok(await recover(me));
   await wallet.restore(backup);
   assert.deepEqual(await wallet.jobs('notices'), []);
-  assert.equal((await recover(robbed, true)).body.code, 'recovery_open');
-  assert.equal(ok(await robbed.read(`/v1/accounts/${robbed.account}`)).state, 'frozen');
   await wallet.finish();
-  ok(await recover(robbed, true));
   assert.deepEqual(await accountsWithCase('recovery_forgotten'), [me.account]);
   assert.equal(ok(await me.read(`/v1/accounts/${me.account}`)).state, 'open');
 });

@@ -121,7 +121,7 @@ describe('money after a restore', () => {
     const said = await wallet.tool('recover');
     assert.match(said, /\d grants of 40 points each, for “welcome”/);
     assert.match(said, /2 grants with 320 points/);
-    assert.doesNotMatch(said + alarms('city'), /stolen(?! login)|somebody else/);
+    assert.doesNotMatch(said + alarms('city'), /stolen|somebody else/);
     await takeBack(mistake);
     await wallet.finish();
     await pay();

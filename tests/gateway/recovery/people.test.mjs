@@ -195,6 +195,34 @@ test('logins, invitations, approvals and rebindings of a backup wait, and its as
   assert.deepEqual([(await finance.logIn()).status, refusal(await dismissed.logIn())], [200, '401 login_refused']);
 });
 
+test('a restore revives no login or claim code that a clerk had ended, and leaves the other logins', async () => {
+  const all = await people(5);
+  const [early, late, thawed, suspended] = all;
+  const staff = keyIn(`${folder}/city/member/city.key`);
+  const counter = { user: fresh(), policy: sha256(read('city/gateway/privacy-policy.txt')), over_14: true, id_seen: true };
+  const { account } = ok(await wallet.call('/v1/users', counter));
+  for (const each of [early, { account }]) ok(await send(staff, 'account.freeze', { account: each.account, instruction: sha256('call') }));
+  const { code } = ok(await wallet.call('/v1/claim-codes', { account }));
+  await compare();
+  await advance(HOUR);
+  const clerk = await hire(wallet, 'clerk');
+  const backup = await wallet.backup();
+  const { token } = await early.logIn();
+  for (const each of [early, late, thawed, { account }]) ok(await clerk.call(`/v1/people/${each.account}/freeze`, { login_stolen: true }));
+  ok(await send(staff, 'account.thaw', { account: thawed.account, evidence: sha256('ID') }));
+  ok(await send(staff, 'account.freeze', { account: suspended.account, instruction: sha256('order'), until: now() + DAY }, { v: 2 }));
+  const opening = () => Promise.all(all.map(async (me) => (await me.logIn()).account === me.account));
+
+  await wallet.restore(backup);
+  assert.equal(refusal(await early.ask('/v1/me', undefined, token)), '404 account_unknown');
+  assert.deepEqual(await opening(), [false, false, false, true, true]);
+  await wallet.finish();
+  await compare();
+  assert.deepEqual(await opening(), [false, false, false, true, true]);
+  assert.equal(refusal(await late.ask('/v1/me/claim', { code }, (await late.logIn()).token)), '404 claim_unknown');
+  assert.deepEqual([(await profile(thawed)).logins_wanted, await messages(thawed)], [['wechat'], ['login_ended']]);
+});
+
 test('after a successor, lost accounts open again, and known freezes, erasures, closures and withdrawals stay', async () => {
   const [shy, later, closer, leaver, rider, robbed, careful] = await people(7);
   const freeze = async ({ key, account }) => ok(await send(key, 'account.freeze', { account, instruction: null }));

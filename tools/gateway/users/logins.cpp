@@ -10,6 +10,7 @@
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/partners.h"
 #include "tools/gateway/users/phones.h"
+#include "tools/gateway/users/restored_logins.h"
 #include "tools/gateway/users/tokens.h"
 #include "tools/gateway/users/user_table.h"
 #include "tools/gateway/users/users.h"
@@ -558,6 +559,7 @@ Json log_in(Gateway& gateway, const Call& call) {
     if (in.has_errors() || way == "demo") {
         in.finish();
     }
+    end_restored_logins(gateway);
     Session session = way == "key"      ? key_login(gateway, in)
                       : way == "wechat" ? wechat_login(gateway, in)
                       : way == "oidc"   ? openid_login(gateway, in)

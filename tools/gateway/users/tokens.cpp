@@ -3,6 +3,7 @@
 #include "tools/gateway/users/credentials.h"
 #include "tools/gateway/users/partners.h"
 #include "tools/gateway/users/phones.h"
+#include "tools/gateway/users/restored_logins.h"
 
 #include <algorithm>
 #include <array>
@@ -81,6 +82,9 @@ std::optional<client::AccountView> account_if_readable(Gateway& gateway, const U
 // Ends the token if its key is no longer valid. An added login rests on the key that added it.
 void check_token(Gateway& gateway, const Call& call) {
     const Session session = session_of(gateway, call.bearer);
+    if (!session.login.empty()) {
+        end_restored_logins(gateway);
+    }
     const Credential record = record_of_token(gateway, call.bearer, session);
     if (call.route.starts_with("GET") && !session.is_in_doubt &&
         !take_due_key_check(gateway, record.content, session)) {

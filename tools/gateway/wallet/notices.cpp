@@ -15,6 +15,7 @@
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/phones.h"
+#include "tools/gateway/users/restored_logins.h"
 #include "tools/gateway/users/support_codes.h"
 #include "tools/gateway/users/user_table.h"
 #include "tools/gateway/wallet/foreign_recoveries.h"
@@ -355,6 +356,7 @@ void rewind_notices(Gateway& gateway, const std::optional<LedgerCut>& cut) {
 }
 
 void follow_notices(Gateway& gateway) {
+    end_restored_logins(gateway);
     reconcile_if_due(gateway, "wallet");
     for (bool is_caught_up = false; !is_caught_up && !gateway.is_stopping();) {
         const std::string after = notice_cursor_mark.read(gateway.db()).value_or("now");
@@ -584,6 +586,7 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
 
 // A round reviews a limited number of users, so that notices need not wait.
 void review_users(Gateway& gateway) {
+    end_restored_logins(gateway);
     Database& db = gateway.db();
     const std::vector<Row> due = db.all(
         "SELECT * FROM users WHERE review_at<=$1 ORDER BY review_at LIMIT $2",
@@ -648,6 +651,7 @@ void add_notice_jobs(Gateway& gateway) {
         }
     );
     add_lost_freezes(gateway);
+    add_restored_logins(gateway);
     gateway.every_round("notices", [&gateway] { follow_notices(gateway); });
     gateway.every_round("reviews", [&gateway] { review_users(gateway); });
     gateway.daily("leftovers", [&gateway] { forget_closed_accounts(gateway); });

@@ -147,11 +147,9 @@ void report_user_recovery(Gateway& gateway, RecoveryReport& report) {
         report.untraced.push_back(with_screen(gateway, what, screen, "POST /v1/users"));
     };
     if (open_restore(gateway)) {
-        report.waiting.push_back(tr("account recoveries, because a stolen login may work again"));
         add_untraced(
-            tr("signing a user up at the counter, moving an account to a new login, ending a "
-               "stolen login, recording a withdrawn consent, deleting a phone number, or lifting a "
-               "suspension")
+            tr("signing a user up at the counter, moving an account to a new login, recording a "
+               "withdrawn consent, deleting a phone number, or lifting a suspension")
         );
     }
     if (open_rewind(gateway)) {
@@ -386,13 +384,6 @@ Submission recovery_submission(Gateway& gateway, const CosignRequest& request) {
             report_other_recovery(gateway, *view);
         }
     }
-    // The backup may have a login that staff have since ended as stolen.
-    need(
-        !open_restore(gateway),
-        409,
-        "recovery_open",
-        tr("Account recovery is paused while the operator restores its data. Try again later")
-    );
     const auto alongside = [&gateway, &request, key, view] {
         if (view && !is_being_recovered(*view)) {  // a second recovery wins only by a ruling
             need_uncontested_login(gateway, *view);
@@ -617,6 +608,8 @@ void add_signup(Gateway& gateway, FieldReader& in) {
         gateway,
         {
             .name = "sign-ups",
+            .on_restore =
+                [&gateway](const LostPeriod&) { delete_unused_claim_codes(gateway.db()); },
             .on_rewind =
                 [&gateway](const LedgerCut& cut) {
                     delete_unused_claim_codes(gateway.db());

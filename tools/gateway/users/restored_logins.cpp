@@ -1,0 +1,132 @@
+#include "tools/gateway/users/restored_logins.h"
+
+#include "tools/gateway/core/ledger_reads.h"
+#include "tools/gateway/core/marks.h"
+#include "tools/gateway/core/recovery.h"
+#include "tools/gateway/office/cases.h"
+#include "tools/gateway/users/login_changes.h"
+#include "tools/gateway/users/user_table.h"
+
+#include <algorithm>
+#include <ranges>
+#include <set>
+#include <utility>
+
+namespace tanji::gateway {
+namespace {
+
+// The start of the lost period, until its logins have been ended.
+const Mark<TimeS> doubted_logins_mark{"logins doubted since"};
+
+bool is_only_suspended(const std::optional<client::AccountView>& view) {
+    return view && view->suspended_until && view->frozen_until == view->suspended_until;
+}
+
+// The job `notices` may have passed that time before the gateway noticed the loss. The cursor is
+// at the last older leaf, so that the node says whether it has pruned later ones.
+std::string notices_since(Gateway& gateway, TimeMs time) {
+    const auto is_older = [&](TreeSize leaf) {
+        const Answer answer = gateway.node().get(fmt::format("/v1/leaves/{}", leaf));
+        if (!answer.ok() && answer.code() != "pruned") {
+            throw answer.problem();
+        }
+        return std::cmp_less(number_of(member_of(answer.json, "block"), "time"), time);
+    };
+    const std::string end = notices_from_now(gateway);
+    const auto leaves = std::views::iota(TreeSize{1}, leaf_of_cursor(end));
+    const auto older = std::ranges::partition_point(leaves, is_older) - leaves.begin();
+    return cursor_at_leaf(end, static_cast<TreeSize>(older));
+}
+
+std::set<std::string> accounts_with_doubted_logins(Gateway& gateway, TimeS since) {
+    Database& db = gateway.db();
+    std::set<std::string> accounts;
+    const auto add = [&](const std::vector<Row>& rows) {
+        for (const Row& row : rows) {
+            accounts.insert(row.text("account"));
+        }
+    };
+    add(db.all("SELECT account FROM recovered_keys WHERE until>$1", {since}));
+    // A frozen account always has a review ahead.
+    for (const Row& row : db.all("SELECT * FROM users WHERE review_at IS NOT NULL")) {
+        const auto view = read_account(gateway, row.text("account"));
+        if (!row.is_null("recovers_at") ||
+            (view && view->state == "frozen" && !is_only_suspended(view))) {
+            accounts.insert(row.text("account"));
+        }
+    }
+    const TimeMs earliest = (since * ms_per_s) - clock_tolerance_ms;
+    const auto take = [&](const JsonValue& notice) {
+        if (required_number(notice, "time") < earliest) {
+            return;
+        }
+        const std::string kind = required_text(notice, "kind");
+        const std::string account = required_text(notice, "account");
+        if (kind == "objected" || kind == "recovery" || kind == "settled" || kind == "thawed" ||
+            (kind == "frozen" && !is_only_suspended(read_account(gateway, account)))) {
+            accounts.insert(account);
+        }
+    };
+    if (!each_notice_after(gateway, notices_since(gateway, earliest), take)) {
+        add(db.all("SELECT account FROM users WHERE login IS NOT NULL"));
+    }
+    return accounts;
+}
+
+void end_doubted_logins(Gateway& gateway, const std::string& account) {
+    const auto rebinding = lock_rebinding(gateway, account);
+    const auto user = user_of_account(gateway, account);
+    if (!user || logins_of(gateway, *user).empty()) {
+        return;
+    }
+    if (rebinding && rebinding->state == "waiting") {
+        cancel_rebinding(gateway, account);  // without its login, the holder could not stop it
+    }
+    drop_other_logins(gateway.db(), account);
+    drop_first_login(gateway.db(), account);
+    const Message text =
+        tr("After a system fault, your account's logins have ended, in case one was stolen. Sign "
+           "in again on your phone. If the account is frozen, contact customer service");
+    add_message(gateway, {.kind = "login_ended", .account = account, .text = text});
+}
+
+void end_logins_of_lost_period(Gateway& gateway) {
+    Database& db = gateway.db();
+    const auto lost = last_restore(gateway);
+    const auto since = doubted_logins_mark.read(db);
+    if (!since) {
+        return;
+    }
+    const std::set<std::string> accounts = accounts_with_doubted_logins(gateway, *since);
+    db.transaction([&] {
+        db.lock("recovery");
+        for (const std::string& account : accounts) {
+            end_doubted_logins(gateway, account);
+        }
+        if (last_restore(gateway) == lost) {
+            doubted_logins_mark.clear(db);
+        }
+    });
+}
+
+}  // namespace
+
+void add_restored_logins(Gateway& gateway) {
+    const auto doubt = [&gateway](const LostPeriod& lost) {
+        if (lost.from != 0) {  // otherwise no login has survived
+            const TimeS earlier = doubted_logins_mark.read(gateway.db()).value_or(lost.from);
+            doubted_logins_mark.write(gateway.db(), std::min(earlier, lost.from));
+        }
+    };
+    add_recovery_steps(gateway, {.name = "logins", .on_restore = doubt});
+}
+
+void end_restored_logins(Gateway& gateway) {
+    while (doubted_logins_mark.read(gateway.db())) {
+        gateway.db().exclusively("restored logins", true, [&] {
+            end_logins_of_lost_period(gateway);
+        });
+    }
+}
+
+}  // namespace tanji::gateway
