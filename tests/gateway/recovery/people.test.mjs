@@ -306,6 +306,24 @@ test('only the freezes that a successor lacks come back, also after their recove
   assert.equal((await disputed.logIn()).account, disputed.account);
 });
 
+test('a lost freeze is back when `recover --ledger` returns, even while no gateway runs', async () => {
+  const robbed = await person({ card: '' });
+  await backUpNode();
+  ok(await send(robbed.key, 'account.freeze', { account: robbed.account, instruction: null }));
+  await compare();
+  await Promise.all(gateways.map((each) => each.stop()));
+  await successor({ accepting: [] });
+  const stateOf = async () => ok(await robbed.read(`/v1/accounts/${robbed.account}`)).state;
+  assert.equal(await stateOf(), 'open');
+  const ledger = `--ledger ${ok(await request(`${node}/v1/ledger`)).ledger}`;
+  const said = JSON.stringify(await wallet.recover(ledger));
+  assert.equal(await stateOf(), 'frozen');
+  assert.match(said, /lost freezes .* in force again/);
+  await Promise.all(gateways.filter((each) => each !== wallet).map((each) => each.recover(ledger)));
+  await Promise.all(gateways.map((each) => each.start()));
+  for (const gateway of gateways) await gateway.finish();
+});
+
 test('a recount pays the sign-up bonus of a pruned notice, also if the account was unreadable at first', async () => {
   const [first, veteran] = await people(2);
   await report(ride(veteran, 10));

@@ -1,5 +1,6 @@
 #include "tools/gateway/wallet/lost_freezes.h"
 
+#include "tools/gateway/core/ledger_reads.h"
 #include "tools/gateway/office/cases.h"
 #include "tools/lib/client/commands.h"
 
@@ -73,9 +74,14 @@ bool may_lack_freeze(Database& db, const std::string& account) {
 }
 
 // The ledger refuses the freeze of an account that is still frozen.
-void repeat_lost_freezes(Gateway& gateway) {
+void repeat_lost_freezes(Gateway& gateway, const std::string& cursor) {
     Database& db = gateway.db();
-    for (const Row& row : db.all("SELECT account FROM seen_freezes WHERE is_doubted=1 LIMIT 100")) {
+    each_notice_after(gateway, cursor, [&](const JsonValue& notice) {
+        if (const auto user = user_of_account(gateway, required_text(notice, "account"))) {
+            note_seen_freeze(db, *user, notice, leaf_of_notice(notice));
+        }
+    });
+    for (const Row& row : db.all("SELECT account FROM seen_freezes WHERE is_doubted=1")) {
         const std::string& account = row.text("account");
         const client::AccountFreeze freeze{account, Hash::from_hex(gateway.mac({"lost", account}))};
         const std::string id = random_id();
@@ -87,6 +93,10 @@ void repeat_lost_freezes(Gateway& gateway) {
             db.run("UPDATE seen_freezes SET leaf=NULL, is_doubted=0 WHERE account=$1", {account});
             gateway.outbox().queue("lost freeze " + id, submission);
         });
+    }
+    for (const Row& row :
+         db.all("SELECT id FROM outbox WHERE status IS NULL AND id LIKE 'lost freeze %'")) {
+        gateway.outbox().deliver(row.text("id"));
     }
 }
 

@@ -19,7 +19,8 @@ void doubt_freezes_from(Database& db, TreeSize leaf);
 // From the doubt until the next notice of a freeze, ruling or thaw.
 bool may_lack_freeze(Database& db, const std::string& account);
 
-// REQUIRES: all notices have been read since the last doubt_freezes_from().
-void repeat_lost_freezes(Gateway& gateway);
+// Sends the doubted freezes that the notices after the cursor do not show, and returns once the
+// ledger has answered them all. REQUIRES: outside a transaction.
+void repeat_lost_freezes(Gateway& gateway, const std::string& cursor);
 
 }  // namespace tanji::gateway

@@ -332,27 +332,22 @@ void hold_notice_cursor(Gateway& gateway, const std::string& after) {
     need(is_unmoved, 503, "job_overtaken", tr("another instance has taken over the job"));
 }
 
-// Moves the cursor back to the cut, and recounts all accounts. A cursor begins with its leaf and
-// line (api/routes/notices.cpp).
+// Moves the cursor back to the cut, recounts all accounts, and repeats the lost freezes.
 void rewind_notices(Gateway& gateway, const std::optional<LedgerCut>& cut) {
     if (!cut) {
         return;
     }
-    Bytes position;
-    append_u64(position, cut->size);
-    append_u32(position, 0);
-    gateway.db().transaction([&] {
-        gateway.db().lock("notices");
-        const Bytes cursor =
-            from_base64url(notice_cursor_mark.read_or_default(gateway.db())).value_or("");
-        if (cursor.size() >= position.size() && read_u64(cursor) >= cut->size) {
-            notice_cursor_mark.write(
-                gateway.db(), to_base64url(position + cursor.substr(position.size()))
-            );
+    Database& db = gateway.db();
+    db.transaction([&] {
+        db.lock("notices");
+        const std::string cursor = notice_cursor_mark.read_or_default(db);
+        if (!cursor.empty() && leaf_of_cursor(cursor) >= cut->size) {
+            notice_cursor_mark.write(db, cursor_at_leaf(cursor, cut->size));
         }
-        recount_mark.write(gateway.db(), "0");
-        doubt_freezes_from(gateway.db(), cut->size);
+        recount_mark.write(db, "0");
+        doubt_freezes_from(db, cut->size);
     });
+    repeat_lost_freezes(gateway, notice_cursor_mark.read(db).value_or("now"));
 }
 
 void follow_notices(Gateway& gateway) {
@@ -391,8 +386,7 @@ void follow_notices(Gateway& gateway) {
                 notice_cursor_mark.write(gateway.db(), next);
             });
         }
-        if (is_caught_up) {  // otherwise an unread entry may make these wrong
-            repeat_lost_freezes(gateway);
+        if (is_caught_up) {  // otherwise an unread decision may have cancelled one
             finish_rebindings(gateway);
         }
     }

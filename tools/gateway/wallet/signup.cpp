@@ -153,6 +153,10 @@ void report_user_recovery(Gateway& gateway, RecoveryReport& report) {
         );
     }
     if (open_rewind(gateway)) {
+        report.to_prepare.push_back(
+            tr("The lost freezes that this gateway had seen are in force again. Tell the members "
+               "that keep their nodes closed to the public until then.")
+        );
         add_untraced(tr("opening, freezing or suspending an account"));
         report.afterwards.push_back(
             tr("Publish a notice that asks users to repeat in their wallets what they did {}: "
