@@ -578,9 +578,8 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
 }  // namespace
 
 void delete_older_claim_code(Gateway& gateway, const std::string& account, std::int64_t leaf) {
-    if (std::cmp_less_equal(
-            claim_size_mark(gateway, account).read_or_default(gateway.db()), leaf
-        )) {
+    const TreeSize size = claim_size_mark(gateway, account).read_or_default(gateway.db());
+    if (std::cmp_less_equal(size, leaf)) {
         gateway.db().run("DELETE FROM claims WHERE account=$1 AND login IS NULL", {account});
     }
 }
