@@ -15,6 +15,7 @@
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/phones.h"
+#include "tools/gateway/users/restored_logins.h"
 #include "tools/gateway/users/support_codes.h"
 #include "tools/gateway/users/user_table.h"
 #include "tools/gateway/wallet/foreign_recoveries.h"
@@ -246,10 +247,9 @@ void note_change_of_keys(Gateway& gateway, const std::string& account, const std
 }
 
 // Whoever has found the code would end the freeze.
-void void_claim_code_if_frozen(Database& db, const JsonValue& notice) {
+void void_claim_code_if_frozen(Gateway& gateway, const JsonValue& notice) {
     if (required_text(notice, "kind") == "frozen") {
-        const TimeS time = required_number(notice, "time") / ms_per_s;
-        delete_older_claim_code(db, required_text(notice, "account"), time);
+        delete_older_claim_code(gateway, required_text(notice, "account"), leaf_of_notice(notice));
     }
 }
 
@@ -266,7 +266,7 @@ void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
     }
     const User user = user_of_row(*row);
     const std::string id = required_text(notice, "id");
-    const std::int64_t leaf = parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0);
+    const std::int64_t leaf = leaf_of_notice(notice);
     const bool awaits_recount = row->is_null("counted_to") || user.account > page.recounted;
     const bool is_counted = !row->is_null("counted_to") && leaf < row->integer("counted_to");
     if (kind == "earned" && required_text(notice, "cause") == "issue") {
@@ -293,7 +293,7 @@ void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
         erase_user(gateway, user, required_number(notice, "time"));
         page.read_users(db, {account});
     }
-    void_claim_code_if_frozen(db, notice);
+    void_claim_code_if_frozen(gateway, notice);
     note_seen_freeze(db, user, notice, leaf);
     note_change_of_keys(gateway, account, kind);
     tell_holder(gateway, user, notice);
@@ -324,10 +324,6 @@ void apply_notices(Gateway& gateway, const JsonValue::Array& notices) {
     page.earnings.flush();
 }
 
-std::string notices_from_now(Gateway& gateway) {
-    return required_text(gateway.node().read("/v1/notices?after=now"), "next");
-}
-
 // Locks the cursor, and throws if it has moved. The job's own lock ends with its database session,
 // so another instance may have taken over. REQUIRES: inside a transaction.
 void hold_notice_cursor(Gateway& gateway, const std::string& after) {
@@ -336,30 +332,26 @@ void hold_notice_cursor(Gateway& gateway, const std::string& after) {
     need(is_unmoved, 503, "job_overtaken", tr("another instance has taken over the job"));
 }
 
-// Moves the cursor back to the cut, and recounts all accounts. A cursor begins with its leaf and
-// line (api/routes/notices.cpp).
+// Moves the cursor back to the cut, recounts all accounts, and repeats the lost freezes.
 void rewind_notices(Gateway& gateway, const std::optional<LedgerCut>& cut) {
     if (!cut) {
         return;
     }
-    Bytes position;
-    append_u64(position, cut->size);
-    append_u32(position, 0);
-    gateway.db().transaction([&] {
-        gateway.db().lock("notices");
-        const Bytes cursor =
-            from_base64url(notice_cursor_mark.read_or_default(gateway.db())).value_or("");
-        if (cursor.size() >= position.size() && read_u64(cursor) >= cut->size) {
-            notice_cursor_mark.write(
-                gateway.db(), to_base64url(position + cursor.substr(position.size()))
-            );
+    Database& db = gateway.db();
+    db.transaction([&] {
+        db.lock("notices");
+        const std::string cursor = notice_cursor_mark.read_or_default(db);
+        if (!cursor.empty() && leaf_of_cursor(cursor) >= cut->size) {
+            notice_cursor_mark.write(db, cursor_at_leaf(cursor, cut->size));
         }
-        recount_mark.write(gateway.db(), "0");
-        doubt_freezes_from(gateway.db(), cut->size);
+        recount_mark.write(db, "0");
+        doubt_freezes_from(db, cut->size);
     });
+    repeat_lost_freezes(gateway, notice_cursor_mark.read(db).value_or("now"));
 }
 
 void follow_notices(Gateway& gateway) {
+    end_restored_logins(gateway);
     reconcile_if_due(gateway, "wallet");
     for (bool is_caught_up = false; !is_caught_up && !gateway.is_stopping();) {
         const std::string after = notice_cursor_mark.read(gateway.db()).value_or("now");
@@ -394,8 +386,7 @@ void follow_notices(Gateway& gateway) {
                 notice_cursor_mark.write(gateway.db(), next);
             });
         }
-        if (is_caught_up) {  // otherwise an unread entry may make these wrong
-            repeat_lost_freezes(gateway);
+        if (is_caught_up) {  // otherwise an unread decision may have cancelled one
             finish_rebindings(gateway);
         }
     }
@@ -589,6 +580,7 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
 
 // A round reviews a limited number of users, so that notices need not wait.
 void review_users(Gateway& gateway) {
+    end_restored_logins(gateway);
     Database& db = gateway.db();
     const std::vector<Row> due = db.all(
         "SELECT * FROM users WHERE review_at<=$1 ORDER BY review_at LIMIT $2",
@@ -617,15 +609,13 @@ void review_users(Gateway& gateway) {
 }  // namespace
 
 void follow_unread_freezes(Gateway& gateway) {
-    std::string after = notice_cursor_mark.read(gateway.db()).value_or("now");
-    for (bool is_caught_up = false; !is_caught_up;) {
-        const JsonValue page =
-            gateway.node().read("/v1/notices?limit=500&after=" + tools::query_value(after));
-        for (const JsonValue& notice : required_list(page, "notices")) {
-            void_claim_code_if_frozen(gateway.db(), notice);
-        }
-        after = required_text(page, "next");
-        is_caught_up = flag_of(page, "caught_up");
+    const bool is_complete = each_notice_after(
+        gateway,
+        notice_cursor_mark.read(gateway.db()).value_or("now"),
+        std::bind_front(void_claim_code_if_frozen, std::ref(gateway))
+    );
+    if (!is_complete) {
+        throw Answer().problem();
     }
 }
 
@@ -655,6 +645,7 @@ void add_notice_jobs(Gateway& gateway) {
         }
     );
     add_lost_freezes(gateway);
+    add_restored_logins(gateway);
     gateway.every_round("notices", [&gateway] { follow_notices(gateway); });
     gateway.every_round("reviews", [&gateway] { review_users(gateway); });
     gateway.daily("leftovers", [&gateway] { forget_closed_accounts(gateway); });
