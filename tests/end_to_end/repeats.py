@@ -20,6 +20,8 @@ from pinned import Release, Terminal, free_ports, helps, open_ledger, vote_for_n
 TABLE = pathlib.Path(__file__).with_suffix(".txt").read_text().replace("\\\n", "").splitlines()
 WRITING = ("/v1/commands", "/v1/activities", "/v1/groups")
 NO_ANSWER = 504, [("Retry-After", "600")], b""  # so that the program gives up at once
+LIE = 403, [], b'{"code":"key_unknown","detail":"a lie","retryable":false}'
+RETRY = 502, [("Retry-After", "0")], b""
 
 
 class LosingProxy(ThreadingHTTPServer):
@@ -29,6 +31,8 @@ class LosingProxy(ThreadingHTTPServer):
         self.leaves: set[int] = set()  # of all commands that the ledger has recorded, also refused ones
         self.loses_at: int | None = None  # answers are lost once there are this many leaves
         self.drops = False  # commands do not reach the node
+        self.lies: list[tuple[int, list[tuple[str, str]], bytes]] = []  # replace the next answers to commands
+        self.hides = False  # it says that every command has expired without running
 
     def is_lost(self, answer: bytes) -> bool:
         replies = [json.loads(line) for line in answer.splitlines()]
@@ -55,6 +59,10 @@ class Forwarder(BaseHTTPRequestHandler):
         status, headers, body = NO_ANSWER if writes and self.server.drops else self.ask_node(sent)
         if writes and self.server.is_lost(body):
             status, headers, body = NO_ANSWER
+        if writes and self.server.lies:
+            status, headers, body = self.server.lies.pop(0)
+        if self.server.hides and re.match(r"/v1/commands/\w+(\?|$)", self.path):
+            body = b'{"status":"expired"}'
         self.send_response_only(status)
         for name, value in headers:
             if name.lower() not in ("connection", "content-length", "transfer-encoding"):
@@ -120,6 +128,14 @@ class Player:
             case ["drop", *words]:
                 with patch.object(self.proxy, "drops", True):
                     self.run(words, 5, 0)
+            case ["lie", answers, *rest]:
+                lies = [{"refusal": LIE, "retry": RETRY}[name] for name in answers.split(",")]
+                with patch.object(self.proxy, "lies", lies):
+                    self.play(shlex.join(rest))
+                assert not lies, self.said
+            case ["hide", *rest]:
+                with patch.object(self.proxy, "hides", True):
+                    self.play(shlex.join(rest))
             case ["elsewhere", *words]:
                 with patch.dict(release.environment, XDG_STATE_HOME=str(release.folder / "elsewhere")):
                     self.run(words, 0, 1)

@@ -7,7 +7,7 @@ import { sha256Hex } from './hash.js';
 import { verifySignature } from './keys.js';
 import { type AskText, type Pin, followsFrom, pinOfFile, pinOfGenesis } from './proof/pin.js';
 import { type VerifySignature, verifyOutcome } from './proof/verify.js';
-import { refuse } from './refusal.js';
+import { type Refusal, refuse } from './refusal.js';
 import type { Request } from './transport.js';
 import type { Surroundings } from './types.js';
 
@@ -65,6 +65,18 @@ function textClient(
 
 /** Resolves only if the outcome's receipt proves that the ledger applied this envelope's command. */
 export type RequireApplied = (envelope: string, outcome: Outcome) => Promise<void>;
+
+/** Whether the problem's receipt proves that the ledger refused this envelope's command for that reason. */
+export const isProvenRefusal = async (
+  requireApplied: RequireApplied,
+  envelope: string,
+  { code, outcome }: Partial<Problem>,
+): Promise<boolean> =>
+  !!outcome?.receipt &&
+  requireApplied(envelope, outcome).then(
+    () => false,
+    (proven: Refusal) => proven.code === code && !proven.isPending,
+  );
 
 /** Moves the pin to the node's voters. False if those do not follow from it. */
 async function advance(pin: Pin, ask: AskText, isSigned: VerifySignature): Promise<boolean> {

@@ -31,6 +31,22 @@ export function cancellation(): [Promise<void>, () => void] {
   return [new Promise((resolve) => (cancel = resolve)), cancel];
 }
 
+/** Once an earlier request may have delivered a command, a node's word does not show that the ledger has refused it. */
+export interface Doubt {
+  /** A call raises it when a request brings no final answer. */
+  isRaised: boolean;
+  /** Asked while it is raised. After a refusal that is not proven, the call turns to the next node. */
+  isProven?(problem: Partial<Problem>): Promise<boolean>;
+}
+
+export const unprovenRefusal = {
+  code: 'outcome_unknown',
+  reason: 'unproven_refusal',
+  detail: 'A node refuses this without proof, but an earlier attempt may have been executed',
+  detail_zh: '节点拒绝了这条指令，但没有给出证明，此前的提交可能已经生效',
+  retryable: true,
+} as const;
+
 export interface Client {
   /** Unix milliseconds by the clock of the nodes, as far as one has answered. */
   now(): number;
@@ -41,6 +57,7 @@ export interface Client {
     headers?: Headers,
     body?: string,
     unwanted?: Promise<unknown>,
+    doubt?: Doubt,
   ): Promise<Reply>;
 }
 
@@ -111,6 +128,7 @@ export function connect(
     headers = {},
     body?: string,
     unwanted?: Promise<unknown>,
+    doubt: Doubt = { isRaised: false },
   ): Promise<Reply> {
     const [ended, cancel] = cancellation();
     let isWanted = true;
@@ -131,6 +149,13 @@ export function connect(
         : first);
       let waitMs = 0;
       if (attempt) {
+        const isRefusal = attempt.problem && !attempt.problem.retryable;
+        if (
+          isRefusal &&
+          doubt.isRaised &&
+          (await doubt.isProven?.({ ...attempt.problem })) === false
+        )
+          attempt.problem = unprovenRefusal;
         const { from, reply, problem } = attempt;
         open.delete(from);
         if (!problem || !problem.retryable) {
@@ -144,6 +169,7 @@ export function connect(
         mayAsk &&= Date.now() + waitMs <= end;
       }
       if (!isWanted) break;
+      doubt.isRaised = true;
       do node = (node + 1) % nodes.length;
       while (open.has(node));
       preferred = node;

@@ -1,8 +1,10 @@
 // What a wallet stores, and the commands that it sends. Each is stored before it is sent, and sent again
-// with the same bytes until it is refused, or a receipt proves it. The ledger executes it once.
-import type { RequireApplied } from './applied.js';
-import type { Client } from './client.js';
+// with the same bytes until a receipt proves its outcome, or its very first attempt is refused. The ledger executes it once.
+import { type RequireApplied, isProvenRefusal } from './applied.js';
+import { fromBase64, textOf } from './bytes.js';
+import { type Client, type Doubt, unprovenRefusal } from './client.js';
 import type { Outcome } from './contract.js';
+import type { Envelope } from './keys.js';
 import { type Refusal, refuse } from './refusal.js';
 import type { Sent, State, Surroundings } from './types.js';
 
@@ -13,6 +15,17 @@ export function refuseAgain(problem?: object): never {
 }
 
 const actOf = ({ path, hold }: Sent): string => path + { ...hold }.offer;
+
+const mayBeDone = {
+  code: 'outcome_unknown',
+  detail: 'An earlier attempt may have been executed. Look at the history before you repeat it',
+  detail_zh: '此前的提交可能已经生效。请先查看记录，再决定是否重新操作',
+} as const;
+
+function expiryOf({ body }: Sent): number {
+  const payload = fromBase64((JSON.parse(body) as Envelope).payload) as Uint8Array;
+  return (JSON.parse(textOf(payload)) as { not_after: number }).not_after;
+}
 
 export interface Outbox {
   /** Changes what is stored, one change after the other. Another window may have changed it, too. */
@@ -51,18 +64,41 @@ export function openOutbox(
       state.bought = (state.bought || []).concat({ ...hold, hold_until: until, index });
     });
 
-  async function prove({ path, body }: Sent): Promise<Outcome> {
+  // The log cannot prove that it lacks a command. Without an end, the command would block its action for ever.
+  const giveUp = (sent: Sent): Promise<unknown> =>
+    update(() => (state.doubted = (state.doubted || []).concat(actOf(sent)))).then(() =>
+      settle(sent),
+    );
+
+  /** By both clocks, because a node can lie about the time. */
+  const hasExpired = (sent: Sent): boolean => expiryOf(sent) < Math.min(Date.now(), client.now());
+
+  async function prove({ path, body }: Sent, isRaised: boolean): Promise<Outcome> {
     const json = { 'Content-Type': 'application/json' };
-    const outcome = await client.call<Outcome>(`${path}?until=certified`, json, body);
+    const doubt: Doubt = {
+      isRaised,
+      isProven: (problem) => isProvenRefusal(requireApplied, body, problem),
+    };
+    const outcome = await client.call<Outcome>(
+      `${path}?until=certified`,
+      json,
+      body,
+      undefined,
+      doubt,
+    );
     await requireApplied(body, outcome);
     return outcome;
   }
 
-  async function post(sent: Sent): Promise<Outcome> {
-    const outcome = await prove(sent).catch(async (refused: Refusal) => {
+  async function post(sent: Sent, wasSent: boolean): Promise<Outcome> {
+    const outcome = await prove(sent, wasSent).catch(async (refused: Refusal) => {
       if (!refused.problem.retryable) {
         await settle(sent);
         throw refused;
+      }
+      if (refused.problem.reason === unprovenRefusal.reason && hasExpired(sent)) {
+        await giveUp(sent);
+        throw refuse(mayBeDone);
       }
       unanswered.push(sent);
       return refuseAgain(refused.problem);
@@ -76,18 +112,23 @@ export function openOutbox(
     resend() {
       const again = unanswered;
       unanswered = [];
-      for (const sent of again) post(sent).catch(() => null); // a refusal shows in the history
+      for (const sent of again) post(sent, true).catch(() => null); // a refusal shows in the history
     },
     async deliver(sent) {
+      const act = actOf(sent);
+      if (state.doubted?.includes(act)) {
+        await update(() => (state.doubted = state.doubted?.filter((other) => other !== act)));
+        throw refuse(mayBeDone);
+      }
       await update(() => {
         const { account, path } = sent;
         // A second tap, or a second try after a lost answer. Changes of phones differ in their commands.
-        if (path !== '/v1/commands' && state.outbox.some((other) => actOf(other) === actOf(sent)))
+        if (path !== '/v1/commands' && state.outbox.some((other) => actOf(other) === act))
           refuseAgain();
         if (account) state.account = account;
         state.outbox.push(sent);
       });
-      return post(sent);
+      return post(sent, false);
     },
   };
 }

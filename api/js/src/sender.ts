@@ -1,8 +1,8 @@
 // Sends the commands of one key: that of a custodian's back end, or of a busy till. Commands that wait
 // together are signed as a group, with one signature (docs/formats.md §2.8).
-import { type PinOptions, pinLedger } from './applied.js';
+import { type PinOptions, isProvenRefusal, pinLedger } from './applied.js';
 import { fromBase64, hasLength, toBase64, toHex, utf8 } from './bytes.js';
-import { connect, sleep } from './client.js';
+import { type Doubt, connect, sleep, unprovenRefusal } from './client.js';
 import type { GroupAnswers, Ledger, Outcome, Problem } from './contract.js';
 import { commandType, groupText, groupType } from './hash.js';
 import { type Envelope, type Key, cosign } from './keys.js';
@@ -32,6 +32,7 @@ interface Waiting {
   /** When the patience ends. */
   end: number;
   isAlone: boolean;
+  doubt: Required<Doubt>;
   resolve(outcome: Outcome): void;
   reject(refusal: unknown): void;
 }
@@ -103,14 +104,20 @@ export async function openSender(options: SenderOptions): Promise<Sender> {
   const fresh = async (): Promise<string> => toHex(Uint8Array.from(await options.random(16)));
   const waiting: Waiting[] = [];
   let requests = 0;
+  /** The commands whose `send` has ended with an unknown outcome. */
+  const pending = new Set<string>();
 
   const giveUp = (command: Waiting, problem: Partial<Problem>): void =>
     command.reject(refuse(problem, problem.retryable));
 
-  function onRefusal(command: Waiting, problem: Problem): void {
+  async function onRefusal(command: Waiting, told: Problem): Promise<void> {
+    if (told.sentence === 'not_in_groups') return enqueue({ ...command, isAlone: true });
+    const { doubt } = command;
+    const isBelieved = told.retryable || !doubt.isRaised || (await doubt.isProven(told));
+    const problem: Partial<Problem> = isBelieved ? told : unprovenRefusal;
+    doubt.isRaised = true;
     const waitMs = (problem.retry_after_s || 0.5) * 1000;
-    if (problem.sentence === 'not_in_groups') enqueue({ ...command, isAlone: true });
-    else if (!problem.retryable || Date.now() + waitMs > command.end) giveUp(command, problem);
+    if (!problem.retryable || Date.now() + waitMs > command.end) giveUp(command, problem);
     else void sleep(waitMs).then(() => enqueue(command));
   }
 
@@ -118,21 +125,36 @@ export async function openSender(options: SenderOptions): Promise<Sender> {
     const [first] = commands as [Waiting];
     if (commands.length === 1) {
       const body = signAlone(first.envelope, key);
-      return first.resolve(await client.call<Outcome>('/v1/commands?until=certified', json, body));
+      return first.resolve(
+        await client.call<Outcome>(
+          '/v1/commands?until=certified',
+          json,
+          body,
+          undefined,
+          first.doubt,
+        ),
+      );
     }
     const body = signGroup(
       commands.map(({ envelope }) => envelope),
       key,
     );
+    const doubt: Doubt = {
+      isRaised: commands.some((command) => command.doubt.isRaised),
+      isProven: () => Promise.resolve(false), // a group has no receipt
+    };
     const { answers } = await client.call<GroupAnswers>(
       '/v1/groups?until=certified&receipts=true',
       json,
       body,
+      undefined,
+      doubt,
     );
     commands.forEach((command, i) => {
+      command.doubt.isRaised ||= doubt.isRaised;
       const answer = answers[i] as GroupAnswers['answers'][number];
       if (answer.status < 400) command.resolve(answer.body as Outcome);
-      else onRefusal(command, answer.body as Problem);
+      else onRefusal(command, answer.body as Problem).catch((fault) => command.reject(fault));
     });
   }
 
@@ -156,6 +178,23 @@ export async function openSender(options: SenderOptions): Promise<Sender> {
     void work();
   }
 
+  const answerTo = (command: string): Promise<Outcome> =>
+    new Promise((resolve, reject) => {
+      const { payloadType, payload, signatures } = JSON.parse(command) as Envelope;
+      const envelope = {
+        payloadType,
+        payload,
+        signatures: signatures.filter(({ keyid }) => keyid !== key.id),
+      };
+      // A node refuses the whole of a group that it cannot read. A broken envelope must not harm the others.
+      const isAlone = !isPlain(envelope);
+      const doubt: Waiting['doubt'] = {
+        isRaised: pending.has(command),
+        isProven: (problem) => isProvenRefusal(requireApplied, command, problem),
+      };
+      enqueue({ envelope, end: Date.now() + patienceMs, isAlone, doubt, resolve, reject });
+    });
+
   return {
     async command(type, body, v = 1) {
       const [id, salt] = [await fresh(), await fresh()];
@@ -175,19 +214,16 @@ export async function openSender(options: SenderOptions): Promise<Sender> {
       });
     },
     async send(command) {
-      const outcome = await new Promise<Outcome>((resolve, reject) => {
-        const { payloadType, payload, signatures } = JSON.parse(command) as Envelope;
-        const envelope = {
-          payloadType,
-          payload,
-          signatures: signatures.filter(({ keyid }) => keyid !== key.id),
-        };
-        // A node refuses the whole of a group that it cannot read. A broken envelope must not harm the others.
-        const isAlone = !isPlain(envelope);
-        enqueue({ envelope, end: Date.now() + patienceMs, isAlone, resolve, reject });
-      });
-      await requireApplied(command, outcome);
-      return outcome;
+      try {
+        const outcome = await answerTo(command);
+        await requireApplied(command, outcome);
+        pending.delete(command);
+        return outcome;
+      } catch (fault) {
+        if ((fault as Refusal).isPending) pending.add(command);
+        else pending.delete(command);
+        throw fault;
+      }
     },
   };
 }

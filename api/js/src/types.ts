@@ -71,6 +71,8 @@ export interface State {
   account: string;
   /** Signed commands without an answer. They are sent again with the same bytes. */
   outbox: Sent[];
+  /** What the outbox has given up without knowing its outcome. Its next repeat is refused, to say so. */
+  doubted?: string[];
   /** The last answer of `home`. */
   home?: Home;
   /** What was reserved after it, with the block of each. */

@@ -280,6 +280,37 @@ async function retiringOnce(store) {
   check(isPending, `only the certificate is missing: ${message}`);
 }
 
+// Once an attempt may have reached the ledger, only a receipt settles the command.
+async function retiringAtLyingNode(store) {
+  const lie = { status: 403, body: JSON.stringify({ code: 'key_unknown', detail: 'a lie', retryable: false }) };
+  let lies = 0;
+  const lying = async (method, ...rest) => {
+    if (method !== 'POST' || /dry_run/.test(rest[0])) return surroundings.request(method, ...rest);
+    if (lies++) return lie;
+    await surroundings.request(method, ...rest);
+    throw new Error('no answer');
+  };
+  const misled = await openWith(store, { request: lying, patienceMs: 0 });
+  const grams = Number((await misled.home()).grams);
+  await refusalOf(() => misled.retire('1'), 'a lost answer');
+  await until(async () => (await misled.home()) && (lies > 2 || !misled.unanswered()), 'the node lies twice');
+  check(misled.unanswered() === 1, 'a refusal without proof has settled the retirement');
+  const kept = JSON.parse(store.get());
+  const back = await openWith(store);
+  await until(() => back.unanswered() === 0, 'an honest node settles it');
+  check(Number((await back.home()).grams) === grams - 1, 'one retirement did not count once');
+
+  // After its expiry it blocks nothing, but the next tap is warned.
+  const payload = 'eyJub3RfYWZ0ZXIiOjF9'; // {"not_after":1}
+  const outbox = [{ ...kept.outbox[0], body: JSON.stringify({ payload }) }];
+  const late = await openWith(memory(JSON.stringify({ ...kept, outbox })), { request: lying, patienceMs: 0 });
+  await until(() => late.unanswered() === 0, 'the expired command is given up');
+  for (const code of ['outcome_unknown', 'key_unknown']) {
+    const refusal = await refusalOf(() => late.retire('1'), code);
+    check(refusal.code === code && !refusal.isPending, `${refusal.code} in place of ${code}`);
+  }
+}
+
 export async function testKit(tested, around) {
   [kit, world] = [tested, around];
   const { nodes, policy, random, vouchers, request } = world;
@@ -306,6 +337,7 @@ export async function testKit(tested, around) {
     world.say('refusals');
     await retiring(young);
     await retiringOnce(store);
+    await retiringAtLyingNode(store);
     await until(() => types.includes('credit.retire'), 'the other phone hears of the retirement');
     stop();
     world.say('retirement');

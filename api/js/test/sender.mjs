@@ -103,6 +103,17 @@ const praising = await backEnd(demo, 'wallet', (reply, path) => {
 const twice = await sendAll(praising.sender, [commands[1], commands[1]]);
 assert.deepEqual(twice.map(({ code }) => code), ['account_exists', 'account_exists']);
 
+// After an unknown outcome, a refusal counts only with its receipt.
+const lie = { status: 403, body: { code: 'key_unknown', retryable: false } };
+const lies = [later, lie];
+const refusing = await backEnd(demo, 'wallet', (reply, path) => {
+  const told = path === '/v1/groups' && lies.shift();
+  return told ? JSON.stringify({ answers: [told, told] }) : reply;
+});
+const settled = await sendAll(refusing.sender, [await opening(sender), commands[1]]);
+assert.deepEqual(settled.map(({ outcome, code }) => code ?? outcome), ['applied', 'account_exists']);
+assert.deepEqual(lies, []);
+
 // It shows another ledger, or voters of its own choice.
 for (const [lied, from, to] of [['/v1/genesis', 'tanji.example', 'other.example'], ['/log/policy', /^quorum .*/m, 'quorum metro']]) {
   const opened = backEnd(demo, 'wallet', (reply, path) => (path === lied ? reply.replace(from, to) : reply));

@@ -130,6 +130,16 @@ async function refundNeedsAReceipt(till, earlier) {
   await expectOutcome(till, 'good');
 }
 
+/** The ledger executes the sale, and the answer is lost. Then the node refuses the same bytes. */
+async function needsAReceiptOfALateRefusal(till) {
+  const before = await salesSoFar();
+  const answers = [{ status: 502, body: '' }, { status: 403, body: { code: 'key_unknown', retryable: false } }];
+  liar.lie = async ({ url }, honest) => (confirmation.test(url) ? honest().then(() => answers.shift()) : null);
+  await sell(till);
+  await expectOutcome(till, 'good');
+  assert.deepEqual([await salesSoFar(), answers], [before + 1, []]);
+}
+
 const relabelling = (changes) => changing(/^\/v1\/redemptions\/\w+$/, (order) => ({ ...order, ...changes }));
 
 async function checksThePrice(till) {
@@ -299,6 +309,7 @@ try {
   await waitsForTheQuorum(till);
   await takesTheOutcomeFromTheLeaf(till);
   await refundNeedsAReceipt(till, earlier);
+  await needsAReceiptOfALateRefusal(till);
   await checksThePrice(till);
   assert.deepEqual(till.faults, []);
   await till.context.close();

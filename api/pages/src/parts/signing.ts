@@ -1,8 +1,8 @@
 // Shows a command in words before it is signed, and sends it.
-import type { Refusal } from '../../../js/src/client.js';
+import type { Doubt, Refusal } from '../../../js/src/client.js';
 import type { Outcome } from '../../../js/src/contract.js';
 import { pinned } from '../proof/first_use.js';
-import { requireApplied } from '../proof/outcome.js';
+import { proveOutcome, requireApplied } from '../proof/outcome.js';
 import { say } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
 import { client } from './client.js';
@@ -10,16 +10,37 @@ import { useWork } from './work.js';
 
 const json = { 'Content-Type': 'application/json' };
 
+/** The envelopes that may have reached the ledger. */
+const attempted = new Set<string>();
+
+async function requireProvenRefusal(envelope: string, { problem }: Refusal): Promise<void> {
+  const leaf = await proveOutcome(envelope, problem.outcome?.receipt).catch(() => null);
+  if (leaf?.outcome === 'refused') return;
+  throw new Error(
+    say(
+      '结果未知：节点拒绝了本次提交，但没有给出证明，此前的提交可能已经生效。请再次提交，不会重复执行；如需重新填写，请先刷新查看结果。',
+      'Outcome unknown: the node refuses this without proof, but an earlier attempt may have succeeded. ' +
+        'Submit again: nothing is done twice. Before you enter it anew, reload and look at the result.',
+    ),
+  );
+}
+
 /**
  * Sends a signed command. A refusal would stay public for ever, so the node tries the command out first. The same
  * bytes again do nothing twice.
  */
 export async function sendSigned(envelope: string): Promise<Outcome> {
-  await client.call('/v1/commands?dry_run=true', json, envelope);
+  const doubt: Doubt = { isRaised: attempted.has(envelope) };
+  if (!doubt.isRaised) await client.call('/v1/commands?dry_run=true', json, envelope);
+  attempted.add(envelope);
   return client
-    .call<Outcome>('/v1/commands?until=certified&wait=5', json, envelope)
-    .catch((fault: Refusal) => {
-      if (!fault.problem.retryable) throw fault;
+    .call<Outcome>('/v1/commands?until=certified&wait=5', json, envelope, undefined, doubt)
+    .catch(async (fault: Refusal) => {
+      if (!fault.problem.retryable) {
+        if (doubt.isRaised) await requireProvenRefusal(envelope, fault);
+        attempted.delete(envelope);
+        throw fault;
+      }
       throw new Error(
         say(
           '请求超时，操作可能已生效。请再次点击“签署并提交”，不会重复执行。',

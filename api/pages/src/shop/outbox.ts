@@ -3,8 +3,8 @@
 // stored too, until somebody has seen it.
 //
 // A command counts as executed only with a certified receipt for its bytes. A refusal that the ledger has not recorded
-// has no receipt, and counts if every node of the till gives one.
-import type { Client, Refusal } from '../../../js/src/client.js';
+// has no receipt, and counts if every node of the till gives one at the first attempt.
+import type { Client, Doubt, Refusal } from '../../../js/src/client.js';
 import type { CommandStatus, Outcome, Problem, Receipt } from '../../../js/src/contract.js';
 import type { Check } from '../../../js/src/proof/verify.js';
 import { recallJson, remember } from '../memory.js';
@@ -149,40 +149,48 @@ async function lateReceipt(node: Client, { id, not_after }: Sent): Promise<Recei
   return status === 'applied' ? node.call<Receipt>(`/v1/commands/${id}/receipt`) : undefined;
 }
 
-async function answerAt(node: Client, sent: Sent): Promise<Answer> {
+/** The log cannot prove that it lacks a command. So after its expiry, the cashier has to look it up. */
+function unprovenAnswer({ not_after }: Sent, problem: Partial<Problem>, attempts: Doubt): Answer {
+  const answer = { time: client.now(), isProven: false, problem };
+  if (!attempts.isRaised || problem.code === 'command_too_old') return answer;
+  if (answer.time <= not_after) throw new Error(problem.detail);
+  return { ...answer, problem: { code: 'outcome_unknown' } };
+}
+
+async function answerAt(node: Client, sent: Sent, attempts: Doubt): Promise<Answer> {
   const path = `${sent.path}?until=certified&wait=${certificateWaitS}`;
   const onRefusal = async ({ problem }: Refusal): Promise<Answer> => {
     if (problem.retryable) throw new Error(problem.detail);
     const receipt =
-      problem.code === 'command_expired' ? await lateReceipt(node, sent) : problem.outcome?.receipt;
-    return receipt
-      ? provenAnswer(sent, receipt, problem)
-      : { time: client.now(), isProven: false, problem };
+      problem.outcome?.receipt ??
+      (problem.code === 'command_expired' ? await lateReceipt(node, sent) : undefined);
+    return receipt ? provenAnswer(sent, receipt, problem) : unprovenAnswer(sent, problem, attempts);
   };
   return node
-    .call<Outcome>(path, json, sent.body)
+    .call<Outcome>(path, json, sent.body, undefined, attempts)
     .then(({ receipt }) => provenAnswer(sent, receipt), onRefusal);
 }
 
-const replyAt = (node: Client, sent: Sent): Promise<Reply> =>
-  answerAt(node, sent).then(
+const replyAt = (node: Client, sent: Sent, attempts: Doubt): Promise<Reply> =>
+  answerAt(node, sent, attempts).then(
     (answer) => ({ answer }),
     (fault: unknown) => (fault instanceof Distrust ? { doubt: fault.check } : {}),
   );
 
-async function replyTo(sent: Sent): Promise<Reply> {
-  const first = await replyAt(client, sent);
+async function replyTo(sent: Sent, wasSent: boolean): Promise<Reply> {
+  const attempts = { isRaised: wasSent };
+  const first = await replyAt(client, sent, attempts);
   const second = secondNode();
   if (!second || first.answer?.isProven) return first;
-  const other = await replyAt(second, sent);
+  const other = await replyAt(second, sent, attempts);
   if (other.answer && (other.answer.isProven || first.answer)) return other;
   return { doubt: first.doubt ?? other.doubt };
 }
 
-async function send(sent: Sent): Promise<void> {
+async function send(sent: Sent, wasSent: boolean): Promise<void> {
   if (onTheWay.has(sent.id)) return;
   onTheWay.add(sent.id);
-  const { answer = null, doubt } = await replyTo(sent);
+  const { answer = null, doubt } = await replyTo(sent, wasSent);
   onTheWay.delete(sent.id);
   // Another window may have got the answer, or somebody has seen it there.
   const isOpen = stored().some((each) => each.id === sent.id && !each.answer);
@@ -194,13 +202,13 @@ async function send(sent: Sent): Promise<void> {
 const sendAll = (): void =>
   stored()
     .filter(({ answer }) => !answer)
-    .forEach((sent) => void send(sent));
+    .forEach((sent) => void send(sent, true));
 
 /** Sends nothing that this browser cannot store. */
 export function deliver(sent: Sent): void {
   try {
     store(sent);
-    void send(sent);
+    void send(sent, false);
   } catch {
     const detail = say(
       '此浏览器不允许保存数据，因此没有发送。请允许本页保存数据。',

@@ -27,7 +27,10 @@ export function wordOf(sent: Sent, look: Look): string {
     about: { act },
     answer,
   } = sent;
-  if (isDisputed(sent) || answer?.problem?.code === 'command_too_old')
+  if (
+    isDisputed(sent) ||
+    ['command_too_old', 'outcome_unknown'].includes(answer?.problem?.code ?? '')
+  )
     return say('结果未知', 'CHECK');
   if (look === 'wait') return say('请稍候', 'WAIT');
   if (act === 'refund')
@@ -60,6 +63,12 @@ function Reason({ sent, till, answer }: { sent: Sent; till: Till | null; answer:
     return say(
       `${dateTime(sent.signed)} 的操作已超出账本的保留期，结果未知。请勿重复操作，请核对当月对账单。`,
       `Outcome unknown: the ledger’s history no longer reaches back to ${dateTime(sent.signed)}. Do not enter this again. Check that month’s statement.`,
+    );
+  }
+  if (code === 'outcome_unknown') {
+    return say(
+      '节点未能证明操作结果，本次操作可能已经生效。请先核对销售记录，不要直接重复操作。',
+      'The node gave no proof, and this may have been executed. Check the list of sales before you enter it again.',
     );
   }
   return bought?.sold_at && till ? soldText(bought, till) : reasonText(problem);

@@ -1,8 +1,10 @@
 #include "tools/cmd/tanji/command/delivery.h"
 
 #include "ledger/log/batch.h"
+#include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/tanji/trust/node_trust.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/node_text.h"
 #include "tools/lib/text/ascii_json.h"
 
@@ -18,6 +20,10 @@ std::filesystem::path folder() {
     return state_folder() / "outbox";
 }
 
+std::filesystem::path refused_folder() {
+    return state_folder() / "refused";
+}
+
 // The format of a file: three lines, then the body.
 std::string to_file(const OutboxEntry& outbox_entry) {
     return fmt::format(
@@ -29,16 +35,16 @@ std::string to_file(const OutboxEntry& outbox_entry) {
     );
 }
 
-OutboxEntry read_outbox_entry(const std::string& name) {
-    const auto id = CommandId::from_hex(name);
-    auto bytes = read_file(folder() / name);
+OutboxEntry read_outbox_entry(const std::filesystem::path& file) {
+    const auto id = CommandId::from_hex(file.filename().string());
+    auto bytes = read_file(file);
     OutboxEntry outbox_entry;
     std::string_view left = bytes;
     for (std::string* line :
          {&outbox_entry.path, &outbox_entry.content_type, &outbox_entry.signature}) {
         const std::size_t end = left.find('\n');
         if (!id || end == std::string_view::npos) {
-            fail("{} is not a valid file of the outbox", (folder() / name).string());
+            fail("{} is not a valid file of the outbox", file.string());
         }
         *line = left.substr(0, end);
         left.remove_prefix(end + 1);
@@ -46,6 +52,16 @@ OutboxEntry read_outbox_entry(const std::string& name) {
     outbox_entry.id = *id;
     outbox_entry.body = left;
     return outbox_entry;
+}
+
+std::vector<Unanswered> commands_in(const std::filesystem::path& place) {
+    std::vector<Unanswered> commands;
+    for (const std::string& name : file_names(place)) {
+        ignore_errors([&] {
+            commands.push_back(read_unanswered(read_outbox_entry(place / name).body));
+        });
+    }
+    return commands;
 }
 
 Unanswered command_of(const OutboxEntry& outbox_entry) {
@@ -140,7 +156,12 @@ std::chrono::steady_clock::time_point end_of_timeout(const CliContext& tool) {
     return std::chrono::steady_clock::now() + std::chrono::seconds(std::max(1U, tool.timeout_s));
 }
 
-Delivered post_until_final(
+struct FinalAnswer {
+    Delivered delivered;
+    bool follows_attempt = false;  // an earlier request may have reached the ledger
+};
+
+FinalAnswer post_until_final(
     const CliContext& tool, Remote& remote, const OutboxEntry& outbox_entry, std::string_view query
 ) {
     const auto give_up = end_of_timeout(tool);
@@ -149,7 +170,7 @@ Delivered post_until_final(
         fields.emplace_back("Tanji-Signature", outbox_entry.signature);
     }
     bool may_be_taken = false;
-    for (;;) {
+    for (bool is_first = true;; is_first = false) {
         const std::string node = remote.url();
         auto reply = try_call([&] {
             return remote.post(
@@ -166,7 +187,7 @@ Delivered post_until_final(
         if (reply) {
             Delivered delivered = read_answer(outbox_entry.id, *reply);
             if (!is_retryable(delivered)) {
-                return delivered;
+                return {std::move(delivered), !is_first || remote.url() != node};
             }
             const auto seconds = parse_amount(reply->field("retry-after"));
             pause = std::chrono::milliseconds(seconds ? *seconds * 1'000 : 500);
@@ -265,6 +286,101 @@ void verify_outcome(
     );
 }
 
+// Whether a receipt shows that other bytes have the ID, so that this command can never run.
+bool is_displaced(ReceiptVerifier& verifier, Remote& remote, const Unanswered& sent) {
+    const auto proven =
+        try_call([&] { return verifier.prove_leaf(sent.command.id, getter_of(remote)); });
+    return proven && proven->leaf.digest != ledger::digest(sent.envelope);
+}
+
+void explain(Delivered& delivered, const Message& detail) {
+    delivered.detail = detail.english;
+    delivered.detail_zh = detail.chinese;
+}
+
+// A confirmation's ID derives from the payment (month/repeated_payments.h).
+void explain_lost_race(Delivered& delivered, const ledger::Command& command) {
+    if (command.type == "clearing.paid" && delivered.code == name_of(ErrorCode::id_reused)) {
+        explain(
+            delivered,
+            tr("somebody else has sent this confirmation first, so yours does not count. To see "
+               "what is paid, run tanji clearing")
+        );
+    }
+}
+
+// The log cannot prove that it lacks a command, so only the user can give this one up.
+Delivered unproven_refusal(const Remote& remote, const Delivered& refusal) {
+    Delivered unknown;
+    unknown.id = refusal.id;
+    unknown.status = 503;
+    unknown.code = name_of(ErrorCode::outcome_unknown);
+    explain(
+        unknown,
+        tr("{} refuses {} without proof ({}: {}), but an earlier attempt may have been executed. "
+           "To ask another node, run tanji resume --node URL. If you are sure that it never ran, "
+           "delete {}",
+           remote.url(),
+           refusal.id.hex(),
+           refusal.code,
+           Message(refusal.detail, refusal.detail_zh),
+           (folder() / refusal.id.hex()).string())
+    );
+    const Json problem = json_object(
+        {{"command", unknown.id.hex()}, {"code", unknown.code}, {"detail", unknown.detail}}
+    );
+    unknown.reply = parse_tolerant_json(problem.text()).value_or(JsonValue{});
+    return unknown;
+}
+
+Delivered send_and_settle(
+    const CliContext& tool,
+    Remote& remote,
+    const OutboxEntry& outbox_entry,
+    const Delivery& delivery,
+    bool was_sent
+) {
+    if (delivery.dry_run) {
+        return post_until_final(tool, remote, outbox_entry, "?dry_run=true").delivered;
+    }
+    const Unanswered sent = command_of(outbox_entry);
+    Trust trust = await_trust(tool, remote, sent);
+    ReceiptVerifier verifier(std::move(trust.pinned), std::move(trust.genesis));
+    const bool is_sale = is_at_till(sent.command);
+    const bool waits = delivery.until != "committed";
+    const unsigned wait_s =
+        std::min(tool.timeout_s, is_sale && delivery.until.empty() ? pos_timeout_s : 30U);
+
+    save_to_outbox(outbox_entry);
+    const std::string query = waits ? fmt::format("?until=certified&wait={}", wait_s) : "";
+    auto [delivered, follows_attempt] = post_until_final(tool, remote, outbox_entry, query);
+    const bool is_certified = flag_of(delivered.outcome, "certified");
+    if (waits && delivered.applied() && !is_certified) {
+        if (!is_sale) {
+            fail_as_uncertified(delivered.id);
+        }
+        delivered.lacks_certificate = true;
+        return delivered;
+    }
+    if (is_certified || (waits && claims_leaf(delivered.reply))) {
+        require_proof(remote, delivered.id, advice_after_false_proof(is_sale), [&] {
+            verify_outcome(verifier, remote, sent.envelope, delivered);
+        });
+    }
+    const bool is_recorded = is_certified || delivered.applied() || claims_leaf(delivered.reply);
+    const bool is_settled = is_recorded || (delivered.code == name_of(ErrorCode::id_reused) &&
+                                            is_displaced(verifier, remote, sent));
+    if (!is_settled && (was_sent || follows_attempt)) {
+        return unproven_refusal(remote, delivered);
+    }
+    forget(outbox_entry.id);
+    if (!is_settled && outbox_entry.signature.empty() && is_cumulative(sent.command.type)) {
+        save_file(refused_folder() / outbox_entry.id.hex(), to_file(outbox_entry), true);
+    }
+    explain_lost_race(delivered, sent.command);
+    return delivered;
+}
+
 }  // namespace
 
 OutboxEntry pack(const ledger::Envelope& envelope) {
@@ -285,6 +401,7 @@ void save_to_outbox(const OutboxEntry& outbox_entry) {
 void forget(const CommandId& id) {
     std::error_code ignored;  // if it stays, `resume` sends it again, which changes nothing
     std::filesystem::remove(folder() / id.hex(), ignored);
+    std::filesystem::remove(refused_folder() / id.hex(), ignored);
 }
 
 std::vector<OutboxEntry> load_outbox() {
@@ -293,7 +410,7 @@ std::vector<OutboxEntry> load_outbox() {
         if (name.ends_with(".part")) {
             continue;
         }
-        auto outbox_entry = read_outbox_entry(name);
+        auto outbox_entry = read_outbox_entry(folder() / name);
         parcels.push_back(std::move(outbox_entry));
     }
     return parcels;
@@ -306,11 +423,11 @@ Unanswered read_unanswered(std::string_view envelope) {
 }
 
 std::vector<Unanswered> unanswered_commands() {
-    std::vector<Unanswered> commands;
-    for (const std::string& name : file_names(folder())) {
-        ignore_errors([&] { commands.push_back(read_unanswered(read_outbox_entry(name).body)); });
-    }
-    return commands;
+    return commands_in(folder());
+}
+
+std::vector<Unanswered> refused_commands() {
+    return commands_in(refused_folder());
 }
 
 Delivered deliver(
@@ -319,35 +436,22 @@ Delivered deliver(
     const OutboxEntry& outbox_entry,
     const Delivery& delivery
 ) {
-    if (delivery.dry_run) {
-        return post_until_final(tool, remote, outbox_entry, "?dry_run=true");
+    std::error_code ignored;  // saving the entry reports it
+    const bool was_sent = std::filesystem::exists(folder() / outbox_entry.id.hex(), ignored);
+    Delivered delivered = send_and_settle(tool, remote, outbox_entry, delivery, was_sent);
+    if (delivered.code == name_of(ErrorCode::outcome_unknown)) {
+        conclude({delivered});
     }
-    const Unanswered sent = command_of(outbox_entry);
-    Trust trust = await_trust(tool, remote, sent);
-    ReceiptVerifier verifier(std::move(trust.pinned), std::move(trust.genesis));
-    const bool is_sale = is_at_till(sent.command);
-    const bool waits = delivery.until != "committed";
-    const unsigned wait_s =
-        std::min(tool.timeout_s, is_sale && delivery.until.empty() ? pos_timeout_s : 30U);
-
-    save_to_outbox(outbox_entry);
-    const std::string query = waits ? fmt::format("?until=certified&wait={}", wait_s) : "";
-    Delivered delivered = post_until_final(tool, remote, outbox_entry, query);
-    const bool is_certified = flag_of(delivered.outcome, "certified");
-    if (waits && delivered.applied() && !is_certified) {
-        if (!is_sale) {
-            fail_as_uncertified(delivered.id);
-        }
-        delivered.lacks_certificate = true;
-        return delivered;
-    }
-    if (is_certified || (waits && claims_leaf(delivered.reply))) {
-        require_proof(remote, delivered.id, advice_after_false_proof(is_sale), [&] {
-            verify_outcome(verifier, remote, sent.envelope, delivered);
-        });
-    }
-    forget(outbox_entry.id);
     return delivered;
+}
+
+Delivered redeliver(
+    const CliContext& tool,
+    Remote& remote,
+    const OutboxEntry& outbox_entry,
+    const Delivery& delivery
+) {
+    return send_and_settle(tool, remote, outbox_entry, delivery, true);
 }
 
 std::vector<CommandReply> deliver_group(
@@ -385,14 +489,17 @@ void check_applied(const CliContext& tool, Remote& remote, const CommandId& comm
 Delivered simulate(Remote& remote, const ledger::Envelope& envelope, const Fields& fields) {
     const auto outbox_entry = pack(envelope);
     const Reply reply = remote.query("/v1/commands?dry_run=true", outbox_entry.body, fields);
-    return read_answer(outbox_entry.id, reply);
+    Delivered tried = read_answer(outbox_entry.id, reply);
+    explain_lost_race(tried, command_of(outbox_entry).command);
+    return tried;
 }
 
 void conclude(const std::vector<Delivered>& delivered) {
     for (const Delivered& each : delivered) {
         if (!each.applied()) {
             const bool malformed = each.code == "command_malformed";
-            const bool may_have_run = each.code == "command_too_old";
+            const bool may_have_run =
+                each.code == "command_too_old" || each.code == "outcome_unknown";
             throw CliError{
                 malformed      ? Exit::usage
                 : may_have_run ? Exit::unavailable

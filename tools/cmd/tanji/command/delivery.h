@@ -38,6 +38,10 @@ Unanswered read_unanswered(std::string_view envelope);
 // Without batches, and without files that cannot be read, which `tanji resume` reports.
 std::vector<Unanswered> unanswered_commands();
 
+// Commands whose first attempt a node refused without a record. It may have passed them on all the
+// same. They are in `$XDG_STATE_HOME/tanji/refused`, so `tanji resume` does not send them.
+std::vector<Unanswered> refused_commands();
+
 // The envelope as a request to POST /v1/commands.
 OutboxEntry pack(const ledger::Envelope& envelope);
 
@@ -70,10 +74,19 @@ struct Delivery {
 };
 
 // Saves the entry in the outbox and sends it. Retries while there is no reply or a retryable one,
-// for at most --timeout seconds. Only a verified outcome, or a refusal that the ledger has not
-// recorded, removes it from the outbox. Fails as uncertified if the quorum has not signed in time,
-// except for a sale, whose till shows that state.
+// for at most --timeout seconds. Only a verified outcome removes it from the outbox, or a refusal
+// of its very first attempt. Fails as uncertified if the quorum has not signed in time, except for
+// a sale, whose till shows that state.
 Delivered deliver(
+    const CliContext& tool,
+    Remote& remote,
+    const OutboxEntry& outbox_entry,
+    const Delivery& delivery
+);
+
+// The same for a command that an earlier run may have sent. A refusal without proof does not fail,
+// so that it stops no other command: it is returned with the code `outcome_unknown`.
+Delivered redeliver(
     const CliContext& tool,
     Remote& remote,
     const OutboxEntry& outbox_entry,

@@ -63,9 +63,22 @@ bool could_count_twice(const KeptList& list, const std::multiset<std::string>& e
     });
 }
 
+// Another process may just have finished one. `resume` reports a damaged one.
+std::vector<KeptList> readable_lists(const LedgerInfo& facts) {
+    std::vector<KeptList> lists;
+    for (const std::filesystem::path& file : list_files()) {
+        auto list = try_call([&] { return read_kept_list(file); });
+        if (list && list->commands.front().command.ledger == facts.ledger) {
+            lists.push_back(std::move(*list));
+        }
+    }
+    return lists;
+}
+
 CliError overlap_with(const KeptList& list) {
     const Message advice =
-        list.is_partly_refused
+        list.is_payment() ? payment_advice(list)
+        : list.is_partly_refused
             ? correction_advice(list)
             : tr("the list from {} was interrupted. Finish it with tanji resume. To give it up, "
                  "delete {}",
@@ -95,19 +108,14 @@ std::optional<KeptList> list_continued_by(
     const LedgerInfo& facts, const std::string& source, const std::multiset<std::string>& essences
 ) {
     std::optional<KeptList> continued;
-    for (const std::filesystem::path& file : list_files()) {
-        // Another process may just have finished it. `resume` reports a damaged one.
-        const auto list = try_call([&] { return read_kept_list(file); });
-        if (!list || list->commands.front().command.ledger != facts.ledger) {
-            continue;
-        }
-        const bool overlaps = could_count_twice(*list, essences);
+    for (const KeptList& list : readable_lists(facts)) {
+        const bool overlaps = could_count_twice(list, essences);
         // The user may also have left only the corrected lines in the file.
-        const bool is_rest = list->is_partly_refused && !overlaps;
-        if (list->source == source && (is_rest || is_continued_by(*list, essences))) {
-            continued = *list;
-        } else if (list->source == source || overlaps) {
-            throw overlap_with(*list);
+        const bool is_rest = list.is_partly_refused && !overlaps;
+        if (list.source == source && (is_rest || is_continued_by(list, essences))) {
+            continued = list;
+        } else if (list.source == source || overlaps) {
+            throw overlap_with(list);
         }
     }
     return continued;
@@ -143,6 +151,40 @@ void end_list(const CliContext& tool, const KeptList& list, const std::set<Comma
 
 std::vector<KeptList> load_lists() {
     return list_files() | std::views::transform(read_kept_list) | std::ranges::to<std::vector>();
+}
+
+std::optional<KeptList> find_list(const LedgerInfo& facts, const std::string& source) {
+    const auto lists = readable_lists(facts);
+    const auto found = std::ranges::find(lists, source, &KeptList::source);
+    return found != lists.end() ? std::optional(*found) : std::nullopt;
+}
+
+void finish_payment(
+    const CliContext& tool,
+    const KeptList& payment,
+    const std::function<Delivered(const OutboxEntry&)>& send
+) {
+    for (const Unanswered& part : payment.commands) {
+        const auto answer = try_call([&] { return send(pack(part.envelope)); });
+        if (!answer || answer->code == name_of(ErrorCode::outcome_unknown)) {
+            tool.err << tool.text(payment_advice(payment)) << '\n';
+            unwrap(answer);
+            return;
+        }
+        if (!answer->applied() && &part == &payment.commands.front()) {
+            break;
+        }
+    }
+    keep_list({}, payment);
+}
+
+Message payment_advice(const KeptList& payment) {
+    return tr(
+        "a payment in several parts is not finished. To finish it, run {} again: what was done "
+        "counts once. To give it up, delete {}",
+        payment.source,
+        payment.file().string()
+    );
 }
 
 std::set<CommandId> applied_among(std::span<const Delivered> delivered) {

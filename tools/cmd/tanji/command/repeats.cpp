@@ -7,6 +7,7 @@
 #include <ostream>
 #include <ranges>
 #include <string_view>
+#include <tuple>
 
 namespace tanji::tools {
 namespace {
@@ -78,6 +79,34 @@ void forget_applied_states(Remote& remote, std::vector<Unanswered>& commands) {
     });
 }
 
+// A node's word that it has expired would let a command count twice. So it is sent once more: the
+// ledger records the refusal of an expired command, and that has a receipt.
+bool has_expired_unapplied(const CliContext& tool, Remote& remote, const Unanswered& kept) {
+    const std::string status = ledger_status_of(remote, kept.command);
+    if (status != "expired" || !is_cumulative(kept.command.type)) {
+        return status == "expired";
+    }
+    const OutboxEntry entry = pack(kept.envelope);
+    const Delivered answer = redeliver(tool, remote, entry, {});
+    if (answer.applied()) {
+        save_to_outbox(entry);  // the user has not seen this answer
+    }
+    return !answer.applied() && answer.code != name_of(ErrorCode::outcome_unknown);
+}
+
+bool are_twins(const Unanswered& one, const Unanswered& other) {
+    const auto content = [](const ledger::Command& command) {
+        return std::tuple(
+            command.ledger, command.type, command.version, to_canonical_text(command.body)
+        );
+    };
+    const auto signer = &ledger::EnvelopeSignature::keyid;
+    return content(one.command) == content(other.command) &&
+           std::ranges::equal(
+               one.envelope.signatures, other.envelope.signatures, {}, signer, signer
+           );
+}
+
 }  // namespace
 
 std::string essence_of(std::string_view type, JsonValue body) {
@@ -122,7 +151,7 @@ Repeats::Repeats(const CliContext& tool, Remote& remote, const LedgerInfo& facts
 
 bool Repeats::has(const Draft& draft) const {
     return std::ranges::any_of(commands_, [&](const Unanswered& earlier) {
-        return is_repeated_by(earlier, draft) && !is_obsolete(earlier.command);
+        return is_repeated_by(earlier, draft) && !is_obsolete(earlier);
     });
 }
 
@@ -137,7 +166,7 @@ std::optional<ledger::Envelope> Repeats::take(const Draft& draft) {
     }
     Unanswered earlier = std::move(*found);
     commands_.erase(found);
-    if (is_obsolete(earlier.command)) {
+    if (is_obsolete(earlier)) {
         forget(earlier.command.id);
         return std::nullopt;
     }
@@ -182,9 +211,9 @@ void Repeats::forget_replaced_by(const Draft& draft) {
 
 // An expired command gives way to a new one if it never ran, or if it set a state that may have
 // changed since: last month's freeze must not stand in for today's.
-bool Repeats::is_obsolete(const ledger::Command& earlier) const {
-    return earlier.not_after < ledger_time_ &&
-           (!is_cumulative(earlier.type) || ledger_status_of(remote_, earlier) == "expired");
+bool Repeats::is_obsolete(const Unanswered& earlier) const {
+    return earlier.command.not_after < ledger_time_ &&
+           (!is_cumulative(earlier.command.type) || has_expired_unapplied(tool_, remote_, earlier));
 }
 
 std::string ledger_status_of(Remote& remote, const ledger::Command& command) {
@@ -208,9 +237,22 @@ bool would_undo_change(Remote& remote, const ledger::Command& command) {
     return is_stale_revision(remote, command) && ledger_status_of(remote, command) != "applied";
 }
 
-bool needs_signing_anew(Remote& remote, const ledger::Command& command) {
-    return would_undo_change(remote, command) ||
-           (command.not_after < ledger_now_ms() && ledger_status_of(remote, command) == "expired");
+bool needs_signing_anew(const CliContext& tool, Remote& remote, const Unanswered& kept) {
+    return would_undo_change(remote, kept.command) ||
+           (kept.command.not_after < ledger_now_ms() && has_expired_unapplied(tool, remote, kept));
+}
+
+std::optional<Unanswered> refused_twin(Remote& remote, const ledger::Envelope& envelope) {
+    const Unanswered wanted{envelope, unwrap(Exit::usage, ledger::read_command(envelope.payload))};
+    for (Unanswered& refused : refused_commands()) {
+        const ledger::Command& command = refused.command;
+        if (command.not_after < ledger_now_ms() && ledger_status_of(remote, command) != "applied") {
+            forget(command.id);
+        } else if (are_twins(refused, wanted)) {
+            return std::move(refused);
+        }
+    }
+    return std::nullopt;
 }
 
 CliError stale_revision(const ledger::Command& command) {

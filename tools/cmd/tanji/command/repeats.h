@@ -35,7 +35,7 @@ private:
     bool is_repeated_by(const Unanswered& earlier, const Draft& draft) const;
     bool is_own(const Unanswered& earlier) const;
     void forget_replaced_by(const Draft& draft);
-    bool is_obsolete(const ledger::Command& earlier) const;
+    bool is_obsolete(const Unanswered& earlier) const;
 
     const CliContext& tool_;
     Remote& remote_;
@@ -54,7 +54,12 @@ bool is_stale_revision(Remote& remote, const ledger::Command& command);
 bool would_undo_change(Remote& remote, const ledger::Command& command);
 CliError stale_revision(const ledger::Command& command);
 
-// Whether a kept command never ran, and cannot be sent as it is.
-bool needs_signing_anew(Remote& remote, const ledger::Command& command);
+// Whether a kept command never ran, and cannot be sent as it is. It may send an expired one, to get
+// a receipt of its refusal.
+bool needs_signing_anew(const CliContext& tool, Remote& remote, const Unanswered& kept);
+
+// The one of refused_commands() that has the same content and signers as a new command, and takes
+// its place: if the refusal was a lie, the two then count once.
+std::optional<Unanswered> refused_twin(Remote& remote, const ledger::Envelope& envelope);
 
 }  // namespace tanji::tools

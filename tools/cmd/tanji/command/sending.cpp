@@ -134,12 +134,15 @@ std::optional<OutboxEntry> sign_draft(
         }
     }
     const auto keys = load_keys(tool, send.other_keys);
-    const auto envelope = sign(compose(draft, facts, ttl_of(send)), keys);
+    auto envelope = sign(compose(draft, facts, ttl_of(send)), keys);
     if (!send.envelope.empty()) {
         save_for_others(tool, envelope, send.envelope);
         return std::nullopt;
     }
     if (!send.dry_run) {
+        if (auto twin = draft.id ? std::nullopt : refused_twin(remote, envelope)) {
+            envelope = std::move(twin->envelope);
+        }
         throw_if_refused(tool, remote, envelope, send);
     }
     return pack(envelope);

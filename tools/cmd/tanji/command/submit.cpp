@@ -271,7 +271,10 @@ std::multiset<std::string> essences_of(
 
 // Takes the command's earlier signing out of `kept`, which has the commands of an unfinished list.
 std::optional<ledger::Envelope> take_kept(
-    Remote& remote, std::vector<Unanswered>& kept, const ledger::Command& command
+    const CliContext& tool,
+    Remote& remote,
+    std::vector<Unanswered>& kept,
+    const ledger::Command& command
 ) {
     const auto found = std::ranges::find(kept, essence_of(command), [](const Unanswered& each) {
         return essence_of(each.command);
@@ -281,8 +284,8 @@ std::optional<ledger::Envelope> take_kept(
     }
     const Unanswered earlier = std::move(*found);
     kept.erase(found);
-    return needs_signing_anew(remote, earlier.command) ? std::nullopt
-                                                       : std::optional(earlier.envelope);
+    return needs_signing_anew(tool, remote, earlier) ? std::nullopt
+                                                     : std::optional(earlier.envelope);
 }
 
 // Returns an envelope unchanged. Completes a bare command and signs it with --key.
@@ -292,6 +295,7 @@ ledger::Envelope to_envelope(
     std::string_view json,
     const LedgerInfo& facts,
     const SendOptions& send,
+    const KeptList& list,
     std::vector<Unanswered>& kept,
     Repeats& repeats
 ) {
@@ -309,9 +313,10 @@ ledger::Envelope to_envelope(
         return envelope;
     }
     auto payload = complete(json, facts, ttl_of(send));
-    if (send.is_final() && value && value->find("id") == nullptr) {
+    const bool may_repeat = send.is_final() && value && value->find("id") == nullptr;
+    if (may_repeat) {
         const auto command = unwrap(Exit::usage, ledger::read_command(payload));
-        if (auto earlier = take_kept(remote, kept, command)) {
+        if (auto earlier = take_kept(tool, remote, kept, command)) {
             return *std::move(earlier);
         }
         const Draft draft{.type = command.type, .body = to_canonical_text(command.body)};
@@ -319,8 +324,9 @@ ledger::Envelope to_envelope(
             return *std::move(earlier);
         }
     }
-    const auto keys = load_keys(tool, send.other_keys);
-    return sign(std::move(payload), keys);
+    const auto envelope = sign(std::move(payload), load_keys(tool, send.other_keys));
+    const auto twin = may_repeat ? refused_twin(remote, envelope) : std::nullopt;
+    return twin && !list.has(twin->command.id) ? twin->envelope : envelope;
 }
 
 Delivered send_one(
@@ -371,7 +377,11 @@ std::vector<Delivered> send_in_order(
     send.anyway = send.anyway || (list.commands.size() > 1 && !tool.is_interactive());
     std::vector<Delivered> all;
     for (const Unanswered& each : list.commands) {
-        auto delivered = try_call([&] { return send_one(tool, remote, each.envelope, send); });
+        auto delivered = try_call([&] {
+            return earlier && earlier->has(each.command.id)
+                       ? redeliver(tool, remote, pack(each.envelope), delivery_of(send))
+                       : send_one(tool, remote, each.envelope, send);
+        });
         if (!delivered) {
             print_outcomes(tool, all);
             if (list.commands.size() > 1) {
@@ -608,7 +618,7 @@ void send_all(
     }
     Repeats repeats(tool, remote, facts);
     for (const std::string_view json : commands) {
-        auto envelope = to_envelope(tool, remote, json, facts, options, kept, repeats);
+        auto envelope = to_envelope(tool, remote, json, facts, options, list, kept, repeats);
         auto command = unwrap(Exit::usage, ledger::read_command(envelope.payload));
         list.commands.push_back({std::move(envelope), std::move(command)});
     }

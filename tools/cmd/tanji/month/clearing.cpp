@@ -1,6 +1,8 @@
 #include "tools/cmd/tanji/month/clearing.h"
 
+#include "tools/cmd/tanji/command/kept_lists.h"
 #include "tools/cmd/tanji/command/repeats.h"
+#include "tools/cmd/tanji/import/secrets.h"
 #include "tools/cmd/tanji/month/repeated_payments.h"
 #include "tools/cmd/tanji/month/settled.h"
 #include "tools/cmd/terminal/subcommand.h"
@@ -9,7 +11,6 @@
 
 #include <algorithm>
 #include <set>
-#include <span>
 
 #include <fmt/ranges.h>
 
@@ -110,42 +111,77 @@ std::vector<PaymentPart> split_payment(
     return parts;
 }
 
-void send_payment(
-    const CliContext& tool,
-    const CommandId& id,
-    const PaymentPart& part,
-    const PaymentOptions& options
-) try {
-    const std::string body = payment_body(part.closings, part.value, options.reference);
-    dispatch(tool, {.type = "clearing.paid", .id = id, .body = body}, options.send);
-} catch (const Failure& failure) {
-    if (failure.code == name_of(ErrorCode::id_reused)) {
-        const Message reason =
-            tr("somebody else has sent this confirmation first, so yours does not count. To see "
-               "what is paid, run tanji clearing");
-        fail(Exit::refused, reason, failure.code);
-    }
-    throw;
+Draft draft_of(const PaymentPart& part, const CommandId& id, const std::string& reference) {
+    return {
+        .type = "clearing.paid",
+        .id = id,
+        .body = payment_body(part.closings, part.value, reference),
+    };
 }
 
-// `tanji resume` knows only the command that was being sent.
-void name_unsent_parts(
-    const CliContext& tool, std::span<const PaymentPart> parts, const PaymentOptions& options
+// The source of the payment's kept list.
+std::string command_line_of(PaymentPart whole, const std::string& reference) {
+    std::ranges::sort(whole.closings);
+    return fmt::format(
+        "{}{} --value {} --reference {}",
+        payment_source,
+        fmt::join(whole.closings, " "),
+        exact_money(whole.value),
+        shell_quote(reference)
+    );
+}
+
+void send_parts(
+    const CliContext& tool,
+    Remote& remote,
+    const KeptList& payment,
+    const std::optional<KeptList>& earlier,
+    const SendOptions& send
 ) {
-    for (const PaymentPart& part : parts) {
-        tool.log_info(tr(
-            "a further part of this payment was not sent. Afterwards, run tanji clearing paid {} "
-            "--value {} with the reference {}",
-            fmt::to_string(fmt::join(part.closings, " ")),
-            exact_money(part.value),
-            options.reference
-        ));
+    keep_list(payment, earlier);
+    std::vector<Delivered> answers;
+    const auto finished = try_call([&] {
+        finish_payment(tool, payment, [&](const OutboxEntry& part) {
+            return answers.emplace_back(
+                earlier ? redeliver(tool, remote, part, delivery_of(send))
+                        : deliver(tool, remote, part, delivery_of(send))
+            );
+        });
+    });
+    if (!answers.empty()) {
+        print_outcomes(tool, answers);
     }
+    unwrap(finished);
+    conclude(answers);
+}
+
+// An expired part is signed anew with its ID, so it counts once even if the node lies about it.
+void continue_payment(
+    const CliContext& tool,
+    Remote& remote,
+    const LedgerInfo& facts,
+    const KeptList& earlier,
+    const SendOptions& send
+) {
+    const Message note =
+        tr("this continues the unfinished list from {}: what was done counts once", earlier.source);
+    tool.err << tool.text(note) << '\n';
+    KeptList payment = earlier;
+    for (Unanswered& part : payment.commands) {
+        const ledger::Command& old = part.command;
+        if (old.not_after < ledger_now_ms() && ledger_status_of(remote, old) == "expired") {
+            const Draft draft{.type = old.type, .id = old.id, .body = to_canonical_text(old.body)};
+            const auto keys = load_keys(tool, send.other_keys);
+            part = read_unanswered(to_text(sign(compose(draft, facts, ttl_of(send)), keys)));
+        }
+    }
+    send_parts(tool, remote, payment, earlier, send);
 }
 
 void confirm_new_payment(
     const CliContext& tool,
     Remote& remote,
+    const LedgerInfo& facts,
     const std::vector<SettledMonth>& months,
     const std::vector<SettledMonth>& all,
     Amount value,
@@ -172,6 +208,8 @@ void confirm_new_payment(
         );
         parts = {whole};
     }
+    KeptList list{.source = command_line_of(whole, options.reference), .commands = {}};
+    std::set<CommandId> ids;
     // The first command takes the ID of the whole payment, however a colleague would split it.
     for (const PaymentPart& part : parts) {
         const bool is_first = &part == &parts.front();
@@ -181,17 +219,17 @@ void confirm_new_payment(
             .reference = options.reference,
         };
         const bool may_repeat = options.is_instalment || !is_first;
-        const CommandId id = unused_payment_id(remote, payment, all, may_repeat);
-        try {
-            send_payment(tool, id, part, options);
-        } catch (const Failure& failure) {
-            if (!is_first || failure.cause != Exit::refused) {
-                name_unsent_parts(
-                    tool, std::span(&part + 1, std::to_address(parts.cend())), options
-                );
-            }
-            throw;
+        const CommandId id = unused_payment_id(remote, payment, all, may_repeat, ids);
+        ids.insert(id);
+        const Draft draft = draft_of(part, id, options.reference);
+        if (parts.size() == 1 || options.send.dry_run) {
+            dispatch(tool, draft, options.send);
+        } else if (const auto entry = sign_draft(tool, remote, facts, draft, options.send)) {
+            list.commands.push_back(read_unanswered(entry->body));
         }
+    }
+    if (!list.commands.empty()) {
+        send_parts(tool, remote, list, std::nullopt, options.send);
     }
 }
 
@@ -486,15 +524,21 @@ void confirm_payment(CliContext& tool, const PaymentOptions& given) {
     const auto all = read_months(reader, {});
     const auto months = find_closings(reader, all, options.closings);
     Remote& remote = reader.remote();
-    if (options.send.is_final() && Repeats(tool, remote, fetch_ledger_info(remote)).has(draft)) {
+    const LedgerInfo facts = fetch_ledger_info(remote);
+    const PaymentPart whole{.closings = options.closings, .value = *value};
+    const auto unfinished = find_list(facts, command_line_of(whole, options.reference));
+    if (options.send.is_final() && unfinished) {
+        return continue_payment(tool, remote, facts, *unfinished, options.send);
+    }
+    if (options.send.is_final() && Repeats(tool, remote, facts).has(draft)) {
         // The earlier command is sent. If another process has done that by now, this ID is taken.
         const CommandId first = payment_id({months.front(), *value, options.reference}, all, 0);
-        return send_payment(tool, first, {options.closings, *value}, options);
+        return dispatch(tool, draft_of(whole, first, options.reference), options.send);
     }
     if (!options.is_instalment) {
         check_new_payment({months.front(), *value, options.reference}, months, all);
     }
-    confirm_new_payment(tool, remote, months, all, *value, options);
+    confirm_new_payment(tool, remote, facts, months, all, *value, options);
 }
 
 void net_clearing(CliContext& tool, const ClearingOptions& options) {

@@ -100,7 +100,8 @@ CommandId unused_payment_id(
     Remote& remote,
     const ReceivedPayment& payment,
     const std::vector<SettledMonth>& months,
-    bool is_instalment
+    bool is_instalment,
+    const std::set<CommandId>& reserved
 ) {
     for (std::uint64_t number = 0;; ++number) {
         const CommandId id = payment_id(payment, months, number);
@@ -108,7 +109,7 @@ CommandId unused_payment_id(
         if (status == "applied" && !is_instalment) {
             fail_as_confirmed(payment);
         }
-        if (status != "applied" && status != "refused") {
+        if (status != "applied" && status != "refused" && !reserved.contains(id)) {
             return id;
         }
     }

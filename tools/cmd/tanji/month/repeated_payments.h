@@ -8,6 +8,7 @@
 #include "tools/cmd/tanji/month/settled.h"
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -37,12 +38,13 @@ CommandId payment_id(
 );
 
 // The first of these IDs that the ledger lacks. Fails as refused if the ledger has applied an
-// earlier one, unless the payment is an instalment.
+// earlier one, unless the payment is an instalment. `reserved` are IDs of commands not yet sent.
 CommandId unused_payment_id(
     Remote& remote,
     const ReceivedPayment& payment,
     const std::vector<SettledMonth>& months,
-    bool is_instalment
+    bool is_instalment,
+    const std::set<CommandId>& reserved = {}
 );
 
 }  // namespace tanji::tools

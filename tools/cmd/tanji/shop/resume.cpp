@@ -47,8 +47,8 @@ public:
     const std::vector<CliError>& failures() const { return failures_; }
 
 private:
-    void send(const OutboxEntry& entry) {
-        delivered_.push_back(deliver(tool_, remote_, entry, {}));
+    const Delivered& send(const OutboxEntry& entry) {
+        return delivered_.emplace_back(redeliver(tool_, remote_, entry, {}));
     }
 
     void send_unless_stale(const OutboxEntry& entry) {
@@ -58,8 +58,7 @@ private:
             failures_.push_back(stale_revision(kept->command));
             return;
         }
-        send(entry);
-        const Delivered& answer = delivered_.back();
+        const Delivered& answer = send(entry);
         if (kept && answer.applied() && flag_of(answer.outcome, "replayed")) {
             retract_if_refunded(entry, kept->command);
         }
@@ -89,9 +88,20 @@ private:
             return;
         }
         const auto is_outdated = [&](const Unanswered& each) {
-            return needs_signing_anew(remote_, each.command);
+            return would_undo_change(remote_, each.command) ||
+                   (each.command.not_after < ledger_now_ms() &&
+                    ledger_status_of(remote_, each.command) == "expired");
         };
-        if (std::ranges::any_of(list.commands, is_outdated)) {
+        const bool needs_signer = std::ranges::any_of(list.commands, is_outdated);
+        if (list.is_payment() && needs_signer) {
+            failures_.push_back(make_error(Exit::refused, payment_advice(list)));
+            return;
+        }
+        if (list.is_payment()) {
+            finish_payment(tool_, list, [this](const OutboxEntry& part) { return send(part); });
+            return;
+        }
+        if (needs_signer) {
             failures_.push_back(make_error(
                 Exit::refused,
                 tr("the list from {} is not finished, and its remaining commands are out of date. "
