@@ -116,16 +116,15 @@ export function openOutbox(
     },
     async deliver(sent) {
       const act = actOf(sent);
-      if (state.doubted?.includes(act)) {
+      const isChangeOfPhones = sent.path === '/v1/commands'; // they differ in their commands
+      if (!isChangeOfPhones && state.doubted?.includes(act)) {
         await update(() => (state.doubted = state.doubted?.filter((other) => other !== act)));
         throw refuse(mayBeDone);
       }
       await update(() => {
-        const { account, path } = sent;
-        // A second tap, or a second try after a lost answer. Changes of phones differ in their commands.
-        if (path !== '/v1/commands' && state.outbox.some((other) => actOf(other) === act))
-          refuseAgain();
-        if (account) state.account = account;
+        // A second tap, or a second try after a lost answer.
+        if (!isChangeOfPhones && state.outbox.some((other) => actOf(other) === act)) refuseAgain();
+        if (sent.account) state.account = sent.account;
         state.outbox.push(sent);
       });
       return post(sent, false);

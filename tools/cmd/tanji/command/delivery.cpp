@@ -293,7 +293,7 @@ bool is_displaced(ReceiptVerifier& verifier, Remote& remote, const Unanswered& s
     return proven && proven->leaf.digest != ledger::digest(sent.envelope);
 }
 
-void explain(Delivered& delivered, const Message& detail) {
+void set_detail(Delivered& delivered, const Message& detail) {
     delivered.detail = detail.english;
     delivered.detail_zh = detail.chinese;
 }
@@ -301,7 +301,7 @@ void explain(Delivered& delivered, const Message& detail) {
 // A confirmation's ID derives from the payment (month/repeated_payments.h).
 void explain_lost_race(Delivered& delivered, const ledger::Command& command) {
     if (command.type == "clearing.paid" && delivered.code == name_of(ErrorCode::id_reused)) {
-        explain(
+        set_detail(
             delivered,
             tr("somebody else has sent this confirmation first, so yours does not count. To see "
                "what is paid, run tanji clearing")
@@ -315,7 +315,7 @@ Delivered unproven_refusal(const Remote& remote, const Delivered& refusal) {
     unknown.id = refusal.id;
     unknown.status = 503;
     unknown.code = name_of(ErrorCode::outcome_unknown);
-    explain(
+    set_detail(
         unknown,
         tr("{} refuses {} without proof ({}: {}), but an earlier attempt may have been executed. "
            "To ask another node, run tanji resume --node URL. If you are sure that it never ran, "

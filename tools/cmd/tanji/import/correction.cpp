@@ -2,7 +2,7 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
-#include "tools/cmd/tanji/import/secrets.h"
+#include "tools/cmd/tanji/remote/print.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/rides/table_map.h"

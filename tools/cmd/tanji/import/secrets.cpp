@@ -4,6 +4,7 @@
 #include "tools/cmd/tanji/import/correction.h"
 #include "tools/cmd/tanji/import/map_dialog.h"
 #include "tools/cmd/tanji/import/setup.h"
+#include "tools/cmd/tanji/remote/print.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/present_members.h"
@@ -358,18 +359,6 @@ FoundSecrets find_secrets(Remote& remote, const fs::path& folder, std::string_vi
 void make_salt(const std::string& file) {
     constexpr std::size_t salt_bytes = 32;
     write_file(file, to_hex(random_bytes(salt_bytes)) + '\n', true);
-}
-
-std::string shell_quote(const std::string& text) {
-    const bool is_plain = std::ranges::all_of(text, [](char c) {
-        return std::isalnum(static_cast<unsigned char>(c)) != 0 ||
-               static_cast<unsigned char>(c) >= 0x80 || std::string_view("_-./:@,=+").contains(c);
-    });
-    std::string quoted;
-    for (const char c : text) {
-        quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    }
-    return is_plain ? text : '\'' + quoted + '\'';
 }
 
 ImportOptions prompt_secrets(CliContext& tool, ImportOptions options) {

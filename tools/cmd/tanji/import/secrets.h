@@ -57,8 +57,6 @@ void make_salt(const std::string& file);
 // Prompts for the files that the options lack. REQUIRES: tool.is_interactive().
 ImportOptions prompt_secrets(CliContext& tool, ImportOptions options);
 
-// The text as one word of a command line.
-std::string shell_quote(const std::string& text);
 // The command line that imports the next file with these answers.
 std::string noninteractive_command(const CliContext& tool, const ImportOptions& options);
 

@@ -2,9 +2,9 @@
 
 #include "tools/cmd/tanji/command/kept_lists.h"
 #include "tools/cmd/tanji/command/repeats.h"
-#include "tools/cmd/tanji/import/secrets.h"
 #include "tools/cmd/tanji/month/repeated_payments.h"
 #include "tools/cmd/tanji/month/settled.h"
+#include "tools/cmd/tanji/remote/print.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/table/encoding.h"
@@ -111,7 +111,7 @@ std::vector<PaymentPart> split_payment(
     return parts;
 }
 
-Draft draft_of(const PaymentPart& part, const CommandId& id, const std::string& reference) {
+Draft payment_draft(const PaymentPart& part, const CommandId& id, const std::string& reference) {
     return {
         .type = "clearing.paid",
         .id = id,
@@ -131,7 +131,7 @@ std::string command_line_of(PaymentPart whole, const std::string& reference) {
     );
 }
 
-void send_parts(
+void send_payment(
     const CliContext& tool,
     Remote& remote,
     const KeptList& payment,
@@ -175,7 +175,7 @@ void continue_payment(
             part = read_unanswered(to_text(sign(compose(draft, facts, ttl_of(send)), keys)));
         }
     }
-    send_parts(tool, remote, payment, earlier, send);
+    send_payment(tool, remote, payment, earlier, send);
 }
 
 void confirm_new_payment(
@@ -221,7 +221,7 @@ void confirm_new_payment(
         const bool may_repeat = options.is_instalment || !is_first;
         const CommandId id = unused_payment_id(remote, payment, all, may_repeat, ids);
         ids.insert(id);
-        const Draft draft = draft_of(part, id, options.reference);
+        const Draft draft = payment_draft(part, id, options.reference);
         if (parts.size() == 1 || options.send.dry_run) {
             dispatch(tool, draft, options.send);
         } else if (const auto entry = sign_draft(tool, remote, facts, draft, options.send)) {
@@ -229,7 +229,7 @@ void confirm_new_payment(
         }
     }
     if (!list.commands.empty()) {
-        send_parts(tool, remote, list, std::nullopt, options.send);
+        send_payment(tool, remote, list, std::nullopt, options.send);
     }
 }
 
@@ -533,7 +533,7 @@ void confirm_payment(CliContext& tool, const PaymentOptions& given) {
     if (options.send.is_final() && Repeats(tool, remote, facts).has(draft)) {
         // The earlier command is sent. If another process has done that by now, this ID is taken.
         const CommandId first = payment_id({months.front(), *value, options.reference}, all, 0);
-        return dispatch(tool, draft_of(whole, first, options.reference), options.send);
+        return dispatch(tool, payment_draft(whole, first, options.reference), options.send);
     }
     if (!options.is_instalment) {
         check_new_payment({months.front(), *value, options.reference}, months, all);

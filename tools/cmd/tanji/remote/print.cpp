@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <iterator>
 
 namespace tanji::tools {
@@ -354,6 +355,18 @@ void print_account(const CliContext& tool, const JsonValue& account) {
             tool.out << '\n' << to_table(rows);
         }
     }
+}
+
+std::string shell_quote(const std::string& text) {
+    const bool is_plain = std::ranges::all_of(text, [](char c) {
+        return std::isalnum(static_cast<unsigned char>(c)) != 0 ||
+               static_cast<unsigned char>(c) >= 0x80 || std::string_view("_-./:@,=+").contains(c);
+    });
+    std::string quoted;
+    for (const char c : text) {
+        quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    }
+    return is_plain ? text : '\'' + quoted + '\'';
 }
 
 }  // namespace tanji::tools

@@ -22,6 +22,9 @@ bool withholds_counted(const JsonValue& batch);
 // Grams with three decimals: `112.080`. Smaller parts are dropped.
 std::string grams_text(Int128 micrograms);
 
+// The text as one word of a command line.
+std::string shell_quote(const std::string& text);
+
 // Prints a table. The fields of the first object are its columns.
 void print_list(const CliContext& tool, const JsonValue::Array& data);
 
