@@ -94,6 +94,40 @@ describe('campaigns', () => {
     assert.equal(refusal(await volunteer.ask('/check-in', {})), '409 check_in_unavailable');
   });
 
+  test('a recurring list pays once in each round, and a waiting case shows the present count', { skip }, async (test) => {
+    const [regular, newcomer] = await people(2, { cards: [] });
+    const list = { name: '每月之星', trigger: 'list', points: 10 };
+    await start({ ...list, entries: [regular.account] });
+    await pay();
+    await wallet.sql('UPDATE grants SET received = received - 30 * 86400');
+    const entries = [regular.account, newcomer.account];
+    const overlapping = await request({ ...list, entries: entries.toReversed(), round_start: dayIn(0) });
+
+    const author = await openOffice(test, await finance(), '#/budget');
+    await press(author, 'New campaign');
+    await press(author, 'List');
+    await author.page.getByLabel('Name', { exact: true }).fill(list.name);
+    await author.page.getByLabel('Points each').fill('10');
+    await author.page.setInputFiles('[name=entries]', { name: 'stars.csv', mimeType: 'text/csv', buffer: Buffer.from(entries.join('\n')) });
+    await author.page.getByText('Entries: 2.').waitFor();
+    await press(author, 'Preview');
+    assert.match(await textIn(author, 'dialog'), /1 to pay, 1 already paid[^]*The last round was on/);
+    assert.ok(await author.page.$eval('[name=round]', ({ validity }) => validity.valueMissing), 'the author need not choose');
+    await author.page.getByLabel('A new round').check();
+    await lookOnPhone(author, 'campaign-round');
+    await press(author, 'Request approval');
+    const approver = await openOffice(test, await manager(), await author.page.getAttribute('dialog [role=status] a', 'href'));
+    assert.match(await textIn(approver), /List of 2: 2 to pay[^]*new round. It pays again 1 /);
+    await press(approver, 'Approve');
+
+    await approver.page.evaluate((hash) => location.assign(hash), `#/cases/request/${overlapping.approval}`);
+    await approver.page.getByText('List of 2: 0 to pay, 2 already paid').waitFor();
+    await (await manager()).approve(overlapping);
+    await start({ ...list, entries, round_start: dayIn(1) });
+    await pay();
+    assert.deepEqual(await pointsOf([regular, newcomer]), [20, 10]);
+  });
+
   test('concurrent check-ins and a kill neither repeat a grant nor overspend', async () => {
     const all = await people(6, { cards: [] });
     assert.equal((await all[0].ask('/check-in')).body.state, 'none');
@@ -138,15 +172,16 @@ describe('campaigns', () => {
     const stored = async () => JSON.stringify([await wallet.sql(`SELECT request FROM cases WHERE id = ${approval}`), await wallet.sql('SELECT * FROM campaign_accounts')]);
     for (const secret of [paid.number, erased.number, strangers[0]]) assert.ok(!(await stored()).includes(secret));
 
+    const approver = await manager();
+    const digestNow = async () => (await approver.ok(`/v1/cases/${approval}`)).request.digest;
+    const beforeErasure = await digestNow();
     await erased.wallet.erase();
     await pay();
     assert.ok(!(await stored()).includes(erased.account));
-    const approver = await manager();
-    const approve = async () => {
-      const { digest } = (await approver.ok(`/v1/cases/${approval}`)).request;
+    const approve = async (digest) => {
       return (await Promise.all([1, 2].map(() => approver.post(`/v1/cases/${approval}/approve`, { digest })))).map(({ body }) => body.code ?? 'approved').sort();
     };
-    assert.deepEqual([await approve(), await approve()], [['preview_changed', 'preview_changed'], ['approved', 'case_closed']]);
+    assert.deepEqual([await approve(beforeErasure), await approve(await digestNow())], [['preview_changed', 'preview_changed'], ['approved', 'case_closed']]);
     await pay();
     assert.deepEqual([await pointsOf([paid, erased]), (await campaigns())[0].rows.unknown], [[7, 0], 9_996]);
     assert.ok(!(await stored()).includes(paid.account));
@@ -167,7 +202,7 @@ describe('campaigns', () => {
       if (isRestored) {
         assert.equal((await (await manager()).ok(`/v1/cases/${answered.approval}`)).request.preview.limit, 'restore');
         await (await manager()).approve(answered);
-        await assert.rejects((await manager()).approve(list), /preview_changed/);
+        assert.equal((await (await manager()).ok(`/v1/cases/${list.approval}`)).request.preview.rows.already_paid, 1);
       }
       await (await manager()).approve(list);
       assert.equal((await me.ask('/check-in', {})).body.state, 'done');

@@ -105,9 +105,11 @@ describe('a suspension', () => {
     assert.deepEqual([reason, Math.round((end - earlier.until) / dayS)], ['legal_order', 3]);
     assert.equal(Math.floor((await cheat.wallet.home()).warnings[0].until / 1000), end);
     const renewal = (await request(cheat, 'other')).body;
+    const shown = async () => (await manager.ok(`/v1/cases/${renewal.approval}`)).request;
+    const { digest } = await shown();
     await lift(cheat);
-    await assert.rejects(manager.approve(renewal), /preview_changed/);
-    assert.equal((await manager.ok(`/v1/cases/${renewal.approval}`)).request.preview.suspension, null);
+    assert.equal((await shown()).preview.suspension, null);
+    assert.equal(refusal(await manager.post(`/v1/cases/${renewal.approval}/approve`, { digest })), '409 preview_changed');
     await manager.ok(`/v1/cases/${renewal.approval}/close`, {});
     assert.equal(refusal(await clerk.post(`/v1/people/${cheat.account}/suspension/lift`)), '409 not_suspended');
     assert.deepEqual([(await profileOf(cheat)).suspension, await newestMessage(cheat), await groupName()], [null, 'reinstated', 'Cheats']);

@@ -28,6 +28,14 @@ Json campaign_day_json(Day day) {
     return to_text(civil_from_day(day));
 }
 
+Day read_campaign_day(FieldReader& in, std::string_view name) {
+    const auto date = parse_date(in.text(name));
+    if (!date) {
+        in.error(name, tr("is not a date such as 2027-06-01"));
+    }
+    return day_from_civil(date.value_or(Date{}));
+}
+
 Json campaign_json(const Row& row) {
     const char* const by_days = today() < row.integer("first_day")  ? "planned"
                                 : today() > row.integer("last_day") ? "over"
@@ -74,6 +82,10 @@ Json grant_terms_json(const GrantTerms& terms) {
 
 // --- Lists ---
 
+ListRepeats repeats_of_plan(Gateway& gateway, const CampaignPlan& plan) {
+    return repeats_in_list(gateway, plan.name, plan.points, plan.accounts, plan.round_start);
+}
+
 // `earlier` has the outcomes of a stored request, whose remaining accounts are the entries. A
 // gateway without users leaves unknown accounts to the ledger.
 void resolve_campaign_list(
@@ -104,8 +116,8 @@ void resolve_campaign_list(
             ++repeated;
         }
     }
-    plan.repeats = repeats_in_list(gateway, plan.name, plan.points, plan.accounts);
-    const std::int64_t paid = std::ssize(plan.accounts) - std::ssize(plan.repeats);
+    plan.repeats = repeats_of_plan(gateway, plan);
+    const std::int64_t paid = std::ssize(plan.accounts) - std::ssize(plan.repeats.skipped);
     plan.budget = plan.points * paid;
     plan.outcomes = json_object({
         {"paid", paid},
@@ -114,14 +126,24 @@ void resolve_campaign_list(
         {"closing", closing},
         {"invalid", invalid},
     });
-    if (!plan.repeats.empty()) {
-        plan.outcomes.add("already_paid", plan.repeats.size());
+    if (!plan.repeats.skipped.empty()) {
+        plan.outcomes.add("already_paid", plan.repeats.skipped.size());
+    }
+    if (plan.repeats.of_earlier_rounds > 0) {
+        plan.outcomes.add("last_round", campaign_day_json(plan.repeats.last_round));
+        if (plan.round_start) {
+            plan.outcomes.add("paid_again", plan.repeats.of_earlier_rounds);
+        }
     }
 }
 
 void read_campaign_list(Gateway& gateway, const Call& call, FieldReader& in, CampaignPlan& plan) {
     Database& db = gateway.db();
     std::vector<std::string> entries = in.texts("entries");
+    if (in.has("round_start")) {
+        // A later start would let a repeat of this request pay again.
+        plan.round_start = std::min(read_campaign_day(in, "round_start"), today());
+    }
     if (call.approval) {
         plan.list = in.text("list");
         for (const Row& row :
@@ -143,13 +165,17 @@ void read_campaign_list(Gateway& gateway, const Call& call, FieldReader& in, Cam
 
 // What waits for approval in place of the request, which has phone numbers.
 Json request_with_stored_list(const CampaignPlan& plan) {
-    return json_object({
+    Json request = json_object({
         {"name", plan.name},
         {"trigger", plan.trigger},
         {"points", plan.points},
         {"list", plan.list},
         {"outcomes", plan.outcomes},
     });
+    if (plan.round_start) {
+        request.add("round_start", campaign_day_json(*plan.round_start));
+    }
+    return request;
 }
 
 // A restored backup can reopen the approval. `id` is derived from that approval, so a second run
@@ -161,7 +187,8 @@ void pay_campaign_list(
     for (const std::string& account : plan.accounts) {
         Grant grant{id, account, plan.points, "campaign", now(), /*is_listed=*/true};
         grant.recipient = plan.list.empty() ? "" : list_recipient(gateway, account, plan.name);
-        if (const auto repeat = plan.repeats.find(account); repeat != plan.repeats.end()) {
+        const auto& skipped = plan.repeats.skipped;
+        if (const auto repeat = skipped.find(account); repeat != skipped.end()) {
             set_grant_recipient(gateway.db(), repeat->second, grant.recipient);
             continue;
         }
@@ -204,12 +231,11 @@ void pay_prizes(Gateway& gateway, const GrantTerms& terms, const CampaignPlan& p
 
 // --- Requests ---
 
-Day read_campaign_day(FieldReader& in, std::string_view name) {
-    const auto date = parse_date(in.text(name));
-    if (!date) {
-        in.error(name, tr("is not a date such as 2027-06-01"));
-    }
-    return day_from_civil(date.value_or(Date{}));
+FieldReader campaign_fields(Call& call) {
+    FieldReader in = call.fields();
+    in.allow_unset({"budget", "first_day", "last_day", "entries", "round_start", "month", "places"}
+    );
+    return in;
 }
 
 CampaignPlan read_campaign_plan(
@@ -252,11 +278,17 @@ Json campaign_preview(const CampaignPlan& plan, const GrantTerms& terms) {
     });
 }
 
+Json present_campaign_preview(Gateway& gateway, Call& call) {
+    const GrantTermsPtr terms = need_campaign_terms(gateway);
+    FieldReader in = campaign_fields(call);
+    in.boolean("dry_run", false);
+    return campaign_preview(read_campaign_plan(gateway, call, in, *terms), *terms);
+}
+
 Json request_campaign(Gateway& gateway, Call& call) {
     Database& db = gateway.db();
     const GrantTermsPtr terms = need_campaign_terms(gateway);
-    FieldReader in = call.fields();
-    in.allow_unset({"budget", "first_day", "last_day", "entries", "month", "places"});
+    FieldReader in = campaign_fields(call);
     const bool is_dry_run = in.boolean("dry_run", false);
     const CampaignPlan plan = read_campaign_plan(gateway, call, in, *terms);
     RiskyRequest request{.kind = "campaign", .preview = campaign_preview(plan, *terms)};
@@ -264,7 +296,7 @@ Json request_campaign(Gateway& gateway, Call& call) {
         return request.preview;
     }
     need(
-        plan.budget > 0 || !plan.repeats.empty(),
+        plan.budget > 0 || !plan.repeats.skipped.empty(),
         409,
         "list_empty",
         tr("nobody on this list can be paid, or it has waited over 30 days: upload it again")
@@ -287,7 +319,7 @@ Json request_campaign(Gateway& gateway, Call& call) {
         id = store_campaign(gateway, plan);
         if (!plan.list.empty()) {
             need(
-                repeats_in_list(gateway, plan.name, plan.points, plan.accounts) == plan.repeats,
+                repeats_of_plan(gateway, plan) == plan.repeats,
                 409,
                 "preview_changed",
                 tr("the result would differ from that preview: look at the new one")
@@ -334,6 +366,7 @@ void add_campaign_routes(Gateway& gateway) {
     const auto bound = [&](auto handler) { return std::bind_front(handler, std::ref(gateway)); };
     gateway.office_route("GET /v1/campaigns?after", budget_roles, bound(list_campaigns));
     gateway.office_route("POST /v1/campaigns", budget_roles, bound(request_campaign));
+    keep_preview_current(gateway, "campaign", bound(present_campaign_preview));
     gateway.office_route(
         "POST /v1/campaigns/{campaign}/stop", staff_role::manager, bound(answer_campaign_stop)
     );

@@ -314,7 +314,7 @@ std::int64_t store_campaign(Gateway& gateway, const CampaignPlan& plan) {
          plan.trigger,
          plan.points,
          plan.budget,
-         plan.accounts.size() - plan.repeats.size(),
+         plan.accounts.size() - plan.repeats.skipped.size(),
          std::max(plan.first_day, day_of(started / ms_per_s)),
          plan.last_day,
          plan.pays_at_once() ? "used_up" : SqlValue(),

@@ -5,8 +5,8 @@
 #pragma once
 
 #include "tools/gateway/grants/grants.h"
+#include "tools/gateway/grants/repeated_grants.h"
 
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -39,11 +39,12 @@ struct CampaignPlan {
     Amount budget = 0;
     Day first_day = today();
     Day last_day = today();
-    // Of a list: its name in `campaign_accounts`, its accounts, those of them that were paid
-    // before (repeats_in_list()), and how many rows have each outcome.
+    // Of a list: its name in `campaign_accounts`, its accounts, the first day of its round if it
+    // recurs, who was paid before, and how many rows have each outcome.
     std::string list;
     std::set<std::string> accounts;
-    std::map<std::string, std::string> repeats;
+    std::optional<Day> round_start;
+    ListRepeats repeats;
     Json outcomes = nullptr;
     // Of prizes, which are paid like a list: the month that they reward.
     std::string month;

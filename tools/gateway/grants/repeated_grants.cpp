@@ -36,19 +36,38 @@ std::string list_recipient(Gateway& gateway, const std::string& account, std::st
     return gateway.mac({"list recipient", account, list});
 }
 
-std::map<std::string, std::string> repeats_in_list(
-    Gateway& gateway, std::string_view list, Amount points, const std::set<std::string>& accounts
+ListRepeats repeats_in_list(
+    Gateway& gateway,
+    std::string_view list,
+    Amount points,
+    const std::set<std::string>& accounts,
+    std::optional<Day> round_start
 ) {
-    std::map<std::string, std::string> repeats;
+    const auto has_other_points = [&](const Row& grant) {
+        return grant.integer("points") != points;
+    };
+    ListRepeats repeats;
     for (const std::string& account : accounts) {
-        std::vector<Row> earlier = grants_to(gateway.db(), list_recipient(gateway, account, list));
-        std::ranges::move(
-            unclaimed_grants(gateway, account, "campaign"), std::back_inserter(earlier)
-        );
-        for (const Row& grant : earlier) {
-            if (grant.integer("points") == points) {
-                repeats.emplace(account, grant.text("tag"));  // the first one
+        std::vector<Row> named = grants_to(gateway.db(), list_recipient(gateway, account, list));
+        std::vector<Row> lost = unclaimed_grants(gateway, account, "campaign");
+        std::erase_if(named, has_other_points);
+        std::erase_if(lost, has_other_points);
+        if (!named.empty()) {
+            const Row& last = *std::ranges::max_element(named, {}, [](const Row& grant) {
+                return grant.integer("received");
+            });
+            const Day paid_on = day_of(last.integer("received"));
+            const bool is_earlier = paid_on < round_start.value_or(today());
+            if (is_earlier && lost.empty()) {
+                ++repeats.of_earlier_rounds;
+                repeats.last_round = std::max(repeats.last_round, paid_on);
             }
+            if (!is_earlier || !round_start) {
+                repeats.skipped.emplace(account, last.text("tag"));
+            }
+        }
+        if (!lost.empty()) {
+            repeats.skipped.emplace(account, lost.front().text("tag"));
         }
     }
     return repeats;

@@ -12,6 +12,7 @@
 #include "tools/gateway/grants/grants.h"
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -27,10 +28,25 @@ std::vector<Row> unclaimed_grants(
 );
 
 std::string list_recipient(Gateway& gateway, const std::string& account, std::string_view list);
-// The accounts that this list must not pay again, each with the tag of its grant of these points.
-// That grant is unclaimed, or is of a list with this name.
-std::map<std::string, std::string> repeats_in_list(
-    Gateway& gateway, std::string_view list, Amount points, const std::set<std::string>& accounts
+
+struct ListRepeats {
+    // The accounts that the list must not pay again, each with the tag of its grant.
+    std::map<std::string, std::string> skipped;
+    // How many accounts were paid only before the round began, or before today if the list begins
+    // none, and the last day of that.
+    std::int64_t of_earlier_rounds = 0;
+    Day last_round = 0;
+
+    bool operator==(const ListRepeats&) const = default;
+};
+// Finds grants of these points that are unclaimed, or are of a list with this name. The latter
+// count only from `round_start` on, so a recurring list pays once in each round.
+ListRepeats repeats_in_list(
+    Gateway& gateway,
+    std::string_view list,
+    Amount points,
+    const std::set<std::string>& accounts,
+    std::optional<Day> round_start
 );
 
 }  // namespace tanji::gateway

@@ -6,11 +6,17 @@
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/office/staff.h"
 
+#include <map>
+
 namespace tanji::gateway {
 namespace {
 
 struct ApprovalNeeded {
     NewCase fields;
+};
+
+struct CurrentPreviews {
+    std::map<std::string, Gateway::Handler> by_kind;
 };
 
 const Mark<std::int64_t> restored_cases_mark{"office.restored_cases"};
@@ -65,6 +71,28 @@ Call call_of_request(Gateway& gateway, const Row& row, const Call& approval) {
         tr("the author's login is disabled: reject the request")
     );
     return call;
+}
+
+std::string stored_request(const Json& call, const Json& preview) {
+    return json_object({{"call", call}, {"preview", preview}}).text();
+}
+
+// A request that would be refused keeps its last preview, and its approval gives the reason.
+std::string current_request(Gateway& gateway, const Row& row, const Call& reader) try {
+    const auto& previews = gateway.state<CurrentPreviews>().by_kind;
+    const auto preview = previews.find(row.text("kind"));
+    if (preview == previews.end() || !row.is_null("closed")) {
+        return row.text("request");
+    }
+    Call call = call_of_request(gateway, row, reader);
+    const JsonValue last = json_of(row.text("request"));
+    std::string request = stored_request(member_of(last, "call"), preview->second(call));
+    if (request != row.text("request")) {
+        replace_case_request(gateway.db(), row.integer("id"), request);
+    }
+    return request;
+} catch (const Problem&) {
+    return row.text("request");
 }
 
 Problem preview_changed() {
@@ -126,8 +154,7 @@ void need_approval(Gateway& gateway, const Call& call, const RiskyRequest& reque
         {"parameters", parameters},
         {"body", body},
     });
-    const std::string stored =
-        json_object({{"call", stored_call}, {"preview", request.preview}}).text();
+    const std::string stored = stored_request(stored_call, request.preview);
     if (call.approval && call.approval->digest == sha256(stored).hex()) {
         need_open_case(
             close_case(gateway.db(), call.approval->case_id, "approved", call.approval->manager)
@@ -180,17 +207,22 @@ Problem request_pending(std::int64_t case_id) {
     };
 }
 
-Json request_json(const Row& row) {
+void keep_preview_current(Gateway& gateway, const std::string& kind, Gateway::Handler preview) {
+    gateway.state<CurrentPreviews>().by_kind[kind] = std::move(preview);
+}
+
+Json request_json(Gateway& gateway, const Row& row, const Call& reader) {
     if (row.is_null("request")) {
         return nullptr;
     }
-    const JsonValue request = json_of(row.text("request"));
-    return json_object(
-        {{"preview", member_of(request, "preview")}, {"digest", sha256(row.text("request")).hex()}}
+    const std::string text = current_request(gateway, row, reader);
+    const JsonValue request = json_of(text);
+    return json_object({{"preview", member_of(request, "preview")}, {"digest", sha256(text).hex()}}
     );
 }
 
 void add_approval_route(Gateway& gateway) {
+    gateway.state<CurrentPreviews>();
     add_recovery_steps(
         gateway,
         {

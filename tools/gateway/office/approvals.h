@@ -30,8 +30,12 @@ Json run_or_defer(Gateway& gateway, Call& call, const Gateway::Handler& handler)
 // The refusal of a request that repeats or contradicts this open one.
 Problem request_pending(std::int64_t case_id);
 
-// A case's {preview, digest}, or null if it is no request.
-Json request_json(const Row& row);
+// Makes an open request of this kind show its present preview whenever its case is read. `preview`
+// gets the call as its approval would make it, and changes nothing.
+void keep_preview_current(Gateway& gateway, const std::string& kind, Gateway::Handler preview);
+
+// A case's {preview, digest} for the `reader`, or null if it is no request.
+Json request_json(Gateway& gateway, const Row& row, const Call& reader);
 
 void add_approval_route(Gateway& gateway);
 

@@ -68,7 +68,7 @@ Json show_case(Gateway& gateway, Call& call) {
         {"link", or_null(row.text("link"))},
         {"order", or_null(row.text("redemption"))},
         {"day", or_null(row.text("day"))},
-        {"request", request_json(row)},
+        {"request", request_json(gateway, row, call)},
         {"messages",
          page_of(std::move(messages), std::bind_front(case_message_json, std::ref(gateway)))},
     });

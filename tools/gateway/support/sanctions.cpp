@@ -16,6 +16,19 @@ namespace {
 constexpr TimeS suspension_s = TimeS{365} * 86'400;
 
 // `reason` is empty for a lifting.
+Json suspension_preview(const User& user, const std::string& reason) {
+    return json_object(
+        {{"account", user.account},
+         {"reason", or_null(reason)},
+         {"suspension", suspension_json(user)}}
+    );
+}
+
+Json present_suspension_preview(Gateway& gateway, const Call& call) {
+    const User user = need_user(user_of_account(gateway, call.parameter("account")));
+    return suspension_preview(user, text_of(call.body, "reason"));
+}
+
 Json request_suspension_change(
     Gateway& gateway, const Call& call, const User& user, const std::string& reason
 ) {
@@ -49,11 +62,7 @@ Json request_suspension_change(
     });
     const RiskyRequest request{
         .kind = reason.empty() ? "reinstatement" : "suspension",
-        .preview = json_object(
-            {{"account", account},
-             {"reason", or_null(reason)},
-             {"suspension", suspension_json(user)}}
-        ),
+        .preview = suspension_preview(user, reason),
         .account = account,
     };
     const std::string id = random_id();
@@ -123,6 +132,9 @@ void add_sanctions(Gateway& gateway) {
         gateway.office_route(
             "POST /v1/people/{account}/suspension/lift", roles, bound(reinstate_person)
         );
+        for (const char* const kind : {"suspension", "reinstatement"}) {
+            keep_preview_current(gateway, kind, bound(present_suspension_preview));
+        }
     }
 }
 

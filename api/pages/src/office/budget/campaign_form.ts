@@ -1,6 +1,6 @@
 // Requesting a campaign: its form, and the preview that author and approving manager both read.
 import { centsText } from '../../parts/money.js';
-import { count, dayNames, monthName, say } from '../../text.js';
+import { count, day, dayNames, monthName, say } from '../../text.js';
 import { type View, html, useState } from '../../view.js';
 import { localTime, startOfDay } from '../../zone.js';
 import { post } from '../api.js';
@@ -11,6 +11,10 @@ import { sayRides } from '../wording.js';
 export type Trigger = 'sign-up' | 'check-in' | 'list' | 'prize';
 export type Outcomes = Record<'paid' | 'repeated' | 'unknown' | 'closing' | 'invalid', number> & {
   already_paid?: number;
+  /** Part of `paid`. */
+  paid_again?: number;
+  /** The last day of an earlier round that has paid somebody on this list. */
+  last_round?: string;
   /** Only of prizes. */
   month?: string;
   places?: number;
@@ -78,6 +82,61 @@ export function outcomesText(rows: Outcomes): string {
   );
 }
 
+/** Says who was paid before, so that neither a repeat nor a skipped round passes unnoticed. */
+function repeatsView({
+  already_paid: skipped,
+  paid_again: again,
+  last_round: last,
+}: Outcomes): View {
+  const lastDay = last && day(startOfDay(last));
+  return html`
+    ${again && html`<p class="note" data-paid-again>
+      ${say(
+        `这是新一期：其中 ${count(again)} 人已从同名名单领过同样的积分（最近一次在${lastDay}），将再领一次。`,
+        `This is a new round. It pays again ${count(again)} whom a list of this name paid the same points, last on ${lastDay}.`,
+      )}
+    </p>`}
+    ${skipped && html`<p class="note">
+      ${say(
+        '“此前已领”的人在 60 天内已从同名名单（或数据恢复时丢失的名单）获得同样的积分，本次不发放。',
+        'Those already paid got the same points within 60 days, from a list of this name or one that a restore has lost. ' +
+          'They get nothing now. ',
+      )}
+      ${last && !again
+        ? say(
+            `上一期在${lastDay}发放。如需再发一期，须在提交时选择“新一期”。`,
+            `The last round was on ${lastDay}. To pay them again, the list must be requested as a new round.`,
+          )
+        : say(
+            '如果这是另一项奖励，请换一个活动名称。数据恢复之后，须先批准本名单，再换名上传。',
+            'If this is another reward, give it another name. After a restore, have this list approved first.',
+          )}
+    </p>`}
+  `;
+}
+
+/** The form cannot be sent until the author has chosen. */
+function roundField(choose: (isNew: boolean) => void): View {
+  const option = (isNew: boolean, text: string): View => html`<p>
+    <label class="check">
+      <input type="radio" name="round" required onChange=${() => choose(isNew)} /> ${text}
+    </label>
+  </p>`;
+  return html`<fieldset class="field">
+    <legend>
+      ${say('同名名单已经发放过。本次是：', 'A list of this name was paid before. This one is:')}
+    </legend>
+    ${option(
+      false,
+      say('补发：只发给还没领过的人', 'The same round: pay only those who were left out'),
+    )}
+    ${option(
+      true,
+      say('新一期：往期领过的人再领一次', 'A new round: also pay those of earlier rounds'),
+    )}
+  </fieldset>`;
+}
+
 function previewView(preview: Preview): View {
   const { name, points, budget, rows, currency, first_day: first, last_day: last } = preview;
   const text = (amount: number): string => centsText(worthOf(amount, preview), currency);
@@ -99,19 +158,14 @@ function previewView(preview: Preview): View {
   ];
   const mayWait =
     budget > (rows ? Math.min(preview.day_budget, preview.month_budget) : preview.month_budget);
-  const [day, month] = [text(preview.day_budget), text(preview.month_budget)];
+  const [daily, monthly] = [text(preview.day_budget), text(preview.month_budget)];
   return html`
     ${facts(pairs)}
-    ${Boolean(rows?.already_paid) && html`<p class="note">
-      ${say(
-        '“此前已领”的人在 60 天内已从同名活动（或数据恢复时丢失的名单）获得同样的积分，不再重复发放。如果这是另一次奖励，请换一个活动名称。数据恢复之后，须先批准本名单，再换名上传。',
-        'Those already paid got the same points within 60 days, from a list of this name or one that a restore has lost. They are not paid again. If this is another reward, give it another name. After a restore, have this list approved first.',
-      )}
-    </p>`}
+    ${rows && repeatsView(rows)}
     ${mayWait && html`<p class="note">
       ${say(
-        `本单位的赠送额度为每日 ${day}、每月 ${month}，超出的部分要等到次日或次月才到账。`,
-        `You may grant ${day} a day and ${month} a month. What exceeds that waits for the next day or month.`,
+        `本单位的赠送额度为每日 ${daily}、每月 ${monthly}，超出的部分要等到次日或次月才到账。`,
+        `You may grant ${daily} a day and ${monthly} a month. What exceeds that waits for the next day or month.`,
       )}
     </p>`}
     ${rows && rows.unknown > 0 && html`<p>
@@ -136,8 +190,9 @@ function budgetPoints(typed: string, { micro_per_point: price }: Terms): number 
     : Number((BigInt(Math.round(Number(typed) * 100)) * 10_000n) / BigInt(price));
 }
 
+const today = (): string => localTime(Date.now()).slice(0, 10);
+
 function periodFields(terms: Terms): View {
-  const today = localTime(Date.now()).slice(0, 10);
   const money = terms.currency === 'CNY' ? say('元', 'yuan') : terms.currency;
   const unit = terms.micro_per_point === '0' ? say('积分', 'points') : money;
   return html`
@@ -149,10 +204,10 @@ function periodFields(terms: Terms): View {
     })}
     ${field(say('开始日期', 'First day'), 'first_day', {
       type: 'date',
-      min: today,
-      defaultValue: today,
+      min: today(),
+      defaultValue: today(),
     })}
-    ${field(say('结束日期', 'Last day'), 'last_day', { type: 'date', min: today })}
+    ${field(say('结束日期', 'Last day'), 'last_day', { type: 'date', min: today() })}
   `;
 }
 
@@ -185,10 +240,22 @@ interface Props {
   needsPhone: boolean;
 }
 
+interface Draft {
+  body: object;
+  preview: Preview;
+}
+
+const draftOf = async (body: object): Promise<Draft> => ({
+  body,
+  preview: await post('v1/campaigns', { ...body, dry_run: true }),
+});
+
 function Steps({ terms, hasUsers, needsPhone, close }: Props & { close: () => void }): View {
   const [trigger, setTrigger] = useState<Trigger>(hasUsers ? 'sign-up' : 'list');
   const [column, setColumn] = useState<ListColumn | null>(null);
-  const [draft, setDraft] = useState<{ body: object; preview: Preview } | null>(null);
+  const [drafts, setDrafts] = useState<Draft[]>([]); // the second is a new round of the first
+  const [isNewRound, setNewRound] = useState(false);
+  const draft = drafts[Number(isNewRound)];
   const hasDays = trigger === 'sign-up' || trigger === 'check-in';
   const loadPreview = async (data: FormData): Promise<void> => {
     const points = Number(textOf(data, 'points'));
@@ -201,7 +268,10 @@ function Steps({ terms, hasUsers, needsPhone, close }: Props & { close: () => vo
         ? { entries: column?.entries ?? [] }
         : { month: textOf(data, 'month'), places: Number(textOf(data, 'places')) };
     const body = { name: textOf(data, 'name'), trigger, points, ...triggerFields };
-    setDraft({ body, preview: await post('v1/campaigns', { ...body, dry_run: true }) });
+    const plain = await draftOf(body);
+    const hasRounds = plain.preview.rows?.last_round;
+    setDrafts(hasRounds ? [plain, await draftOf({ ...body, round_start: today() })] : [plain]);
+    setNewRound(false);
   };
   const triggers: [Trigger, string][] = [
     ['sign-up', say('新人礼', 'Sign-up bonus')],
@@ -210,11 +280,11 @@ function Steps({ terms, hasUsers, needsPhone, close }: Props & { close: () => vo
     ['prize', say('月榜奖励', 'Board prizes')],
   ];
   const closeButton = html`<button type="button" onClick=${close}>${say('关闭', 'Close')}</button>`;
-  const backButton = html`<button type="button" onClick=${() => setDraft(null)}>
+  const backButton = html`<button type="button" onClick=${() => setDrafts([])}>
     ${say('返回修改', 'Back')}
   </button>`;
   return html`
-    <div hidden=${draft !== null}>
+    <div hidden=${drafts.length > 0}>
       ${hasUsers && chips(triggers, trigger, setTrigger)}
       <p class="soft">${triggerRules()[trigger]}</p>
       ${hasDays && !needsPhone && html`<p class="note">
@@ -240,6 +310,7 @@ function Steps({ terms, hasUsers, needsPhone, close }: Props & { close: () => vo
       act=${() => post('v1/campaigns', draft.body)}
       beside=${html`${backButton}${closeButton}`}
     >
+      ${drafts.length > 1 && roundField(setNewRound)}
       ${previewView(draft.preview)}
     <//>`}
   `;
