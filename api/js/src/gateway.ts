@@ -397,6 +397,13 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
     /** Any other route below /v1/me: a POST if it has a body. */
     ask: <Reply>(rest: string, body?: object): Promise<Reply> =>
       ask<Reply>(rest, body, unwanted).then(repeatWithdrawals),
+
+    /** One request without a login or a database query. A gateway that lacks its nodes is up. */
+    async isUp(): Promise<boolean> {
+      const probe = `${session?.url || url}/readyz`;
+      const { status, body } = await request('GET', probe, {}, undefined, unwanted);
+      return status < 500 || body.includes('"ready"');
+    },
   });
 
   const calls = {
@@ -409,7 +416,7 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
     imageUrl: (digest: string): string => `${url}/v1/images/${encodeURIComponent(digest)}`,
 
     /**
-     * For `tanji-kit/app`: those four calls, cancelled when the promise resolves. Their shared login continues.
+     * For `tanji-kit/app`: those five calls, cancelled when the promise resolves. Their shared login continues.
      * A caller's copy of this object gets none, because it may have replaced them.
      */
     cancellable(unwanted: Promise<unknown>): object {

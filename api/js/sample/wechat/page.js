@@ -33,6 +33,7 @@ let visible = null;
 /** @type {(() => void) | null} */
 let unfollow = null;
 let timer = 0;
+let gatewayTimer = 0;
 
 /**
  * @param {Failure} failure
@@ -50,6 +51,23 @@ function refreshLater(page, ms = retryMs) {
   if (page !== visible) return;
   clearTimeout(timer);
   timer = setTimeout(() => refresh(page), ms);
+}
+
+/**
+ * Only for a minute after a page has appeared, so that an idle phone costs nothing.
+ * @param {Screen} page
+ */
+function watchGateway(page, until = Date.now() + pollMs) {
+  async function check() {
+    if (page !== visible || Date.now() > until) return;
+    watchGateway(page, until);
+    const session = await openSession();
+    if (!session.wallet.account() || !(await session.app.hasLostGateway())) return;
+    paint(page, session);
+    refreshLater(page, 0);
+  }
+  clearTimeout(gatewayTimer);
+  gatewayTimer = setTimeout(() => check().catch(() => {}), retryMs);
 }
 
 /** @param {Session['wallet']} wallet */
@@ -179,6 +197,7 @@ const common = {
   onShow() {
     visible = this;
     this.setData(displayData());
+    watchGateway(this);
     return refresh(this);
   },
   onHide: leave,

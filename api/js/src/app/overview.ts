@@ -404,6 +404,14 @@ export function overviewCalls(context: Context) {
     awaitGateway: (): Promise<void> =>
       (lateAnswer ||= readLate().finally(() => (lateAnswer = null))),
 
+    /** Whether the gateway has stopped answering, so that `last` now `isGatewayLate`. Takes at most 4 s. */
+    async hasLostGateway(): Promise<boolean> {
+      if (wasLate || !context.gateway) return false;
+      if (await fromGateway((gateway) => gateway.isUp())) return false;
+      wasLate = true;
+      return true;
+    },
+
     checkIn: async () => context.gateway && checkIn(context, context.gateway),
 
     /** Verifies what is new in the total. Reports progress after each month. */

@@ -16,7 +16,7 @@ import { type View, html, useAnswer, useEffect, useRef, useState } from '../view
 import { AfterLoss } from '../wallet/after_loss.js';
 import { useElderStyle } from '../wallet/elder.js';
 import { Home } from '../wallet/home.js';
-import { Screen, Tabs, useInterval } from '../wallet/layout.js';
+import { Screen, Tabs, useInterval, useIntervalInUse } from '../wallet/layout.js';
 import { useLook } from '../wallet/look.js';
 import {
   type Visit,
@@ -59,7 +59,7 @@ function Later({ pick, props }: { pick: (all: Screens) => unknown; props: Visit 
 
 /** The gateway's data cause no account events, so the wallet also polls. */
 const pollMs = 60_000;
-/** After a service has failed to answer. */
+/** After a service has failed to answer, and between two checks that the gateway is up. */
 const retryMs = 5000;
 
 /** The screen that replaces home until the holder has decided. */
@@ -111,6 +111,7 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
     );
   useEffect(awaitGateway, [value]);
   useInterval(awaitGateway, retryMs);
+  useIntervalInUse(async () => value && (await app.hasLostGateway()) && showStored(), retryMs);
   useEffect(() => void (value && app.signPooling().catch(() => null)), [value?.home.grams]);
   useEffect(() => {
     if (!value || !isTrusted) return undefined;

@@ -28,6 +28,21 @@ export function useInterval(tick: () => unknown, ms: number): void {
   }, [ms]);
 }
 
+/** A phone's screen is dark by then. */
+const idleAfterMs = 60_000;
+
+/** `useInterval` for a minute after the page was shown or touched, so that an idle one costs nothing. */
+export function useIntervalInUse(tick: () => unknown, ms: number): void {
+  const usedAt = useRef(Date.now());
+  useEffect(() => {
+    const note = (): void => void (usedAt.current = Date.now());
+    const events = ['visibilitychange', 'focus', 'touchstart', 'mousemove', 'keydown', 'wheel'];
+    events.forEach((name) => addEventListener(name, note, { passive: true }));
+    return () => events.forEach((name) => removeEventListener(name, note));
+  }, []);
+  useInterval(() => Date.now() - usedAt.current < idleAfterMs && tick(), ms);
+}
+
 /** The look's name, or the ledger's without its remark, which `demoMark` replaces. */
 export const brand = (): string =>
   titleOf(lookNow()?.name) ||
