@@ -14,11 +14,21 @@ async function withSlowGateway(me, { page, does, follow }) {
   await page.unroute(profile);
 }
 
+/** The minute's poll would show it too, so the time counts. It has room for a loaded machine. */
+async function noticesHungGateway({ page, does, goHome }) {
+  await goHome().then(() => does(/560/));
+  await page.route(`${wallet.url}/readyz`, () => {});
+  await page.waitForFunction(() => globalThis.document.body.innerText.includes('正在连接运营方'), null, { polling: 50, timeout: 30_000 });
+  await page.unroute(`${wallet.url}/readyz`);
+  await does(/^(?!.*正在连接运营方)/);
+  await page.close();
+}
+
 async function withoutGateway({ page, does, follow }) {
   await page.route(`${wallet.url}/**`, (route) => route.abort());
   await page.evaluate("dispatchEvent(new Event('online'))");
   await does(() => follow('link'), /正在连接运营方/, /运营方的服务没有响应/);
-  assert.doesNotMatch(await page.innerText('body'), /其他成员单位/);
+  assert.doesNotMatch(await page.innerText('body'), /其他成员单位|碳账户已开通/);
   await page.unroute(`${wallet.url}/**`);
   await does(/^(?!.*正在连接运营方)/);
 }
@@ -61,8 +71,8 @@ async function withNightRide({ account }, { does, follow }) {
 }
 
 export async function meetFaults(wallets) {
-  const me = await person();
-  await grant([me.account], 12_000);
+  const [me, idle] = [await person(), await person()];
+  await grant([me.account, idle.account], 12_000);
   const [holder, stranger] = [await wallets.web(me), await wallets.web()];
   async function asHolder() {
     await withSlowGateway(me, holder);
@@ -71,6 +81,11 @@ export async function meetFaults(wallets) {
     await withShopChanges(me, holder);
     await withNightRide(me, holder);
   }
-  await Promise.all([asHolder(), withWrongLogin(stranger)]);
+  async function asOthers() {
+    await withWrongLogin(stranger);
+    await noticesHungGateway(await wallets.web(idle));
+    await noticesHungGateway(await wallets.mini(idle));
+  }
+  await Promise.all([asHolder(), asOthers()]);
   await Promise.all([holder.page.close(), stranger.page.close()]);
 }

@@ -227,7 +227,7 @@ const tasks = {
     await phone.does({ web: ['阻止', '不是我，阻止'], mini: ['不是本人操作，阻止', '确定'] }, /^(?!.*阻止).*1\.12/);
   },
 
-  'erases the rides': (phone) => phone.does('我的', '删除我的行为数据', /反馈.*会保留.*仍可退款的订单保留在「我的兑换」中，\d+月\d+日/, { mini: () => hasEverydayWords(phone, /会保留/) }, '永久删除', /已删除/),
+  'erases the rides': (phone) => phone.does('我的', '删除我的行为数据', /反馈.*会保留.*仍可退款的订单保留在「我的兑换」中，\d+月\d+日/, { mini: () => hasEverydayWords(phone, /会保留/) }, '永久删除', /已删除/, { web: /已删除(?:(?!订单).)*仍可退款的订单保留在「我的兑换」中，\d+月\d+日/ }),
   'closes the account': (phone) => phone.does('我的', '注销账号', /会保留.*仍可退款的订单.*累计减排/, '我已了解，积分和数据无法恢复', '确认注销', /注销申请已提交/),
 };
 

@@ -28,6 +28,8 @@ export const tasks = {
     await shows(page, '.brand', 'Demo shop');
     await shows(page, '[data-pin]', 'Ledger pinned');
     await see();
+    const asked = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name).join());
+    assert.doesNotMatch(asked, /v1\/redemptions\//, "the guide reads the customer's order, and each read is logged");
     await page.click('[data-demo-scan]');
     await page.click('[data-sell]');
     await shows(page, '[data-ticket=good]');

@@ -96,9 +96,11 @@ async function prepareOfflineSale(browser, shop, key) {
       await page.click('[data-trust] .key');
       await page.getByText('Offline sale of 20 points').waitFor();
       await page.click('[data-next]');
+      await page.locator('[data-trusted=waits]').getByText('1 item · 20 points').waitFor();
     },
     async afterwards() {
       await page.locator('[data-trusted=amiss]').getByText(/order was for 2 at 40 points.* 1 at 20 points/).waitFor();
+      await page.locator('[data-trusted=amiss]').getByText(/latte · 20 points/i).waitFor();
       await context.close();
     },
   };

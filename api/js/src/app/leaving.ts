@@ -17,6 +17,8 @@ export interface Consequences {
   effects: Effect[];
   /** Other apps or phones hold the account, and this one can leave it. Before a closure, offer `wallet.leave`. */
   isShared: boolean;
+  /** The sentence of `effects` on orders that stay, and until when. Show it afterwards too. */
+  keptOrders: Bilingual | null;
 }
 
 type Sentence = [zh: string, en: string];
@@ -81,16 +83,14 @@ async function readFacts(context: Context) {
   ]);
   const hasOthers = phones.some(({ isThis, until }) => !isThis && !until);
   return {
-    home,
-    schemes,
-    oldRules,
-    orders,
+    ...{ home, schemes, oldRules, orders },
     isShared: hasOthers && !standingOf(home).obstacles.rekey,
+    keptOrders: orders ? { zh: orders[0], en: orders[1] } : null,
   };
 }
 
 async function explainErasure(context: Context): Promise<Consequences> {
-  const { home, schemes, oldRules, orders, isShared } = await readFacts(context);
+  const { home, schemes, oldRules, orders, ...shared } = await readFacts(context);
   const { me } = context.stored();
   const effects = [
     effect(
@@ -114,7 +114,7 @@ async function explainErasure(context: Context): Promise<Consequences> {
     effect(
       'when',
       ['本机立即删除，各单位 7 天内删除。', 'Here at once, everywhere within 7 days.'],
-      isShared && [
+      shared.isShared && [
         '您的其他应用下次打开时，才会清除其中保存的最近行程。',
         'Your other apps keep their last trips until you open them.',
       ],
@@ -125,14 +125,14 @@ async function explainErasure(context: Context): Promise<Consequences> {
     ),
   ];
   return {
+    ...shared,
     effects,
-    isShared,
     obstacle: oldRules || standingOf(home).obstacles.erase || null,
   };
 }
 
 async function explainClosure(context: Context): Promise<Consequences> {
-  const { home, schemes, oldRules, orders, isShared } = await readFacts(context);
+  const { home, schemes, oldRules, orders, ...shared } = await readFacts(context);
   const points = sum(
     home.points.map(({ available, pending, held }) => sum([available, pending, held].map(Number))),
   );
@@ -142,7 +142,7 @@ async function explainClosure(context: Context): Promise<Consequences> {
   const effects = [
     effect(
       'points',
-      isShared && [
+      shared.isShared && [
         '注销和积分作废对所有应用同时生效。',
         'The closure and the loss of points apply to all your apps at once.',
       ],
@@ -189,7 +189,7 @@ async function explainClosure(context: Context): Promise<Consequences> {
     ]),
   ];
   const obstacle = oldRules || obstacleOf(home);
-  return { effects: effects.filter(({ text }) => text.en), isShared, obstacle };
+  return { effects: effects.filter(({ text }) => text.en), ...shared, obstacle };
 }
 
 export const leavingCalls = (context: Context) => ({

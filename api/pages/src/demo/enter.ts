@@ -1,5 +1,6 @@
 // Enters a role of `tanjid demo --city` with the throw-away keys of /demo/roles, which no other node serves.
 import { toHex } from '../../../js/src/bytes.js';
+import type { Sale } from '../../../js/src/contract.js';
 import type { State } from '../../../js/src/types.js';
 import { recallJson } from '../memory.js';
 import { type Page, askJson, nodeAddress } from '../node.js';
@@ -110,8 +111,9 @@ async function isDone(
   if (role === 'finance') return (await monthsWithShop()).some(({ closing }) => closing);
   if (role === 'cashier') {
     const { till } = await tillNow();
-    const found = await till?.read<{ state: string }>(`/v1/redemptions/${order}`);
-    return !!found && found.state !== 'reserved';
+    // The customer would see each read of the order under "Who has read my data". Sales name no account.
+    const sales = await till?.read<Page<Sale>>(`/v1/sales?merchant=${till.shop}&limit=100`);
+    return !!sales?.data.some(({ redemption }) => redemption === order);
   }
   const { hasEntry, hasOrderSinceNewKey } = await import('../pages/wallet.js');
   const riderSeed = readKeyFile(key);

@@ -1,7 +1,7 @@
 // Selling without a line: the shop decides how much, the cashier takes a code on trust, and the list says what became
 // of it.
 import { fieldsOf } from '../parts/work.js';
-import { clock, say } from '../text.js';
+import { clock, say, titleOf } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
 import { Screen, stopWord } from './screen.js';
 import type { Till } from './till.js';
@@ -159,6 +159,12 @@ const fateText = (each: Trusted): string =>
     short: excessText(each),
   })[each.fate];
 
+/** Without the order, the cashier's own quantity is all that the till knows of the goods. */
+function rowTitle({ title, quantity, points }: Trusted): string {
+  const items = quantity && say(`${quantity} 份`, quantity === 1 ? '1 item' : `${quantity} items`);
+  return [title ? titleOf(title) : items, pointsText(points)].filter(Boolean).join(' · ');
+}
+
 /** What waits for the line, and what did not end as the cashier entered it. */
 export function OnTrust({ till }: { till: Till }): View {
   const [, setLooks] = useState(0);
@@ -175,7 +181,7 @@ export function OnTrust({ till }: { till: Till }): View {
         };
         return html`<li key=${each.command} data-trusted=${state}>
           <time>${clock(each.at)}</time>
-          <span><b>${pointsText(each.points)}</b><small>${fateText(each)}</small></span>
+          <span><b>${rowTitle(each)}</b><small>${fateText(each)}</small></span>
           ${state !== 'waits' && html`
             <b class="no">
               ${state === 'lost' ? say('未付款', 'NOT PAID') : say('与订单不符', 'MISMATCH')}

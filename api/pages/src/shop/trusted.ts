@@ -30,6 +30,8 @@ export interface Trusted extends Shown {
   quantity?: number;
   /** Only if it is `amiss` or `short`. */
   order?: Handed;
+  /** What was ordered. The code does not say, so it is absent until a node has shown the order. */
+  title?: Redemption['title'];
   /** When it was handed over. */
   at: number;
   /** The id of the command that sells it. Windows and attempts share it, so only one of them can sell. */
@@ -150,8 +152,8 @@ const final = [
 ];
 
 /** Returns whether something has changed. */
-async function settle(till: Till, each: Trusted): Promise<boolean> {
-  const { redemption, secret, points, at, command } = each;
+async function settle(till: Till, stored: Trusted): Promise<boolean> {
+  const { redemption, secret, points, at, command } = stored;
   const bought = await till
     .read<Redemption>(`/v1/redemptions/${redemption}`)
     .catch((fault: Refused) => {
@@ -159,9 +161,11 @@ async function settle(till: Till, each: Trusted): Promise<boolean> {
       return null;
     });
   // A node that was away does not know it yet. So this is asked again.
-  if (!bought) return decide(till, each, 'other');
+  if (!bought) return decide(till, stored, 'other');
+  const isWrong = proofIn(stored, bought) === 'wrong';
+  // A forged code names somebody else's order.
+  const each = isWrong ? stored : { ...stored, title: bought.title };
   if (bought.steps.some((step) => step.command === command)) return sold(till, each, bought);
-  const isWrong = proofIn(each, bought) === 'wrong';
   if (bought.state === 'reserved' && !isWrong) {
     const taken = BigInt(points) < BigInt(bought.points) ? points : bought.points;
     const pickup = bought.pickup.commitment ? secret : null;

@@ -1,6 +1,6 @@
 // The sheet on which a holder deletes their activity data (docs/rules.md, account.erase).
 import type { AccountView } from '../../../js/src/contract.js';
-import type { Effect } from '../../../js/src/service.js';
+import type { Consequences, Effect } from '../../../js/src/service.js';
 import type { IconName } from '../parts/icons.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { fieldsOf, told, useWork } from '../parts/work.js';
@@ -48,7 +48,8 @@ export const saveFirst = ({ overview: { home } }: Shown): View => html`<small>
 function Newest({
   erasure,
   now,
-}: {
+  keptOrders,
+}: Pick<Consequences, 'keptOrders'> & {
   erasure: NonNullable<AccountView['erasure']>;
   now: number;
 }): View {
@@ -72,14 +73,15 @@ function Newest({
         )}
       ${rest &&
         say(
-          `仍可退款的订单，以及更正和上限计数所需的数据，最迟在${day(rest)}删除。`,
-          `Refundable orders, and what corrections and caps still need, go by ${day(rest)}.`,
+          `更正和上限计数所需的数据，最迟在${day(rest)}删除。`,
+          `What corrections and caps still need goes by ${day(rest)}.`,
         )}
     </p>
+    ${keptOrders && html`<p>${titleOf(keptOrders)}</p>`}
   </div>`;
 }
 
-function Form(shown: Erasing & { effects: Effect[] }): View {
+function Form(shown: Erasing & Consequences): View {
   const { wallet, app, gateway, overview, refresh, close } = shown;
   const { isBusy, fault, run } = useWork();
   const links = overview.me?.links.filter(({ ended }) => !ended) ?? [];
@@ -106,7 +108,11 @@ function Form(shown: Erasing & { effects: Effect[] }): View {
   };
   const progress = html`
     ${problem && html`<${Problems} problem=${problem} />`}
-    ${value?.newest && html`<${Newest} erasure=${value.newest} now=${wallet.now()} />`}
+    ${value?.newest && html`<${Newest}
+      erasure=${value.newest}
+      now=${wallet.now()}
+      keptOrders=${shown.keptOrders}
+    />`}
   `;
   if (version)
     return html`
@@ -149,7 +155,7 @@ function Content(shown: Erasing): View {
   if (problem) return html`<${Problems} problem=${problem} />`;
   if (!value) return Waiting();
   if (value.obstacle) return html`<p data-cannot-erase>${plainly(titleOf(value.obstacle))}</p>`;
-  return html`<${Form} ...${shown} effects=${value.effects} />`;
+  return html`<${Form} ...${shown} ...${value} />`;
 }
 
 export const Erase = (shown: Erasing): View => html`<${Sheet}

@@ -213,7 +213,9 @@ export function Link(shown: Shown): View {
     run(() => preview(returned));
   }, [returned]);
   const link = say('去绑定', 'Link');
-  const walletNumber = shown.overview.me?.wallet_number;
+  const { me, totalGrams } = shown.overview;
+  const walletNumber = me?.wallet_number;
+  const isNew = me?.links.length === 0 && totalGrams === 0;
   const row = (provider: string, button: View): View => html`<${Row}
     lead=${picture(pictureFor(names.get(provider)))}
     end=${button}
@@ -228,7 +230,7 @@ export function Link(shown: Shown): View {
       <a href=${to('wallet')}>${say('先逛逛，稍后再绑', 'Look around first')}</a>
     </p>`}
   >
-    <small>${ticked(say('碳账户已开通', 'Your carbon account is open'))}</small>
+    ${isNew && html`<small>${ticked(say('碳账户已开通', 'Your carbon account is open'))}</small>`}
     <h1>
       ${isEarning
         ? say('绑定一项，开始攒积分', 'Link a card or meter to start earning')
