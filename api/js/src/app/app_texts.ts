@@ -32,7 +32,8 @@ export const appTexts = {
   ),
   whileFrozen: both(
     '冻结或封禁期间不能增减设备。如因手机被盗而冻结，窃贼可能阻止移除，请另用一部未登录的手机或浏览器找回账户。',
-    'A frozen or suspended account cannot add or remove devices. If it is frozen because a phone was stolen, also recover it on a phone or browser that is not signed in, because the thief can cancel a removal.',
+    'A frozen or suspended account cannot add or remove devices. If it is frozen because a phone was stolen, ' +
+      'also recover it on a phone or browser that is not signed in, because the thief can cancel a removal.',
   ),
   recoveryFailed: both(
     '账户没有转到这部手机。再次申请前，请携带身份证明联系运营方',

@@ -131,7 +131,8 @@ function Counts({ cells, ...props }: Chosen & { cells: Cell[] }): View {
       ${added < codes.length && html`<p class="soft">
         ${say(
           '以前导入过的券码不再导入。如果它们属于其他权益（包括已下架的）且未售出，请先打开该权益撤回。',
-          'Codes that were imported before are skipped. If another offer has them unsold, also a closed one, open it and withdraw them first.',
+          'Codes that were imported before are skipped. ' +
+            'If another offer has them unsold, also a closed one, open it and withdraw them first.',
         )}
       </p>`}
       ${added > 0 && html`<${Form}

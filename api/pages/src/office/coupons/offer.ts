@@ -145,7 +145,8 @@ async function saveDetails(id: string, data: FormData, shownUse?: string): Promi
 function halfSaved(error: unknown): Error {
   const said = say(
     '名称、积分和日期已保存，但使用说明和照片未能送达钱包。可以在此重新提交，或稍后在“修改”中补上。',
-    'The name, points and days are saved, but the instructions and photograph have not reached the wallets. Submit this form again, or add them later under Change. ',
+    'The name, points and days are saved, but the instructions and photograph have not reached the wallets. ' +
+      'Submit this form again, or add them later under Change. ',
   );
   return new Error(said + reasonOf(error));
 }
@@ -248,7 +249,8 @@ export const withdrawal = (offer: Offer, changed: () => void): View => html`<${A
       ? say('撤回后，这些券码可以导入其他权益。', 'You can then import them for another offer.')
       : say(
           '如只需撤回某一批，请关闭此窗口，重新选择该文件或粘贴券码。全部撤回后，钱包不再展示该权益，补充券码后自动恢复。',
-          'To withdraw only some, close this window, and choose their file again or paste them. Without codes, the offer leaves the wallets until you add some.',
+          'To withdraw only some, close this window, and choose their file again or paste them. ' +
+            'Without codes, the offer leaves the wallets until you add some.',
         )}
   </p>
 <//>`;
