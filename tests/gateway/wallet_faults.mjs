@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { city, shop, wallet } from './city.mjs';
-import { grant, person } from './people.mjs';
+import { freshCard, grant, person, ticketFor } from './people.mjs';
 
 async function withSlowGateway(me, { page, does, follow }) {
   await does(() => follow('me'), /尾号/);
@@ -40,6 +40,17 @@ async function withMistakes({ page, does, fills, follow }) {
   const offer = await city.get('/v1/offers/shop.coffee');
   await does(() => follow('rewards/shop.coffee'), () => page.fill('.w-quantity input', '3'), new RegExp(`还差 ${3 * offer.price - 560} 积分`));
   assert.ok(await page.isDisabled('[data-redeem]'));
+}
+
+/** The page opens with the site that it remembers. Other voters, or another name, then replace its session. */
+async function withChangedSite({ page, does }) {
+  const { promise: isAsking, resolve: release } = Promise.withResolvers();
+  const root = { ...(await city.get('/v1')), name: { zh: '新名称', en: 'Renamed' } };
+  await page.route(`${city.url}/v1`, (route) => isAsking.then(() => route.fulfill({ json: root })));
+  await page.goto(`${city.url}/?returned#/wallet/link?ticket=${await ticketFor('metro', freshCard())}`);
+  await does(/同意并绑定/);
+  await Promise.all([page.waitForResponse(`${wallet.url}/v1/logins`), release()]);
+  await does('同意并绑定', /累计减排/);
 }
 
 async function withWrongLogin({ page, does, follow }) {
@@ -80,6 +91,7 @@ export async function meetFaults(wallets) {
     await withoutGateway(holder);
     await withShopChanges(me, holder);
     await withNightRide(me, holder);
+    await withChangedSite(holder);
   }
   async function asOthers() {
     await withWrongLogin(stranger);

@@ -12,7 +12,7 @@ import { Offline, Waiting, troubleOf } from '../parts/marks.js';
 import { told } from '../parts/work.js';
 import type { Place } from '../route.js';
 import { say } from '../text.js';
-import { type View, html, useAnswer, useEffect, useRef, useState } from '../view.js';
+import { type View, html, useAnswer, useEffect, useLast, useRef, useState } from '../view.js';
 import { AfterLoss } from '../wallet/after_loss.js';
 import { useElderStyle } from '../wallet/elder.js';
 import { Home } from '../wallet/home.js';
@@ -88,8 +88,10 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
   useEffect(
     () =>
       isLocked ? undefined : wallet.follow(refresh, { checkpoints: false, onChange: refresh }),
-    [isLocked],
+    [isLocked, wallet],
   );
+  const [firstApp] = useState(app);
+  useEffect(() => void (app !== firstApp && refresh()), [app]); // the site has changed
   useInterval(() => !isLocked && refresh(), pollMs);
   useEffect(() => {
     if (!problem || (problem.status > 0 && problem.status < 500)) return undefined;
@@ -206,9 +208,12 @@ function Content(place: Place): View {
     const secret = await demoKey(place);
     if (secret) begin(place.query.get('account') ?? '', toHex(secret));
     const session = await told(sessionAt(site));
-    return { ...session, hasAccount: session.wallet.account() !== '' };
+    // An account's open sheet and typed input outlast a change of the site, such as new voters.
+    // A visitor begins again, because a login belongs to its session.
+    const account = session.wallet.account();
+    return { ...session, hasAccount: account !== '', id: account ? `${version} ${account}` : key };
   });
-  const session = opened.value;
+  const session = useLast(`${version}`, opened.value);
   if (current.check || !session) {
     const trouble = troubleOf(current.check || !site ? current : opened);
     return trouble ? html`<${Unavailable}>${trouble}<//>` : Waiting();
@@ -216,9 +221,9 @@ function Content(place: Place): View {
   const redraw = (): void => setDrawn((now) => now + 1);
   const visit = { ...session, screen, rest, query: place.query, reopen, redraw };
   return html`<${session.hasAccount ? Account : Visitor}
-    key=${key}
+    key=${session.id}
     ...${visit}
-    isTrusted=${current.value !== null}
+    isTrusted=${current.value === session.site}
   />`;
 }
 
