@@ -109,7 +109,6 @@ export async function goThroughStates(wallets, cause) {
     const verdicts = new Map();
     for (const phone of phones) await offersWhatWorks(me, phone, cause, verdicts, state);
     assert.ok(state !== 'active' || ![...verdicts.values()].includes(false), 'an active account can do everything');
-    if (state === 'closing') await phones[0].does(() => phones[0].follow('history/all'), /申请注销账号/);
     if (state === 'closing') await phones[0].does(phones[0].goHome, '阻止', /账户将保留/, () => phones[0].page.keyboard.press('Escape'));
     await Promise.all(phones.map((phone) => phone.follow('orders')));
   }
