@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { city, shop, wallet } from './city.mjs';
-import { grant, person } from './people.mjs';
+import { freshCard, grant, person, ticketFor } from './people.mjs';
 
 async function withSlowGateway(me, { page, does, follow }) {
   await does(() => follow('me'), /尾号/);
@@ -14,11 +14,21 @@ async function withSlowGateway(me, { page, does, follow }) {
   await page.unroute(profile);
 }
 
+/** The minute's poll would show it too, so the time counts. It has room for a loaded machine. */
+async function noticesHungGateway({ page, does, goHome }) {
+  await goHome().then(() => does(/560/));
+  await page.route(`${wallet.url}/readyz`, () => {});
+  await page.waitForFunction(() => globalThis.document.body.innerText.includes('正在连接运营方'), null, { polling: 50, timeout: 30_000 });
+  await page.unroute(`${wallet.url}/readyz`);
+  await does(/^(?!.*正在连接运营方)/);
+  await page.close();
+}
+
 async function withoutGateway({ page, does, follow }) {
   await page.route(`${wallet.url}/**`, (route) => route.abort());
   await page.evaluate("dispatchEvent(new Event('online'))");
   await does(() => follow('link'), /正在连接运营方/, /运营方的服务没有响应/);
-  assert.doesNotMatch(await page.innerText('body'), /其他成员单位/);
+  assert.doesNotMatch(await page.innerText('body'), /其他成员单位|碳账户已开通/);
   await page.unroute(`${wallet.url}/**`);
   await does(/^(?!.*正在连接运营方)/);
 }
@@ -30,6 +40,17 @@ async function withMistakes({ page, does, fills, follow }) {
   const offer = await city.get('/v1/offers/shop.coffee');
   await does(() => follow('rewards/shop.coffee'), () => page.fill('.w-quantity input', '3'), new RegExp(`还差 ${3 * offer.price - 560} 积分`));
   assert.ok(await page.isDisabled('[data-redeem]'));
+}
+
+/** The page opens with the site that it remembers. Other voters, or another name, then replace its session. */
+async function withChangedSite({ page, does }) {
+  const { promise: isAsking, resolve: release } = Promise.withResolvers();
+  const root = { ...(await city.get('/v1')), name: { zh: '新名称', en: 'Renamed' } };
+  await page.route(`${city.url}/v1`, (route) => isAsking.then(() => route.fulfill({ json: root })));
+  await page.goto(`${city.url}/?returned#/wallet/link?ticket=${await ticketFor('metro', freshCard())}`);
+  await does(/同意并绑定/);
+  await Promise.all([page.waitForResponse(`${wallet.url}/v1/logins`), release()]);
+  await does('同意并绑定', /累计减排/);
 }
 
 async function withWrongLogin({ page, does, follow }) {
@@ -61,8 +82,8 @@ async function withNightRide({ account }, { does, follow }) {
 }
 
 export async function meetFaults(wallets) {
-  const me = await person();
-  await grant([me.account], 12_000);
+  const [me, idle] = [await person(), await person()];
+  await grant([me.account, idle.account], 12_000);
   const [holder, stranger] = [await wallets.web(me), await wallets.web()];
   async function asHolder() {
     await withSlowGateway(me, holder);
@@ -70,7 +91,13 @@ export async function meetFaults(wallets) {
     await withoutGateway(holder);
     await withShopChanges(me, holder);
     await withNightRide(me, holder);
+    await withChangedSite(holder);
   }
-  await Promise.all([asHolder(), withWrongLogin(stranger)]);
+  async function asOthers() {
+    await withWrongLogin(stranger);
+    await noticesHungGateway(await wallets.web(idle));
+    await noticesHungGateway(await wallets.mini(idle));
+  }
+  await Promise.all([asHolder(), asOthers()]);
   await Promise.all([holder.page.close(), stranger.page.close()]);
 }

@@ -12,11 +12,11 @@ import { Offline, Waiting, troubleOf } from '../parts/marks.js';
 import { told } from '../parts/work.js';
 import type { Place } from '../route.js';
 import { say } from '../text.js';
-import { type View, html, useAnswer, useEffect, useRef, useState } from '../view.js';
+import { type View, html, useAnswer, useEffect, useLast, useRef, useState } from '../view.js';
 import { AfterLoss } from '../wallet/after_loss.js';
 import { useElderStyle } from '../wallet/elder.js';
 import { Home } from '../wallet/home.js';
-import { Screen, Tabs, useInterval } from '../wallet/layout.js';
+import { Screen, Tabs, useInterval, useIntervalInUse } from '../wallet/layout.js';
 import { useLook } from '../wallet/look.js';
 import {
   type Visit,
@@ -59,7 +59,7 @@ function Later({ pick, props }: { pick: (all: Screens) => unknown; props: Visit 
 
 /** The gateway's data cause no account events, so the wallet also polls. */
 const pollMs = 60_000;
-/** After a service has failed to answer. */
+/** After a service has failed to answer, and between two checks that the gateway is up. */
 const retryMs = 5000;
 
 /** The screen that replaces home until the holder has decided. */
@@ -88,8 +88,10 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
   useEffect(
     () =>
       isLocked ? undefined : wallet.follow(refresh, { checkpoints: false, onChange: refresh }),
-    [isLocked],
+    [isLocked, wallet],
   );
+  const [firstApp] = useState(app);
+  useEffect(() => void (app !== firstApp && refresh()), [app]); // the site has changed
   useInterval(() => !isLocked && refresh(), pollMs);
   useEffect(() => {
     if (!problem || (problem.status > 0 && problem.status < 500)) return undefined;
@@ -111,6 +113,7 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
     );
   useEffect(awaitGateway, [value]);
   useInterval(awaitGateway, retryMs);
+  useIntervalInUse(async () => value && (await app.hasLostGateway()) && showStored(), retryMs);
   useEffect(() => void (value && app.signPooling().catch(() => null)), [value?.home.grams]);
   useEffect(() => {
     if (!value || !isTrusted) return undefined;
@@ -205,9 +208,12 @@ function Content(place: Place): View {
     const secret = await demoKey(place);
     if (secret) begin(place.query.get('account') ?? '', toHex(secret));
     const session = await told(sessionAt(site));
-    return { ...session, hasAccount: session.wallet.account() !== '' };
+    // An account's open sheet and typed input outlast a change of the site, such as new voters.
+    // A visitor begins again, because a login belongs to its session.
+    const account = session.wallet.account();
+    return { ...session, hasAccount: account !== '', id: account ? `${version} ${account}` : key };
   });
-  const session = opened.value;
+  const session = useLast(`${version}`, opened.value);
   if (current.check || !session) {
     const trouble = troubleOf(current.check || !site ? current : opened);
     return trouble ? html`<${Unavailable}>${trouble}<//>` : Waiting();
@@ -215,9 +221,9 @@ function Content(place: Place): View {
   const redraw = (): void => setDrawn((now) => now + 1);
   const visit = { ...session, screen, rest, query: place.query, reopen, redraw };
   return html`<${session.hasAccount ? Account : Visitor}
-    key=${key}
+    key=${session.id}
     ...${visit}
-    isTrusted=${current.value !== null}
+    isTrusted=${current.value === session.site}
   />`;
 }
 
