@@ -326,8 +326,17 @@ std::optional<Fork> ForkWatch::judge(
 }
 
 std::string ForkWatch::to_text(const Fork& fork) const {
+    const consensus::Index applied = parts_.raft.status().applied;
+    const auto size_after = [&](consensus::Index block) {
+        const auto row = parts_.ports.applier.row(std::min(block, applied));
+        return row ? std::optional(row->size) : std::nullopt;
+    };
+    const TreeSize size = size_after(applied).value_or(0);
+    const bool may_drop = fork.repair == Fork::Repair::successor;
     JsonWriter out;
     out.open_object().member("fork", std::uint64_t{1}).member("last_common", fork.last_common);
+    out.member("size", size).member("common_size", size_after(fork.last_common).value_or(0));
+    out.member("kept_size", may_drop ? size_after(fork.last_to_keep).value_or(size) : size);
     out.name("branches").open_array();
     std::set<consensus::Index> own_blocks;
     for (const consensus::NodeId node : fork.dissenters) {

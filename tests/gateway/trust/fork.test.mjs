@@ -60,6 +60,15 @@ async function signedByCulprit(file) {
   return read('certco/successor.json');
 }
 
+/** What the member's command prints until it waits for the others. */
+async function beginFile(member, words) {
+  const repair = launch('tanjid', words.split(' '), { cwd: `${folder}/${member}/member` });
+  await until(() => repair.output.includes('Waiting until'), () => repair.output);
+  repair.kill('SIGKILL');
+  await repair.ended;
+  return repair.output;
+}
+
 await found();
 const buyer = await person({ card: '' });
 await give(grant(buyer, fresh(), 10 * coffeePrice));
@@ -126,29 +135,29 @@ test('the evidence convicts the leader offline', async () => {
   assert.deepEqual(JSON.parse(/^\{.*/m.exec(verdict)[0]).guilty, [log]);
 });
 
-test('the word of two members does not make a node drop what it has cosigned, if one of them may be faulty', async () => {
+test('without a conviction, a node keeps what it has cosigned, and the others can exclude a member', async () => {
   for (const member of honest) printed[member] = /Run: tanjid (.*)/.exec((await warningOf(member, 'fork')).detail)[1].split(' ');
-  // Without its evidence, metro plans as after a fork that convicts no one.
-  const evidence = `${folder}/metro/data/evidence`;
-  fs.renameSync(evidence, `${evidence}.hidden`);
-  const begin = `successor repair successor.json --until ${lastCommon} -c ../node.toml --key metro.key`;
-  const begun = launch('tanjid', begin.split(' '), { cwd: `${folder}/metro/member` });
-  await until(() => begun.output.includes('Waiting until'), () => begun.output);
-  begun.kill('SIGKILL');
-  fs.renameSync(`${evidence}.hidden`, evidence);
-  write('cafe/member/short.json', await signedByCulprit(read('metro/member/successor.json')));
-  fs.rmSync(`${folder}/metro/member/successor.json`);
+  const proofs = fs.globSync(`${folder}/{metro,cafe}/data/evidence/block-fork*`);
+  const texts = proofs.map((path) => fs.readFileSync(path));
+  for (const path of proofs) fs.rmSync(path);
 
-  const join = 'successor repair short.json -c ../node.toml --key cafe.key';
-  const refusal = await run('tanjid', join, { cwd: `${folder}/cafe/member`, status: 78 });
-  assert.match(refusal, /which this node has cosigned.* once 3 other members have/);
+  const short = `successor repair other.json --until ${lastCommon} -c ../node.toml`;
+  const refusalOfCafe = () => run('tanjid', `${short} --key cafe.key`, { cwd: `${folder}/cafe/member`, status: 78 });
+  assert.match(await refusalOfCafe(), /which this node has cosigned/);
+  assert.match(await beginFile('metro', `${short} --key metro.key`), /missing +cafe, certco, city\./);
+  write('cafe/member/other.json', await signedByCulprit(read('metro/member/other.json')));
+  assert.match(await refusalOfCafe(), /which this node has cosigned.* once 3 other members have/);
+
+  fs.rmSync(`${folder}/metro/member/other.json`);
+  assert.match(await beginFile('metro', `${short} --key metro.key --exclude certco`), /missing +cafe, city\./);
+  proofs.forEach((path, n) => fs.writeFileSync(path, texts[n]));
 });
 
 test('three printed commands repair each member, and all sales survive', async () => {
   const repairs = {};
   const waitsOf = (member) => repairs[member]?.output.split('Waiting until').length ?? 1;
   let file;
-  let firstCopy;
+  const copies = new Set();
   while (honest.some((member) => !repairs[member] || isAlive(repairs[member]))) {
     for (const member of honest) {
       const [own, waits] = [`${member}/member/successor.json`, waitsOf(member)];
@@ -158,17 +167,28 @@ test('three printed commands repair each member, and all sales survive', async (
       await until(() => waitsOf(member) > waits || !isAlive(repairs[member]), () => repairs[member].output);
       assert.ok(isAlive(repairs[member]) || (await repairs[member].ended) === 0, repairs[member].output);
       file = read(own);
-      firstCopy ??= file;
+      copies.add(file);
     }
     await sleep(100);
   }
   assert.match(repairs.metro.output, /signed .*cafe, city, metro\n/);
+
+  // A copy that was completed in parallel has another ID. Until the node starts, it can return to the others' file.
+  const finisher = /^last +(\w+)/m.exec(honest.map((member) => repairs[member].output).join(''))[1];
+  const repairWith = async (name) => {
+    const words = printed[finisher].with(2, name);
+    return /^ledger +(\w+)/m.exec(await run('tanjid', words, { cwd: `${folder}/${finisher}/member` }))[1];
+  };
+  write(`${finisher}/member/rival.json`, [...copies].at(-2));
+  await run('tanjid', `end --for ${finisher}/member/rival.json --data-dir ${finisher}/data`);
+  assert.notEqual(await repairWith('rival.json'), await repairWith('successor.json'));
+
   const next = (member, program) => RegExp(` ${program} (.*)`).exec(repairs[member].output)[1].split(' ');
   const forked = city.ledger;
   await startNodes(honest, (member) => next(member, 'tanjid(?= start)'));
   assert.notEqual(city.ledger, forked);
   for (const member of honest) await gateways[member].tool(next(member, 'tanji-gateway'));
-  write('cafe/member/successor.json', firstCopy);
+  write('cafe/member/successor.json', [...copies][0]);
   assert.match(await run('tanjid', printed.cafe, { cwd: `${folder}/cafe/member`, status: 78 }), /outdated copy/);
   assert.ok(isAlive(nodes.cafe));
 

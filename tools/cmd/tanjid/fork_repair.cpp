@@ -1,5 +1,6 @@
 #include "tools/cmd/tanjid/fork_repair.h"
 
+#include "ledger/base/json.h"
 #include "ledger/governance/successor_state.h"
 #include "ledger/ledger.h"
 #include "ledger/log/checkpoint.h"
@@ -27,6 +28,7 @@ namespace {
 
 constexpr std::chrono::seconds stop_timeout(90);
 constexpr std::string_view repair_command = "a repair";
+constexpr std::size_t fork_report_bytes_max = std::size_t{1} << 20U;
 
 // What describes the old ledger, or holds its personal data where no erasure would reach it.
 constexpr std::array old_ledger_files = {
@@ -105,7 +107,9 @@ std::vector<ledger::Evidence> read_contradictions(const DataDirectory& directory
 
 // It begins at the time of its last kept block, so members that each begin a file get the same
 // plan.
-Result<ledger::Succession> own_plan(const DataDirectory& directory, BlockIndex until) {
+Result<ledger::Succession> own_plan(
+    const DataDirectory& directory, BlockIndex until, const ExcludedMembers& excluded
+) {
     return plan_successor({
         .from = directory.path,
         .until = until,
@@ -116,6 +120,7 @@ Result<ledger::Succession> own_plan(const DataDirectory& directory, BlockIndex u
         .scratch = directory.path + "/successor.state",
         .now = 0,
         .evidence = read_contradictions(directory),
+        .excluded = excluded,
     });
 }
 
@@ -137,40 +142,70 @@ std::size_t agreeing_voters(const ledger::Succession& succession) {
     );
 }
 
-// For a plan that this node cannot check: so many voters must have agreed that one is honest.
-Status check_one_is_honest(const ledger::Succession& offered, const std::string& doubt) {
+// For a cut that this node lacks: so many voters must have agreed that one is honest.
+Status check_one_is_honest(const ledger::Succession& offered) {
     const std::size_t needed = tolerated_faults(offered.plan) + 1;
     if (agreeing_voters(offered) < needed) {
         return refuse(
             ErrorCode::signatures_insufficient,
-            "{}. This node signs it once {} other members have",
-            doubt,
+            "this node lacks block {} of the file, and signs it once {} other members have",
+            offered.plan.cut.block,
             needed
         );
     }
     return {};
 }
 
+// What the node learned from the other voters while it ran, as sizes of its own tree.
+struct ForkSizes {
+    TreeSize common = 0;  // in every history
+    TreeSize kept = 0;    // no more can be certified
+};
+
+// Without a report that covers all that the node has cosigned, any of that may be certified.
+ForkSizes read_fork_sizes(const DataDirectory& directory, TreeSize cosigned) {
+    const auto text = read_file(directory.evidence() + "/fork.json", fork_report_bytes_max);
+    const auto report = parse_json(text.value_or(std::nullopt).value_or(""), ErrorCode::internal);
+    const auto size = [&](std::string_view name) {
+        const JsonValue* value = report ? report->find(name) : nullptr;
+        return value != nullptr && value->integer() != nullptr ? *value->integer() : 0;
+    };
+    if (size("size") < cosigned) {
+        return {.common = 0, .kept = cosigned};
+    }
+    return {.common = size("common_size"), .kept = std::min(size("kept_size"), cosigned)};
+}
+
 // A block that this node has cosigned may be certified, although only a faulty member has the
 // certificate. It is not, if so many honest voters give it up that the others are no quorum.
-Status check_none_is_certified(const ledger::Succession& offered, BlockIndex cosigned) {
+Status check_keeps_cosigned(
+    const DataDirectory& directory, const ledger::Succession& offered, bool has_cut
+) {
     const ledger::SuccessorPlan& plan = offered.plan;
+    TRY_ASSIGN(const auto mark, read_superblock(directory));
+    const ForkSizes sizes = read_fork_sizes(directory, mark.cosigned_size);
+    if (sizes.kept <= (has_cut ? plan.cut.size : sizes.common)) {
+        return {};
+    }
     const std::size_t voters = plan.terms.voters.size();
-    const std::size_t convicted = voters - std::min(plan.nodes.size(), voters);
-    const std::size_t unconvicted = std::max(tolerated_faults(plan), convicted) - convicted;
-    const std::size_t needed = voters - ledger::cosign_quorum(voters) + 1 + unconvicted;
+    const std::size_t left_out = voters - plan.nodes.size();
+    const std::size_t maybe_faulty = std::max(tolerated_faults(plan), left_out) - left_out;
+    const std::size_t needed = voters - ledger::cosign_quorum(voters) + 1 + maybe_faulty;
     if (agreeing_voters(offered) < needed) {
         return refuse(
             ErrorCode::signatures_insufficient,
-            "the file may drop block {}, which this node has cosigned, and which a till may have "
-            "shown as sold. This node signs it once {} other members have. If one of them refuses, "
-            "ask it why. Add --drop-cosigned only if you are sure that this member is the faulty "
-            "one",
-            cosigned,
+            "the file may drop block {0}, which this node has cosigned, and which a till may have "
+            "shown as sold. This node signs it once {1} other members have. If another member "
+            "refuses it too, delete it, and begin a new one with --until {0}",
+            mark.cosigned_block,
             needed
         );
     }
     return {};
+}
+
+DataDirectory prepared_in(const DataDirectory& directory) {
+    return {directory.path + "/successor"};
 }
 
 Result<NodeIdentity> identity_in(const ledger::Genesis& successor, const StoppedNode& node) {
@@ -188,9 +223,8 @@ Result<NodeIdentity> identity_in(const ledger::Genesis& successor, const Stopped
     return NodeIdentity{.ledger = successor.ledger, .node = number, .log_key = key_id(old->log)};
 }
 
-// The folder gets its final name only when it is complete.
 Status build_node(
-    const DataDirectory& directory, const ledger::Genesis& successor, const std::string& built
+    const DataDirectory& directory, const ledger::Genesis& successor, const DataDirectory& fresh
 ) {
     NodeIdentity identity;
     bool has_cut = false;
@@ -200,16 +234,11 @@ Status build_node(
         TRY_ASSIGN(has_cut, check_keeps_certified(node, successor.succession->plan.cut));
         TRY_ASSIGN(identity, identity_in(successor, node));
     }
-    const ScratchDirectory scratch(built + ".new");
-    const DataDirectory fresh{scratch.path()};
     TRY_ASSIGN(const auto first, first_block_of(successor.file));
     TRY(create_storage(fresh, identity, first));
     TRY(make_directory(fresh.ledger()));
     TRY(make_directory(fresh.snapshots()));
-    if (has_cut) {
-        TRY(fill_successor(directory.path, successor, fresh));
-    }
-    return rename_synced(fresh.path, built);
+    return has_cut ? fill_successor(directory.path, successor, fresh) : Status();
 }
 
 Status move_into(const DataDirectory& directory, const std::string& file) {
@@ -249,59 +278,41 @@ Status stop_node(const DataDirectory& directory) {
     return {};
 }
 
-Result<ledger::Succession> plan_repair(const DataDirectory& directory, BlockIndex until) {
-    TRY_ASSIGN(auto succession, own_plan(directory, until));
-    TRY(check_keeps_certified(directory, succession.plan.cut));
+Result<ledger::Succession> plan_repair(
+    const DataDirectory& directory, BlockIndex until, const ExcludedMembers& excluded
+) {
+    TRY_ASSIGN(auto succession, own_plan(directory, until, excluded));
+    TRY_ASSIGN(const bool has_cut, check_keeps_certified(directory, succession.plan.cut));
+    TRY(check_keeps_cosigned(directory, succession, has_cut));
     return succession;
 }
 
 Status check_repair(
-    const DataDirectory& directory, const ledger::Succession& offered, const RepairTerms& terms
+    const DataDirectory& directory,
+    const ledger::Succession& offered,
+    const ExcludedMembers& excluded
 ) {
     const ledger::SuccessorPlan& plan = offered.plan;
     TRY_ASSIGN(const bool has_cut, check_keeps_certified(directory, plan.cut));
-    if (terms.until != 0 && (!has_cut || plan.cut.block < terms.until)) {
+    TRY_ASSIGN(const auto own, own_plan(directory, has_cut ? plan.cut.block : 0, excluded));
+    if (members_of(plan) != members_of(own.plan)) {
         return refuse(
             ErrorCode::bad_request,
-            "the file may drop block {} of this node, which may be certified. If it keeps a later "
-            "block, as another member's status asks, repeat this without --until. Otherwise delete "
-            "the file, and repeat this to begin a new one",
-            terms.until
-        );
-    }
-    TRY_ASSIGN(const auto own, own_plan(directory, has_cut ? plan.cut.block : 0));
-    if (plan.terms != own.plan.terms) {
-        return refuse(
-            ErrorCode::bad_request, "the file names other governors than this node knows"
-        );
-    }
-    // Without advice from its status, a node cannot tell whether it was the only one to cosign.
-    TRY_ASSIGN(const auto mark, read_superblock(directory));
-    const bool may_drop = terms.until == 0 && (!has_cut || mark.cosigned_size > plan.cut.size);
-    if (may_drop && !terms.drops_cosigned) {
-        TRY(check_none_is_certified(offered, mark.cosigned_block));
-    }
-    if (!has_cut) {
-        const auto doubt = fmt::format("this node lacks block {} of the file", plan.cut.block);
-        return check_one_is_honest(offered, doubt);
-    }
-    if (members_of(plan) != members_of(own.plan)) {
-        const auto doubt = fmt::format(
-            "the file keeps the nodes of {}, but by its evidence/ this node would keep those of "
-            "{}. Copy the files in evidence/ from the member that began it, and repeat this "
-            "command",
+            "the file keeps the nodes of {}, but this node would keep those of {}. Copy the files "
+            "block-fork-* and double-vote-* into evidence/ from the member that began it. If the "
+            "members have agreed to leave one out without evidence, add --exclude MEMBER",
             fmt::join(members_of(plan), ", "),
             fmt::join(members_of(own.plan), ", ")
         );
-        return check_one_is_honest(offered, doubt);
     }
-    if (to_text(plan) != to_text(own.plan)) {
+    if (has_cut ? to_text(plan) != to_text(own.plan) : plan.terms != own.plan.terms) {
         return refuse(
             ErrorCode::bad_request,
             "the file is not the repair that follows from this node's data: do not sign it"
         );
     }
-    return {};
+    TRY(check_keeps_cosigned(directory, offered, has_cut));
+    return has_cut ? Status() : check_one_is_honest(offered);
 }
 
 ledger::Succession without_convicted(ledger::Succession succession) {
@@ -324,17 +335,24 @@ std::string finisher_of(const ledger::Succession& succession) {
     return succession.plan.nodes.front().member;
 }
 
-// Others end only for a plan with two signatures, so that members can still agree on a plan.
+std::vector<std::string> awaited_signers(const ledger::Succession& succession) {
+    std::vector<std::string> awaited = succession.unsigned_by();
+    std::erase_if(awaited, [&](const std::string& member) {
+        return !std::ranges::contains(members_of(succession.plan), member);
+    });
+    return awaited;
+}
+
 Result<bool> is_due_to_end(const DataDirectory& directory, const ledger::Succession& succession) {
     TRY_ASSIGN(const auto identity, read_log_identity(directory));
     const auto& terms = succession.plan.terms;
-    const auto voter = std::ranges::find(terms.voters, identity.node, &ledger::OldVoter::node);
-    const std::size_t signers = succession.signed_by().size();
-    const bool lacks_only_one = succession.ends.size() + 1 >= terms.ends;
-    if (voter != terms.voters.end() && voter->member == finisher_of(succession)) {
-        return signers >= terms.signatures && lacks_only_one;
+    if (!awaited_signers(succession).empty() || succession.signed_by().size() < terms.signatures) {
+        return false;
     }
-    return signers >= std::min<std::size_t>(2, terms.signatures) && !lacks_only_one;
+    const auto voter = std::ranges::find(terms.voters, identity.node, &ledger::OldVoter::node);
+    const bool finishes = voter != terms.voters.end() && voter->member == finisher_of(succession);
+    const bool lacks_only_one = succession.ends.size() + 1 >= terms.ends;
+    return finishes == lacks_only_one;
 }
 
 Status check_continues(const DataDirectory& directory, const ledger::Succession& offered) {
@@ -343,7 +361,7 @@ Status check_continues(const DataDirectory& directory, const ledger::Succession&
         return refuse(
             ErrorCode::wrong_ledger,
             "the file continues ledger {}, which this node does not run. If it is repaired "
-            "already, the file is an outdated copy: delete it",
+            "already, the file is an outdated copy: its genesis file is the one that counts",
             offered.plan.cut.ledger.hex()
         );
     }
@@ -355,31 +373,37 @@ bool is_installed(const DataDirectory& directory, const ledger::Genesis& success
     return identity && identity->ledger == successor.ledger;
 }
 
-Status install_successor(const Config& config, const ledger::Genesis& successor) {
+Status prepare_successor(const Config& config, const ledger::Genesis& successor) {
     const DataDirectory directory{config.node.data_dir};
-    const DataDirectory built{fmt::format("{}/successor-{}", directory.path, successor.ledger.hex())
-    };
-    if (!exists(built.identity())) {
-        TRY(build_node(directory, successor, built.path));
-    }
-    TRY_ASSIGN(const auto lock, DirectoryLock::take(directory));
-    // From here on, mark and identity disagree until the end, so the node does not start.
-    TRY(move_into(directory, built.superblock()));
-    for (const std::string& store : {built.log(), built.ledger(), built.snapshots()}) {
-        TRY(move_into(directory, store));
-    }
-    if (exists(directory.anchors())) {
-        const Hash& old = successor.succession->before.ledger;
-        TRY(rename_synced(directory.anchors(), directory.anchors() + "-" + old.hex()));
-    }
+    const DataDirectory prepared = prepared_in(directory);
+    const ScratchDirectory scratch(prepared.path + ".new");
+    TRY(build_node(directory, successor, {scratch.path()}));
+    TRY(remove_folder(prepared.path));
     create_for_owner_of(folder_of(config.node.genesis));
     TRY(write_file(config.node.genesis, successor.file, public_mode, Existing::replace));
     create_for_owner_of(directory.path);
+    return rename_synced(scratch.path(), prepared.path);
+}
+
+Status switch_to_successor(const DataDirectory& directory) {
+    const DataDirectory prepared = prepared_in(directory);
+    if (!exists(prepared.identity())) {
+        return {};
+    }
+    TRY_ASSIGN(const auto lock, DirectoryLock::take(directory));
+    TRY_ASSIGN(const auto old, read_log_identity(directory));
+    for (const std::string& part :
+         {prepared.superblock(), prepared.log(), prepared.ledger(), prepared.snapshots()}) {
+        TRY(move_into(directory, part));
+    }
+    if (exists(directory.anchors())) {
+        TRY(rename_synced(directory.anchors(), directory.anchors() + "-" + old.ledger.hex()));
+    }
     for (const char* name : old_ledger_files) {
         TRY(remove_folder(fmt::format("{}/{}", directory.path, name)));
     }
-    TRY(move_into(directory, built.identity()));
-    return remove_folder(built.path);
+    TRY(move_into(directory, prepared.identity()));
+    return remove_folder(prepared.path);
 }
 
 }  // namespace tanji::node

@@ -1,7 +1,8 @@
 // The steps of `tanjid successor repair`, which replaces a forked ledger by a successor in place.
-// The voters keep their keys and addresses, except those that evidence convicts. So each member can
-// derive the plan from its own data, and signs only a plan that equals it. Settings stay as they
-// are, because only the genesis file and the ledger's own files in the data directory change.
+// The voters keep their keys and addresses, except those that evidence convicts or that the others
+// exclude. So each member can derive the plan from its own data, and signs only a plan that equals
+// it. Settings stay as they are, because only the genesis file and the ledger's own files in the
+// data directory change.
 
 #pragma once
 
@@ -11,6 +12,8 @@
 
 namespace tanji::node {
 
+using ExcludedMembers = std::vector<std::string>;
+
 // Drops the signatures of members whose nodes the plan leaves out. They could otherwise complete a
 // file that an honest member has refused.
 ledger::Succession without_convicted(ledger::Succession succession);
@@ -19,6 +22,9 @@ ledger::Succession without_convicted(ledger::Succession succession);
 // Only this member adds the last end. It follows from the plan alone, and so is the same in each
 // copy.
 std::string finisher_of(const ledger::Succession& succession);
+// The members that keep a node, and have not signed. No node ends before they have, so that the
+// others can still exclude one: without it, the successor might never reach a quorum.
+std::vector<std::string> awaited_signers(const ledger::Succession& succession);
 Result<bool> is_due_to_end(const DataDirectory& directory, const ledger::Succession& succession);
 
 // Refuses a file for another ledger than the node's, so that it stops no node in vain.
@@ -30,25 +36,28 @@ Status stop_node(const DataDirectory& directory);
 // The following functions need a stopped node.
 
 // The plan that keeps this node's history up to block `until`.
-Result<ledger::Succession> plan_repair(const DataDirectory& directory, BlockIndex until);
+Result<ledger::Succession> plan_repair(
+    const DataDirectory& directory, BlockIndex until, const ExcludedMembers& excluded
+);
 
-// What the operator allows a plan to drop.
-struct RepairTerms {
-    BlockIndex until = 0;  // the last block that it must keep; 0 if the status names none
-    bool drops_cosigned = false;
-};
-
-// Refuses another member's plan unless it equals this node's, and meets the terms. It may continue
-// a history that this node lacks, if enough other voters have agreed to it.
+// Refuses another member's plan unless it equals this node's, and keeps what may be certified. It
+// may continue a history that this node lacks, if enough other voters have agreed to it.
 Status check_repair(
-    const DataDirectory& directory, const ledger::Succession& offered, const RepairTerms& terms
+    const DataDirectory& directory,
+    const ledger::Succession& offered,
+    const ExcludedMembers& excluded
 );
 
 // Whether the node already belongs to that ledger.
 bool is_installed(const DataDirectory& directory, const ledger::Genesis& successor);
 
-// Makes the node one of the successor. If it lacks the kept history, it will fetch the state from
-// the others. After an interruption, the node does not start until this has been repeated.
-Status install_successor(const Config& config, const ledger::Genesis& successor);
+// Builds the successor's node beside the old one, and replaces the genesis file. A node that lacks
+// the kept history will fetch the state from the others. The old data stays, so this can be
+// repeated with another complete file.
+Status prepare_successor(const Config& config, const ledger::Genesis& successor);
+
+// Replaces the old node by the prepared one, if there is one. A repeat finishes an interrupted
+// call.
+Status switch_to_successor(const DataDirectory& directory);
 
 }  // namespace tanji::node

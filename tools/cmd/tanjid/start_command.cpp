@@ -7,6 +7,7 @@
 #include "node/storage/crash_marker.h"
 #include "tools/cmd/tanjid/commands.h"
 #include "tools/cmd/tanjid/config_commands.h"
+#include "tools/cmd/tanjid/fork_repair.h"
 
 #include <chrono>
 #include <condition_variable>
@@ -149,6 +150,9 @@ int run_start(const ConfigSelection& choice) {
     auto loaded = configured(choice);
     if (!loaded) {
         return loaded.error();
+    }
+    if (const Status switched = switch_to_successor({loaded->config.node.data_dir}); !switched) {
+        return log_message(exit_configuration, switched.error().detail);
     }
     const LoggerOptions logging = logger_options(loaded->config);
     auto logger = Logger::open(logging);

@@ -39,7 +39,7 @@ struct SuccessorOptions {
     std::vector<std::string> copies;
     std::string data_dir = "/var/lib/tanji";
     std::string log_key;
-    bool drops_cosigned = false;
+    ExcludedMembers excluded;
     ConfigSelection config;
 };
 
@@ -322,6 +322,34 @@ Status sign_repair(Succession& succession, const SuccessorOptions& options, cons
     return {};
 }
 
+void print_waiting(
+    const Succession& succession, const SuccessorOptions& options, const Config& config
+) {
+    print_successor(succession);
+    if (const auto awaited = awaited_signers(succession); !awaited.empty()) {
+        fmt::print(
+            "missing     {}. If one is faulty, or gone for good, all others delete the file, and "
+            "begin again with --exclude MEMBER\n",
+            fmt::join(awaited, ", ")
+        );
+    } else {
+        fmt::print(
+            "last        {}, which completes the file. If it never will, agree on one member that "
+            "has not ended, which runs `tanjid end --for {} --data-dir {}`\n",
+            finisher_of(succession),
+            options.file,
+            config.node.data_dir
+        );
+    }
+    fmt::print(
+        "\nSend {} to the next member, which runs the command that its `tanjid status` prints, or "
+        "else `tanjid successor repair FILE --key KEY -c node.toml`.\nWaiting until the complete "
+        "file is back in its place. You may interrupt this, and repeat the command then.\n\n",
+        options.file
+    );
+    std::fflush(stdout);
+}
+
 // Adds what this member can give, until the file has come back complete.
 Result<Succession> complete_repair(
     Succession succession, const SuccessorOptions& options, const Config& config
@@ -349,24 +377,7 @@ Result<Succession> complete_repair(
             return succession;
         }
         if (std::exchange(shown, to_file(succession)) != to_file(succession)) {
-            print_successor(succession);
-            if (succession.signed_by().size() >= succession.plan.terms.signatures) {
-                fmt::print(
-                    "last        {}, which completes the file. If it never will, agree on one "
-                    "member that has not ended, which runs `tanjid end --for {} --data-dir {}`\n",
-                    finisher_of(succession),
-                    options.file,
-                    config.node.data_dir
-                );
-            }
-            fmt::print(
-                "\nSend {} to the next member, which runs the command that its `tanjid status` "
-                "prints, or else `tanjid successor repair FILE --key KEY -c node.toml`.\nWaiting "
-                "until the complete file is back in its place. You may interrupt "
-                "this, and repeat the command then.\n\n",
-                options.file
-            );
-            std::fflush(stdout);
+            print_waiting(succession, options, config);
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(500));
     }
@@ -383,7 +394,7 @@ Result<Succession> begin_repair(const SuccessorOptions& options, const Config& c
     }
     const DataDirectory directory{config.node.data_dir};
     TRY(stop_node(directory));
-    TRY_ASSIGN(auto succession, plan_repair(directory, options.until));
+    TRY_ASSIGN(auto succession, plan_repair(directory, options.until, options.excluded));
     TRY(sign_repair(succession, options, config));
     TRY(write_for_repair(succession, options.file, config, Existing::refuse));
     return succession;
@@ -391,12 +402,12 @@ Result<Succession> begin_repair(const SuccessorOptions& options, const Config& c
 
 Result<Succession> join_repair(const SuccessorOptions& options, const Config& config) {
     TRY_ASSIGN(auto succession, read_successor_at(options.file).transform(without_convicted));
-    if (!succession.check_complete() || succession.plan.cut.block < options.until) {
-        const DataDirectory directory{config.node.data_dir};
+    const DataDirectory directory{config.node.data_dir};
+    const auto successor = ledger::read_genesis(to_file(succession));
+    if (!successor || !is_installed(directory, *successor)) {
         TRY(check_continues(directory, succession));
         TRY(stop_node(directory));
-        const RepairTerms terms{.until = options.until, .drops_cosigned = options.drops_cosigned};
-        TRY(check_repair(directory, succession, terms));
+        TRY(check_repair(directory, succession, options.excluded));
     }
     return succession;
 }
@@ -406,8 +417,9 @@ void print_repaired(
 ) {
     fmt::print(
         "ledger      {0}\n\n"
-        "This node now belongs to the successor. Send {1} to all other members, and compare the "
-        "ledger ID with two of them. Then:\n"
+        "This node joins the successor when it starts. First send {1} to all other members, and "
+        "compare the ledger ID with them. If the IDs differ, all repeat this command with the file "
+        "of the lowest one. Then:\n"
         "  start the node   tanjid start -c {2}\n"
         "     with systemd  systemctl start tanjid\n"
         "  each gateway     tanji-gateway recover --ledger {0}\n"
@@ -442,7 +454,7 @@ Status repair(const SuccessorOptions& options, const Config& config) {
     if (const DataDirectory directory{config.node.data_dir}; !is_installed(directory, successor)) {
         TRY(check_continues(directory, succession));
         TRY(stop_node(directory));
-        TRY(install_successor(config, successor));
+        TRY(prepare_successor(config, successor));
     }
     print_successor(succession);
     print_repaired(successor, options, config);
@@ -510,13 +522,15 @@ void add_successor(CLI::App& app, int& status) {
         "repair", "after a fork: stop this node, sign the successor file, and switch to it"
     );
     take_successor_file(*repair, options);
-    repair->add_option("--until", options.until, "the last block to keep, from `tanjid status`");
-    repair->add_option("--key", options.key, "governor key of the member, if it has one");
-    repair->add_flag(
-        "--drop-cosigned",
-        options.drops_cosigned,
-        "give up blocks that this node has cosigned, although a member has not agreed"
+    repair->add_option(
+        "--until", options.until, "the last block of a new file, from `tanjid status`"
     );
+    repair->add_option("--key", options.key, "governor key of the member, if it has one");
+    repair
+        ->add_option(
+            "--exclude", options.excluded, "leave out this member's node, if all others do"
+        )
+        ->allow_extra_args(false);
     add_config_options(*repair, options.config);
     repair->callback([&status, shared_options] { status = run_successor_repair(*shared_options); });
     add_successor_plan(*sub, shared_options, status);

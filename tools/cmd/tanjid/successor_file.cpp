@@ -244,11 +244,14 @@ Status take_members(
     return {};
 }
 
-void keep_voters(
-    ledger::SuccessorPlan& plan,
-    const ledger::Reader& state,
-    const std::vector<ledger::Evidence>& evidence
+Status keep_voters(
+    ledger::SuccessorPlan& plan, const ledger::Reader& state, const PlanRequest& request
 ) {
+    for (const std::string& member : request.excluded) {
+        if (!std::ranges::contains(plan.terms.voters, member, &ledger::OldVoter::member)) {
+            return refuse(ErrorCode::bad_request, "--exclude {}: that member has no voter", member);
+        }
+    }
     const ledger::MembershipHistory history = ledger::read_membership_history(state);
     ledger::Genesis made;
     made.origin = plan.origin;
@@ -258,7 +261,8 @@ void keep_voters(
         const auto convicts = [&](const ledger::Evidence& each) {
             return subject_of(each).ledger == history.ledger && convict(each, log).has_value();
         };
-        if (std::ranges::none_of(evidence, convicts)) {
+        if (std::ranges::none_of(request.evidence, convicts) &&
+            !std::ranges::contains(request.excluded, voter.member)) {
             add_node(
                 made,
                 {.member = node.member,
@@ -270,6 +274,7 @@ void keep_voters(
         }
     }
     plan.nodes = std::move(made.nodes);
+    return {};
 }
 
 Result<std::vector<KeyId>> read_key_ids(const std::vector<std::string>& texts) {
@@ -374,7 +379,7 @@ Result<ledger::Succession> plan_successor(const PlanRequest& request) {
     plan.terms = ledger::successor_terms(old->state(), plan.cut.time, plan.revoked);
     TRY(check_reachable(plan.terms));
     if (request.member_files.empty()) {
-        keep_voters(plan, old->state(), request.evidence);
+        TRY(keep_voters(plan, old->state(), request));
     } else {
         TRY(take_members(plan, old->state(), request.member_files));
     }

@@ -28,6 +28,7 @@ struct PlanRequest {
     std::string scratch;               // a folder for a copy of the state
     TimeMs now = 0;
     std::vector<ledger::Evidence> evidence = {};  // voters that it convicts are not kept
+    std::vector<std::string> excluded = {};       // nor are those of these members
 };
 Result<ledger::Succession> plan_successor(const PlanRequest& request);
 
