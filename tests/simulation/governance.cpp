@@ -220,6 +220,9 @@ bool Governance::is_sane(
             end.push_back(node.row.node);
         }
     }
+    if (end == NodeList{world_.weather.usurper}) {
+        return false;  // a sole voter wins every term that it claims
+    }
     const auto is_lost = [&](NodeId node) {
         return node > members_.size() || member(node).disk().is_lost();
     };

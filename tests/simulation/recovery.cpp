@@ -90,7 +90,8 @@ bool Recovery::awaits_absent_voter() {
     for (const NodeId node : core_) {
         latest = std::max(latest, time_of(node));
     }
-    const auto has_latest = [&](NodeId node) { return time_of(node) == latest; };
+    // A node with a damaged log confirms nothing, whatever is left on its disk.
+    const auto has_latest = [&](NodeId node) { return time_of(node) == latest && has_all(node); };
     const auto refuses = [&](NodeId node) {
         const NodeList known = member(node).membership().voters;
         return !has_latest(node) && count_in(known, has_latest) <= (known.size() - 1) / 3;
