@@ -303,8 +303,8 @@ void explain_lost_race(Delivered& delivered, const ledger::Command& command) {
     if (command.type == "clearing.paid" && delivered.code == name_of(ErrorCode::id_reused)) {
         set_detail(
             delivered,
-            tr("somebody else has sent this confirmation first, so yours does not count. To see "
-               "what is paid, run tanji clearing")
+            tr("somebody else has sent this confirmation first, so yours does not count. The "
+               "ledger may have refused theirs: to see what is paid, run tanji clearing")
         );
     }
 }

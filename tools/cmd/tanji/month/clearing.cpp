@@ -142,10 +142,8 @@ void send_payment(
     std::vector<Delivered> answers;
     const auto finished = try_call([&] {
         finish_payment(tool, payment, [&](const OutboxEntry& part) {
-            return answers.emplace_back(
-                earlier ? redeliver(tool, remote, part, delivery_of(send))
-                        : deliver(tool, remote, part, delivery_of(send))
-            );
+            // A node may refuse a part and pass it on, so only a proven refusal drops the rest.
+            return answers.emplace_back(redeliver(tool, remote, part, delivery_of(send)));
         });
     });
     if (!answers.empty()) {
