@@ -324,6 +324,23 @@ test('a lost freeze is back when `recover --ledger` returns, even while no gatew
   for (const gateway of gateways) await gateway.finish();
 });
 
+test('a recovery whose objection a successor lacks leaves its login nothing to recover', async () => {
+  const robbed = await person({ card: '' });
+  const [staff, { key }] = [keyIn(`${folder}/city/member/city.key`), new Citizen()];
+  const keys = [Buffer.from(key.publicKey).toString('base64')];
+  ok(await send([staff, key], 'account.recover', { account: robbed.account, keys, evidence: sha256('ID') }));
+  await backUpNode();
+  ok(await send(robbed.key, 'account.object', { account: robbed.account }));
+  await compare();
+  await advance(DAY + HOUR);
+  await successor({ accepting: gateways.filter((each) => each !== wallet) });
+  const said = await wallet.recover(`--ledger ${ok(await request(`${node}/v1/ledger`)).ledger}`);
+  assert.match(JSON.stringify(said), /a recovery that had been stopped took effect/);
+  for (const gateway of gateways) await gateway.finish();
+  const login = await until(() => robbed.logIn().catch(() => null), 'the gateway has followed');
+  assert.notEqual(login.account, robbed.account);
+});
+
 test('a recount pays the sign-up bonus of a pruned notice, also if the account was unreadable at first', async () => {
   const [first, veteran] = await people(2);
   await report(ride(veteran, 10));

@@ -7,6 +7,7 @@
 #include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/support_codes.h"
 #include "tools/gateway/users/user_table.h"
+#include "tools/gateway/wallet/lost_freezes.h"
 #include "tools/gateway/wallet/wallet.h"
 #include "tools/lib/client/commands.h"
 #include "tools/lib/table/encoding.h"
@@ -275,6 +276,9 @@ Json freeze_person(Gateway& gateway, Call& call) {
 
 void end_staff_freeze(Gateway& gateway, const Answer& answer, const JsonValue& note) {
     gateway.refund_if_refused(answer, member_of(note, "charges"));
+    if (gateway.has("wallet")) {
+        note_sent_freeze(gateway.db(), text_of(note, "account"), answer);
+    }
     if (answer.ok()) {
         add_message(
             gateway,

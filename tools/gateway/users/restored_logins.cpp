@@ -73,23 +73,6 @@ std::set<std::string> accounts_with_doubted_logins(Gateway& gateway, TimeS since
     return accounts;
 }
 
-void end_doubted_logins(Gateway& gateway, const std::string& account) {
-    const auto rebinding = lock_rebinding(gateway, account);
-    const auto user = user_of_account(gateway, account);
-    if (!user || logins_of(gateway, *user).empty()) {
-        return;
-    }
-    if (rebinding && rebinding->state == "waiting") {
-        cancel_rebinding(gateway, account);  // without its login, the holder could not stop it
-    }
-    drop_other_logins(gateway.db(), account);
-    drop_first_login(gateway.db(), account);
-    const Message text =
-        tr("After a system fault, your account's logins have ended, in case one was stolen. Sign "
-           "in again on your phone. If the account is frozen, contact customer service");
-    add_message(gateway, {.kind = "login_ended", .account = account, .text = text});
-}
-
 void end_logins_of_lost_period(Gateway& gateway) {
     Database& db = gateway.db();
     const auto lost = last_restore(gateway);
@@ -110,6 +93,23 @@ void end_logins_of_lost_period(Gateway& gateway) {
 }
 
 }  // namespace
+
+void end_doubted_logins(Gateway& gateway, const std::string& account) {
+    const auto rebinding = lock_rebinding(gateway, account);
+    const auto user = user_of_account(gateway, account);
+    if (!user || logins_of(gateway, *user).empty()) {
+        return;
+    }
+    if (rebinding && rebinding->state == "waiting") {
+        cancel_rebinding(gateway, account);  // without its login, the holder could not stop it
+    }
+    drop_other_logins(gateway.db(), account);
+    drop_first_login(gateway.db(), account);
+    const Message text =
+        tr("After a system fault, your account's logins have ended, in case one was stolen. Sign "
+           "in again on your phone. If the account is frozen, contact customer service");
+    add_message(gateway, {.kind = "login_ended", .account = account, .text = text});
+}
 
 void add_restored_logins(Gateway& gateway) {
     const auto doubt = [&gateway](const LostPeriod& lost) {

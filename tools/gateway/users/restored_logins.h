@@ -11,6 +11,9 @@ namespace tanji::gateway {
 
 void add_restored_logins(Gateway& gateway);
 
+// Ends all logins of the account, and tells its holder. REQUIRES: inside a transaction.
+void end_doubted_logins(Gateway& gateway, const std::string& account);
+
 // Does that once after each restore, and throws while no node answers. Call it before a login
 // counts, and before a job updates the users. REQUIRES: outside a transaction.
 void end_restored_logins(Gateway& gateway);

@@ -1,8 +1,12 @@
 #include "tools/gateway/wallet/lost_freezes.h"
 
 #include "tools/gateway/core/ledger_reads.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/cases.h"
+#include "tools/gateway/users/restored_logins.h"
 #include "tools/lib/client/commands.h"
+
+#include <algorithm>
 
 namespace tanji::gateway {
 namespace {
@@ -16,6 +20,24 @@ CREATE TABLE seen_freezes (account TEXT PRIMARY KEY REFERENCES users ON DELETE C
     leaf BIGINT, at BIGINT NOT NULL, is_doubted BIGINT NOT NULL);
 CREATE INDEX doubted_freezes ON seen_freezes (account) WHERE is_doubted=1
 )";
+
+void store_seen_freeze(Database& db, const std::string& account, std::int64_t leaf, TimeMs time) {
+    db.run(
+        "INSERT INTO seen_freezes (account, leaf, at, is_doubted) VALUES ($1, $2, $3, 0) "
+        "ON CONFLICT (account) DO UPDATE SET leaf=$2, at=$3, is_doubted=0 "
+        "WHERE seen_freezes.at<=$3",
+        {account, leaf, time}
+    );
+}
+
+// Whether a recovery has given the account a key since then. The lost entry may have stopped that
+// recovery as a thief's, whose login would simply recover the account again.
+bool was_recovered_since(Gateway& gateway, const std::string& account, TimeMs time) {
+    const auto view = read_account(gateway, account);
+    return view && view->keys && std::ranges::any_of(*view->keys, [&](const auto& key) {
+               return key.from > time && key.from <= view->as_of;
+           });
+}
 
 }  // namespace
 
@@ -31,6 +53,9 @@ void add_lost_freezes(Gateway& gateway) {
             add_message(gateway, {.kind = "request_lost", .account = account, .text = text});
         }
     });
+    gateway.outbox().on("reported loss", [&gateway](const Answer& answer, const JsonValue& note) {
+        note_sent_freeze(gateway.db(), text_of(note, "account"), answer);
+    });
     gateway.daily("old_freezes", [&gateway] {
         gateway.db().run(
             "DELETE FROM seen_freezes WHERE at<$1 AND is_doubted=0",
@@ -42,17 +67,19 @@ void add_lost_freezes(Gateway& gateway) {
 void note_seen_freeze(Database& db, const User& user, const JsonValue& notice, std::int64_t leaf) {
     const std::string kind = required_text(notice, "kind");
     if (kind == "frozen" || kind == "settled" || (kind == "objected" && !user.is_closing)) {
-        db.run(
-            "INSERT INTO seen_freezes (account, leaf, at, is_doubted) VALUES ($1, $2, $3, 0) "
-            "ON CONFLICT (account) DO UPDATE SET leaf=$2, at=$3, is_doubted=0 "
-            "WHERE seen_freezes.at<=$3",
-            {user.account, leaf, required_number(notice, "time")}
-        );
+        store_seen_freeze(db, user.account, leaf, required_number(notice, "time"));
     } else if (kind == "thawed") {
         db.run(
             "DELETE FROM seen_freezes WHERE account=$1 AND at<=$2",
             {user.account, required_number(notice, "time")}
         );
+    }
+}
+
+void note_sent_freeze(Database& db, const std::string& account, const Answer& answer) {
+    if (answer.ok() && db.one("SELECT account FROM users WHERE account=$1", {account})) {
+        const auto leaf = required_number(answer.json, "leaf_index");
+        store_seen_freeze(db, account, leaf, required_number(answer.json, "time"));
     }
 }
 
@@ -81,7 +108,7 @@ void repeat_lost_freezes(Gateway& gateway, const std::string& cursor) {
             note_seen_freeze(db, *user, notice, leaf_of_notice(notice));
         }
     });
-    for (const Row& row : db.all("SELECT account FROM seen_freezes WHERE is_doubted=1")) {
+    for (const Row& row : db.all("SELECT account, at FROM seen_freezes WHERE is_doubted=1")) {
         const std::string& account = row.text("account");
         const client::AccountFreeze freeze{account, Hash::from_hex(gateway.mac({"lost", account}))};
         const std::string id = random_id();
@@ -89,7 +116,15 @@ void repeat_lost_freezes(Gateway& gateway, const std::string& cursor) {
             .body = gateway.node().command(id, freeze.draft()),
             .completion = {.handler = "lost freeze", .note = json_object({{"account", account}})},
         };
+        const bool is_taken = was_recovered_since(gateway, account, row.integer("at"));
         db.transaction([&] {
+            if (is_taken) {
+                end_doubted_logins(gateway, account);
+                const Message text =
+                    tr("a recovery that had been stopped took effect. The account is frozen, and "
+                       "its logins have ended, so its holder needs a rebinding");
+                note_loss(gateway, "account", text);
+            }
             db.run("UPDATE seen_freezes SET leaf=NULL, is_doubted=0 WHERE account=$1", {account});
             gateway.outbox().queue("lost freeze " + id, submission);
         });

@@ -158,6 +158,9 @@ void report_user_recovery(Gateway& gateway, RecoveryReport& report) {
                "that keep their nodes closed to the public until then.")
         );
         add_untraced(tr("opening, freezing or suspending an account"));
+        if (open_restore(gateway)) {  // then no record of it is left
+            add_untraced(tr("ending a stolen login"));
+        }
         report.afterwards.push_back(
             tr("Publish a notice that asks users to repeat in their wallets what they did {}: "
                "signing up, freezing, changing the phone, objecting, erasing or closing.",
@@ -324,6 +327,9 @@ void freeze_lost(Gateway& gateway, const CosignRequest& request) {
         gateway.outbox().execute("freeze " + id, request.account, Reach::all_nodes, [&] {
             return Submission{
                 .body = gateway.node().command(id, freeze.draft()),
+                .completion =
+                    {.handler = "reported loss", .note = json_object({{"account", request.account}})
+                    },
                 .alongside = [&] { limit_recoveries(gateway, "freezes", request); },
             };
         });
