@@ -24,10 +24,12 @@ std::size_t honest_cosigners(std::size_t voters) {
 void write_branch(
     JsonWriter& out,
     consensus::NodeId node,
+    consensus::Index committed,
     const ledger::BlockHeader& header,
     const std::vector<SignedVote>& votes
 ) {
-    out.open_object().member("node", node).member("block", header.index);
+    out.open_object().member("node", node).member("committed", committed);
+    out.member("block", header.index);
     out.member("header", to_base64(ledger::encode_header(header))).name("votes").open_array();
     for (const SignedVote& vote : votes) {
         out.open_object().member("voter", vote.voter);
@@ -326,26 +328,24 @@ std::optional<Fork> ForkWatch::judge(
 }
 
 std::string ForkWatch::to_text(const Fork& fork) const {
-    const consensus::Index applied = parts_.raft.status().applied;
-    const auto size_after = [&](consensus::Index block) {
-        const auto row = parts_.ports.applier.row(std::min(block, applied));
-        return row ? std::optional(row->size) : std::nullopt;
+    const auto size_after = [this](consensus::Index block) {
+        const auto row = parts_.ports.applier.row(block);
+        return row ? row->size : 0;
     };
-    const TreeSize size = size_after(applied).value_or(0);
-    const bool may_drop = fork.repair == Fork::Repair::successor;
     JsonWriter out;
     out.open_object().member("fork", std::uint64_t{1}).member("last_common", fork.last_common);
-    out.member("size", size).member("common_size", size_after(fork.last_common).value_or(0));
-    out.member("kept_size", may_drop ? size_after(fork.last_to_keep).value_or(size) : size);
+    out.member("node", parts_.self).member("size", size_after(parts_.raft.status().applied));
+    out.member("common_size", size_after(fork.last_common));
     out.name("branches").open_array();
     std::set<consensus::Index> own_blocks;
     for (const consensus::NodeId node : fork.dissenters) {
         const Peer& peer = peers_.at(node);
         if (peer.shown && own_blocks.insert(peer.shown->index).second) {
             const auto votes = parts_.elections.votes_of(peer.shown->term, leader_of(*peer.shown));
-            write_branch(out, parts_.self, *peer.shown, votes);
+            write_branch(out, parts_.self, committed_, *peer.shown, votes);
         }
-        write_branch(out, node, peer.dissent->header, peer.dissent->report.votes);
+        const ForkReport& report = peer.dissent->report;
+        write_branch(out, node, report.committed, peer.dissent->header, report.votes);
     }
     return out.close_array().close_object().take() + '\n';
 }

@@ -277,8 +277,7 @@ private:
     consensus::Role role_ = consensus::Role::follower;
     consensus::Term term_ = 0;
     consensus::NodeId leader_ = 0;
-    // A new leader's first request can overtake its proof, and its round would wait for the
-    // timeout.
+    // A new leader's first request can overtake its proof. Without it, the round would time out.
     std::map<consensus::NodeId, CosignRequest> early_cosign_requests_;
     bool time_frozen_ = false;
     Quarantine quarantine_ = Quarantine::none;

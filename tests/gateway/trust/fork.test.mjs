@@ -135,21 +135,23 @@ test('the evidence convicts the leader offline', async () => {
   assert.deepEqual(JSON.parse(/^\{.*/m.exec(verdict)[0]).guilty, [log]);
 });
 
-test('without a conviction, a node keeps what it has cosigned, and the others can exclude a member', async () => {
+test('without a conviction, a node keeps what it has cosigned, also if it excludes a member', async () => {
   for (const member of honest) printed[member] = /Run: tanjid (.*)/.exec((await warningOf(member, 'fork')).detail)[1].split(' ');
   const proofs = fs.globSync(`${folder}/{metro,cafe}/data/evidence/block-fork*`);
   const texts = proofs.map((path) => fs.readFileSync(path));
   for (const path of proofs) fs.rmSync(path);
 
   const short = `successor repair other.json --until ${lastCommon} -c ../node.toml`;
-  const refusalOfCafe = () => run('tanjid', `${short} --key cafe.key`, { cwd: `${folder}/cafe/member`, status: 78 });
-  assert.match(await refusalOfCafe(), /which this node has cosigned/);
+  const refusalOfCafe = (more = '') => run('tanjid', `${short} --key cafe.key${more}`, { cwd: `${folder}/cafe/member`, status: 78 });
+  assert.match(await refusalOfCafe(), /which this node has cosigned\. certco and city may cosign it too/);
   assert.match(await beginFile('metro', `${short} --key metro.key`), /missing +cafe, certco, city\./);
   write('cafe/member/other.json', await signedByCulprit(read('metro/member/other.json')));
-  assert.match(await refusalOfCafe(), /which this node has cosigned.* once 3 other members have/);
+  assert.match(await refusalOfCafe(), /which this node has cosigned\. city may cosign it too/);
 
   fs.rmSync(`${folder}/metro/member/other.json`);
-  assert.match(await beginFile('metro', `${short} --key metro.key --exclude certco`), /missing +cafe, city\./);
+  assert.match(await beginFile('metro', `${short} --key metro.key --exclude city`), /missing +cafe, certco\./);
+  write('cafe/member/other.json', await signedByCulprit(read('metro/member/other.json')));
+  assert.match(await refusalOfCafe(' --exclude city'), /Add --faulty only/);
   proofs.forEach((path, n) => fs.writeFileSync(path, texts[n]));
 });
 

@@ -5,6 +5,7 @@
 #include "ledger/ledger.h"
 #include "ledger/log/checkpoint.h"
 #include "ledger/log/evidence.h"
+#include "ledger/state/store/schema.h"
 #include "node/base/file.h"
 #include "node/permissions/permissions.h"
 #include "node/setup/setup.h"
@@ -16,8 +17,11 @@
 #include <array>
 #include <csignal>
 #include <filesystem>
+#include <functional>
+#include <map>
 #include <ranges>
 #include <thread>
+#include <utility>
 
 #include <fcntl.h>
 #include <fmt/ranges.h>
@@ -72,6 +76,12 @@ Result<bool> check_keeps_certified(const StoppedNode& node, const ledger::Cut& c
     if (cut.ledger != node.who.ledger) {
         return refuse(ErrorCode::wrong_ledger, "the file continues ledger {}", cut.ledger.hex());
     }
+    if (!node.ledger->get(ledger::schema::genesis())) {
+        return refuse(
+            ErrorCode::bad_request,
+            "this node was killed before it saved a state: start it once, and repeat this"
+        );
+    }
     const OwnHistory own = own_history(node, cut);
     if (own.certified > cut.size) {
         return refuse(
@@ -108,7 +118,7 @@ std::vector<ledger::Evidence> read_contradictions(const DataDirectory& directory
 // It begins at the time of its last kept block, so members that each begin a file get the same
 // plan.
 Result<ledger::Succession> own_plan(
-    const DataDirectory& directory, BlockIndex until, const ExcludedMembers& excluded
+    const DataDirectory& directory, BlockIndex until, const Exclusion& excluded
 ) {
     return plan_successor({
         .from = directory.path,
@@ -120,7 +130,7 @@ Result<ledger::Succession> own_plan(
         .scratch = directory.path + "/successor.state",
         .now = 0,
         .evidence = read_contradictions(directory),
-        .excluded = excluded,
+        .excluded = excluded.members,
     });
 }
 
@@ -132,20 +142,19 @@ std::size_t tolerated_faults(const ledger::SuccessorPlan& plan) {
     return (plan.terms.voters.size() - 1) / 3;
 }
 
-// Each has checked the plan before it signed or ended, unless it is faulty.
-std::size_t agreeing_voters(const ledger::Succession& succession) {
-    const auto has_agreed = [&](const ledger::OldVoter& voter) {
-        return std::ranges::contains(succession.signed_by(), voter.member) ||
-               std::ranges::contains(succession.ends, voter.node, &ledger::NodeEnd::node);
-    };
-    return static_cast<std::size_t>(std::ranges::count_if(succession.plan.terms.voters, has_agreed)
-    );
+// It has then checked the plan and stopped its node, unless it is faulty.
+bool has_agreed(const ledger::Succession& succession, const ledger::OldVoter& voter) {
+    return std::ranges::contains(succession.signed_by(), voter.member) ||
+           std::ranges::contains(succession.ends, voter.node, &ledger::NodeEnd::node);
 }
 
 // For a cut that this node lacks: so many voters must have agreed that one is honest.
 Status check_one_is_honest(const ledger::Succession& offered) {
     const std::size_t needed = tolerated_faults(offered.plan) + 1;
-    if (agreeing_voters(offered) < needed) {
+    const auto agreeing = std::ranges::count_if(
+        offered.plan.terms.voters, std::bind_front(has_agreed, std::cref(offered))
+    );
+    if (std::cmp_less(agreeing, needed)) {
         return refuse(
             ErrorCode::signatures_insufficient,
             "this node lacks block {} of the file, and signs it once {} other members have",
@@ -156,49 +165,97 @@ Status check_one_is_honest(const ledger::Succession& offered) {
     return {};
 }
 
-// What the node learned from the other voters while it ran, as sizes of its own tree.
-struct ForkSizes {
-    TreeSize common = 0;  // in every history
-    TreeSize kept = 0;    // no more can be certified
+// What the node learned from the other voters while it ran.
+struct SeenFork {
+    BlockIndex last_common = 0;
+    TreeSize common_size = 0;
+    // Of each voter that has committed another block than this node, the first such block.
+    std::map<std::uint64_t, BlockIndex> other_blocks;
 };
 
-// Without a report that covers all that the node has cosigned, any of that may be certified.
-ForkSizes read_fork_sizes(const DataDirectory& directory, TreeSize cosigned) {
+std::uint64_t number_in(const JsonValue& object, std::string_view name) {
+    const JsonValue* value = object.find(name);
+    return value != nullptr && value->integer() != nullptr ? *value->integer() : 0;
+}
+
+// Empty if the report is a copy of another node's, or if this node has cosigned more since.
+SeenFork read_seen_fork(const DataDirectory& directory, const Superblock& mark) {
     const auto text = read_file(directory.evidence() + "/fork.json", fork_report_bytes_max);
     const auto report = parse_json(text.value_or(std::nullopt).value_or(""), ErrorCode::internal);
-    const auto size = [&](std::string_view name) {
-        const JsonValue* value = report ? report->find(name) : nullptr;
-        return value != nullptr && value->integer() != nullptr ? *value->integer() : 0;
-    };
-    if (size("size") < cosigned) {
-        return {.common = 0, .kept = cosigned};
+    const JsonValue* branches = report ? report->find("branches") : nullptr;
+    if (branches == nullptr || branches->array() == nullptr ||
+        number_in(*report, "node") != mark.node ||
+        number_in(*report, "size") < mark.cosigned_size) {
+        return {};
     }
-    return {.common = size("common_size"), .kept = std::min(size("kept_size"), cosigned)};
+    SeenFork seen{
+        .last_common = number_in(*report, "last_common"),
+        .common_size = number_in(*report, "common_size"),
+        .other_blocks = {},
+    };
+    for (const JsonValue& branch : *branches->array()) {
+        const BlockIndex block = number_in(branch, "block");
+        if (number_in(branch, "node") != mark.node && number_in(branch, "committed") >= block) {
+            seen.other_blocks.emplace(number_in(branch, "node"), block);
+        }
+    }
+    return seen;
 }
 
 // A block that this node has cosigned may be certified, although only a faulty member has the
-// certificate. It is not, if so many honest voters give it up that the others are no quorum.
+// certificate. It is not, and never will be, if the voters that may cosign it are no quorum. A
+// voter that merely lacks the block may still get it. One that has agreed has not cosigned it: as
+// the first cosigner to agree, it would have failed this check.
 Status check_keeps_cosigned(
-    const DataDirectory& directory, const ledger::Succession& offered, bool has_cut
+    const DataDirectory& directory,
+    const ledger::Succession& offered,
+    bool has_cut,
+    const Exclusion& excluded
 ) {
     const ledger::SuccessorPlan& plan = offered.plan;
     TRY_ASSIGN(const auto mark, read_superblock(directory));
-    const ForkSizes sizes = read_fork_sizes(directory, mark.cosigned_size);
-    if (sizes.kept <= (has_cut ? plan.cut.size : sizes.common)) {
+    const SeenFork seen = read_seen_fork(directory, mark);
+    if (mark.cosigned_size <= (has_cut ? plan.cut.size : seen.common_size)) {
         return {};
     }
-    const std::size_t voters = plan.terms.voters.size();
-    const std::size_t left_out = voters - plan.nodes.size();
-    const std::size_t maybe_faulty = std::max(tolerated_faults(plan), left_out) - left_out;
-    const std::size_t needed = voters - ledger::cosign_quorum(voters) + 1 + maybe_faulty;
-    if (agreeing_voters(offered) < needed) {
+    const BlockIndex first_dropped = (has_cut ? plan.cut.block : seen.last_common) + 1;
+    std::vector<std::string> undecided;
+    for (const ledger::OldVoter& voter : plan.terms.voters) {
+        const auto other = seen.other_blocks.find(voter.node);
+        const bool differs = other != seen.other_blocks.end() && other->second <= first_dropped;
+        if (voter.node != mark.node && std::ranges::contains(members_of(plan), voter.member) &&
+            !differs && !has_agreed(offered, voter)) {
+            undecided.push_back(voter.member);
+        }
+    }
+    // With this node, the members that are left out, and the faulty ones among the rest.
+    const std::size_t left_out = plan.terms.voters.size() - plan.nodes.size();
+    const auto may_be_certified = [&](std::size_t faulty_left_out) {
+        const std::size_t liars =
+            std::max(tolerated_faults(plan), faulty_left_out) - faulty_left_out;
+        return 1 + undecided.size() + left_out + liars >=
+               ledger::cosign_quorum(plan.terms.voters.size());
+    };
+    if (!undecided.empty() && may_be_certified(left_out)) {
         return refuse(
             ErrorCode::signatures_insufficient,
-            "the file may drop block {0}, which this node has cosigned, and which a till may have "
-            "shown as sold. This node signs it once {1} other members have. If another member "
-            "refuses it too, delete it, and begin a new one with --until {0}",
+            "the file may drop block {0}, which this node has cosigned. {1} may cosign it too, and "
+            "a till could show it as sold. So {1} must sign first. Without a file, they begin one "
+            "with --until {2}, after copying this node's evidence/block-fork-* and double-vote-*. "
+            "If they refuse too, delete the file, and begin a new one here with --until {0}",
             mark.cosigned_block,
-            needed
+            fmt::join(undecided, " and "),
+            plan.cut.block
+        );
+    }
+    const std::size_t convicted = left_out - std::min(excluded.members.size(), left_out);
+    if (!excluded.are_faulty && may_be_certified(convicted)) {
+        return refuse(
+            ErrorCode::signatures_insufficient,
+            "the file may drop block {}, which this node has cosigned, and which a till may have "
+            "shown as sold. If a member that is left out is honest, that sale would be lost. Add "
+            "--faulty only if you are sure that it is the faulty one",
+            mark.cosigned_block
         );
     }
     return {};
@@ -279,18 +336,16 @@ Status stop_node(const DataDirectory& directory) {
 }
 
 Result<ledger::Succession> plan_repair(
-    const DataDirectory& directory, BlockIndex until, const ExcludedMembers& excluded
+    const DataDirectory& directory, BlockIndex until, const Exclusion& excluded
 ) {
     TRY_ASSIGN(auto succession, own_plan(directory, until, excluded));
     TRY_ASSIGN(const bool has_cut, check_keeps_certified(directory, succession.plan.cut));
-    TRY(check_keeps_cosigned(directory, succession, has_cut));
+    TRY(check_keeps_cosigned(directory, succession, has_cut, excluded));
     return succession;
 }
 
 Status check_repair(
-    const DataDirectory& directory,
-    const ledger::Succession& offered,
-    const ExcludedMembers& excluded
+    const DataDirectory& directory, const ledger::Succession& offered, const Exclusion& excluded
 ) {
     const ledger::SuccessorPlan& plan = offered.plan;
     TRY_ASSIGN(const bool has_cut, check_keeps_certified(directory, plan.cut));
@@ -311,7 +366,7 @@ Status check_repair(
             "the file is not the repair that follows from this node's data: do not sign it"
         );
     }
-    TRY(check_keeps_cosigned(directory, offered, has_cut));
+    TRY(check_keeps_cosigned(directory, offered, has_cut, excluded));
     return has_cut ? Status() : check_one_is_honest(offered);
 }
 

@@ -12,7 +12,11 @@
 
 namespace tanji::node {
 
-using ExcludedMembers = std::vector<std::string>;
+// The members whose nodes the others leave out without evidence.
+struct Exclusion {
+    std::vector<std::string> members;
+    bool are_faulty = false;  // otherwise they are only gone, and a faulty one may still sign
+};
 
 // Drops the signatures of members whose nodes the plan leaves out. They could otherwise complete a
 // file that an honest member has refused.
@@ -37,15 +41,13 @@ Status stop_node(const DataDirectory& directory);
 
 // The plan that keeps this node's history up to block `until`.
 Result<ledger::Succession> plan_repair(
-    const DataDirectory& directory, BlockIndex until, const ExcludedMembers& excluded
+    const DataDirectory& directory, BlockIndex until, const Exclusion& excluded
 );
 
 // Refuses another member's plan unless it equals this node's, and keeps what may be certified. It
 // may continue a history that this node lacks, if enough other voters have agreed to it.
 Status check_repair(
-    const DataDirectory& directory,
-    const ledger::Succession& offered,
-    const ExcludedMembers& excluded
+    const DataDirectory& directory, const ledger::Succession& offered, const Exclusion& excluded
 );
 
 // Whether the node already belongs to that ledger.

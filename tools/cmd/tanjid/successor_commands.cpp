@@ -39,7 +39,7 @@ struct SuccessorOptions {
     std::vector<std::string> copies;
     std::string data_dir = "/var/lib/tanji";
     std::string log_key;
-    ExcludedMembers excluded;
+    Exclusion excluded;
     ConfigSelection config;
 };
 
@@ -528,9 +528,14 @@ void add_successor(CLI::App& app, int& status) {
     repair->add_option("--key", options.key, "governor key of the member, if it has one");
     repair
         ->add_option(
-            "--exclude", options.excluded, "leave out this member's node, if all others do"
+            "--exclude", options.excluded.members, "leave out this member's node, if all others do"
         )
         ->allow_extra_args(false);
+    repair->add_flag(
+        "--faulty",
+        options.excluded.are_faulty,
+        "the excluded member is the faulty one, not only gone"
+    );
     add_config_options(*repair, options.config);
     repair->callback([&status, shared_options] { status = run_successor_repair(*shared_options); });
     add_successor_plan(*sub, shared_options, status);
