@@ -1,3 +1,4 @@
+import './parts/same_file.js';
 import { render } from 'preact';
 import { App, withPolyfills } from './app.js';
 import { isRole } from './demo/roles.js';

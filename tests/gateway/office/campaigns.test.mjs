@@ -1,5 +1,6 @@
 // Campaigns: each trigger pays once and within its budget, and a list leaves no phone number behind.
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
 import { after, afterEach, describe, test } from 'node:test';
 import { chat, city, fresh, until, wallet } from '../city.mjs';
 import { grant, people, person } from '../people.mjs';
@@ -108,8 +109,12 @@ describe('campaigns', () => {
     await press(author, 'List');
     await author.page.getByLabel('Name', { exact: true }).fill(list.name);
     await author.page.getByLabel('Points each').fill('10');
-    await author.page.setInputFiles('[name=entries]', { name: 'stars.csv', mimeType: 'text/csv', buffer: Buffer.from(entries.join('\n')) });
-    await author.page.getByText('Entries: 2.').waitFor();
+    // The file is corrected, and chosen again under its name.
+    for (const count of [1, 2]) {
+      fs.writeFileSync(`${city.folder}/stars.csv`, entries.slice(0, count).join('\n'));
+      await author.page.setInputFiles('[name=entries]', `${city.folder}/stars.csv`);
+      await author.page.getByText(`Entries: ${count}.`).waitFor();
+    }
     await press(author, 'Preview');
     assert.match(await textIn(author, 'dialog'), /1 to pay, 1 already paid[^]*The last round was on/);
     assert.ok(await author.page.$eval('[name=round]', ({ validity }) => validity.valueMissing), 'the author need not choose');

@@ -1,5 +1,6 @@
 // The verifier console as a page of the back office, whose session it shares.
 import '../polyfills/functions.js';
+import '../parts/same_file.js';
 import '../sentences.js';
 import { render } from 'preact';
 import { chooseNode } from '../node.js';

@@ -1,4 +1,5 @@
 import '../polyfills/functions.js';
+import '../parts/same_file.js';
 import { html } from 'htm/preact';
 import { render } from 'preact';
 import { ImportPage } from './page.js';

@@ -1,4 +1,5 @@
 import '../polyfills/functions.js';
+import '../parts/same_file.js';
 import '../sentences.js';
 import { render } from 'preact';
 import { enterDemoOffice } from '../demo/office.js';
