@@ -78,7 +78,7 @@ async function sellOnce(browsers, keys, shop, round) {
 
 /**
  * The form for an offline sale outlasts the node's refusal, and a reload. The cashier overlooks the order's second
- * item, and learns that once the ledger has resumed.
+ * item, and learns that once the ledger has resumed. A sale that the halt interrupts is finished offline too.
  */
 async function prepareOfflineSale(browser, shop, key) {
   const { page, context } = await openTill(browser, shop.url, key, { keep: true, locale: 'en' });
@@ -86,8 +86,18 @@ async function prepareOfflineSale(browser, shop, key) {
   await page.fill('[name=trust]', '1,000');
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   const code = await shop.reserve(1, 'shop.latte', '--quantity', '2');
+  const [scanned, before] = [await shop.reserve(), (await shop.sales()).length];
   return {
+    async beforeHalt() {
+      await page.fill('input[name=code]', scanned);
+      await page.press('input[name=code]', 'Enter');
+      await page.locator('[data-sell]').waitFor();
+    },
     async duringHalt() {
+      await page.click('[data-sell]');
+      await page.click('[data-sell-offline]');
+      await page.getByText('Offline sale of').waitFor();
+      await page.click('[data-next]');
       await page.reload();
       await page.fill('input[name=code]', code);
       await page.press('input[name=code]', 'Enter');
@@ -96,11 +106,15 @@ async function prepareOfflineSale(browser, shop, key) {
       await page.click('[data-trust] .key');
       await page.getByText('Offline sale of 20 points').waitFor();
       await page.click('[data-next]');
+      await page.locator('[data-no-sales]').waitFor();
       await page.locator('[data-trusted=waits]').getByText('1 item · 20 points').waitFor();
     },
     async afterwards() {
       await page.locator('[data-trusted=amiss]').getByText(/order was for 2 at 40 points.* 1 at 20 points/).waitFor();
-      await page.locator('[data-trusted=amiss]').getByText(/latte · 20 points/i).waitFor();
+      await page.locator('[data-trusted=amiss]').getByText('拿铁 · 20 points').waitFor();
+      await page.locator('[data-trusted=waits]').waitFor({ state: 'detached' });
+      must((await page.locator('[data-trusted]').count()) === 1, 'the sale that the halt interrupted counts as unpaid');
+      must((await shop.sales()).length === before + 2, 'two offline sales gave another number of sales');
       await context.close();
     },
   };
@@ -139,6 +153,7 @@ try {
     killOther: () => kill(dying).then(leader),
     async halt() {
       const second = nodes.find((node) => node.process && node !== staying);
+      await sale.beforeHalt();
       await kill(second);
       await sale.duringHalt();
       return () => start(second).then(sale.afterwards);

@@ -5,12 +5,14 @@ import { useScanner } from '../parts/scanner.js';
 import { routeOf, to, withFilter } from '../route.js';
 import { type View, html, useLayoutEffect, useState } from '../view.js';
 import { Earlier } from './earlier.js';
+import { TakenOnTrust } from './on_trust.js';
 import { type Sent, forget, onItsWay } from './outbox.js';
 import { type Shown, codeAtEnd, readShown } from './pickup.js';
 import { NoCode, Purchase } from './purchase.js';
 import { Result } from './result.js';
 import { Scan } from './scan.js';
 import type { Till } from './till.js';
+import { acceptSent, maySellOffline } from './trusted.js';
 
 interface Seen {
   /** Counts the codes, so that the same one again is asked about again. */
@@ -57,11 +59,13 @@ export function Counter({ till, kept, children }: Place): View {
     till || isReloaded() ? (kept.find(isFresh)?.id ?? '') : '',
   );
   const [isCamera, setCamera] = useState(false);
+  const [taken, setTaken] = useState<{ points: string; why: string } | null>(null);
   const ticket = kept.find(({ id }) => id === current);
   const leave = (): void => {
     if (ticket?.answer) forget(ticket);
     else if (ticket && isFresh(ticket)) remember('left sale', `${ticket.signed}`);
     setCurrent('');
+    setTaken(null);
   };
   const next = (): void => {
     leave();
@@ -72,6 +76,7 @@ export function Counter({ till, kept, children }: Place): View {
     const shown = readShown(text);
     const same = shown && onItsWay(shown.redemption);
     setCamera(isFromCamera);
+    setTaken(null);
     if (!same || same.id !== current) leave();
     if (same) setCurrent(same.id); // the same code again is the same sale
     setSeen(same ? null : { n: (seen?.n ?? 0) + 1, shown });
@@ -99,7 +104,21 @@ export function Counter({ till, kept, children }: Place): View {
         />`
       : html`<${NoCode} key=${seen.n} next=${next} />`;
   }
-  if (ticket) return html`<${Result} key=${ticket.id} sent=${ticket} till=${till} next=${next} />`;
+  // After a refusal the sale still waits for its answer, which replaces the refusal.
+  if (taken && !ticket?.answer) return html`<${TakenOnTrust} ...${taken} next=${next} />`;
+  if (ticket) {
+    const sellOffline =
+      till && maySellOffline(till, ticket.about.secret)
+        ? () => setTaken({ points: ticket.about.points, why: acceptSent(till, ticket) })
+        : null;
+    return html`<${Result}
+      key=${ticket.id}
+      sent=${ticket}
+      till=${till}
+      next=${next}
+      sellOffline=${sellOffline}
+    />`;
+  }
   return html`<div>
     ${till && html`<${Scan} take=${take} isCamera=${isCamera} />`}
     <${Earlier} kept=${kept} till=${till} show=${(sent: Sent) => setCurrent(sent.id)} />

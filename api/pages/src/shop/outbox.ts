@@ -25,6 +25,8 @@ export interface About {
   quantity: number;
   points: string;
   redemption: string;
+  /** Of a sale: the secret in the pickup code. */
+  secret?: string | null;
 }
 
 export interface Answer {

@@ -13,7 +13,7 @@ import { type Proof, type Shown, proofIn } from './pickup.js';
 import { Refund, mayRefund } from './refund.js';
 import { Screen, stopWord } from './screen.js';
 import type { Till } from './till.js';
-import { type Handed, accept, limitOf, wasTrusted } from './trusted.js';
+import { type Handed, accept, maySellOffline, wasTrusted } from './trusted.js';
 import { goods, pointsText, whyNot } from './words.js';
 
 interface Scanned {
@@ -44,7 +44,7 @@ function handOver(
   const { title, quantity, points, pickup } = bought;
   const shown = pickup.commitment ? secret : null;
   const body = { redemption, points, pickup: shown, voucher: null, sealed: null, invoice: null };
-  const about = { act: 'sale' as const, title, quantity, points, redemption };
+  const about = { act: 'sale' as const, title, quantity, points, redemption, secret };
   sold(till.send(`/v1/redemptions/${redemption}/confirm`, 'redemption.confirm', body, about));
 }
 
@@ -158,7 +158,7 @@ export function Purchase(scanned: Scanned): View {
   );
   const trust = (handed: Handed): void =>
     setTaken({ points: handed.points, why: accept(till, shown, handed) });
-  const mayTrust = till.maySell && shown.secret !== null && limitOf(till) > 0;
+  const mayTrust = maySellOffline(till, shown.secret);
   const { value, problem, check } = useAnswer(
     `bought ${shown.redemption}`,
     () => readOrder(till, shown.redemption),

@@ -16,6 +16,8 @@ interface Ticket {
   till: Till | null;
   /** The next customer. */
   next: () => void;
+  /** Only for a sale that this till may hand over without an answer. */
+  sellOffline?: (() => void) | null;
 }
 
 /** A receipt that only lacks cosignatures is normal for a moment. */
@@ -161,7 +163,7 @@ function waitingText(sent: Sent, isLate: boolean): string {
   );
 }
 
-function Pending({ sent, next }: Ticket): View {
+function Pending({ sent, next, sellOffline }: Ticket): View {
   const isLate = useLate(sent.id);
   const { doubt } = sent;
   return html`<${Screen}
@@ -172,6 +174,13 @@ function Pending({ sent, next }: Ticket): View {
   >
     <p>${waitingText(sent, isLate)}</p>
     ${doubt && isDisputed(sent) && html`<p data-doubt=${doubt.kind}>(${checkReason(doubt)})</p>`}
+    ${isLate && !isDisputed(sent) && sellOffline && html`<button
+      class="key"
+      data-sell-offline
+      onClick=${sellOffline}
+    >
+      ${say('改为离线核销', 'Sell offline instead')}
+    </button>`}
     ${(isLate || doubt) && html`<${Next} next=${next} />`}
   <//>`;
 }

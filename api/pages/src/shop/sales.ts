@@ -8,6 +8,7 @@ import { saveCsv } from '../parts/tables.js';
 import { type Amount, clock, count, monthName, say, sum, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import { localTime } from '../zone.js';
+import { useLate } from './late.js';
 import { Refund, mayRefund } from './refund.js';
 import { type Till, readList } from './till.js';
 import { goods, pointsText } from './words.js';
@@ -105,6 +106,12 @@ interface Listed {
   sent: (id: string) => void;
 }
 
+const lateText = (): string =>
+  say(
+    '账本暂无响应，恢复后将自动显示流水。',
+    'The ledger does not answer. The sales appear as soon as it does.',
+  );
+
 export function Today({ till, version, sent }: Listed): View {
   const [most, setMost] = useKept('sales', shownFirst);
   const day = today();
@@ -113,6 +120,7 @@ export function Today({ till, version, sent }: Listed): View {
     () => readList<Sale>(till, path(till, 'sales', day, day), most),
     version,
   );
+  const isLate = useLate(`sales ${most}`);
   return html`<section>
     <h2>
       ${till.seesAll
@@ -120,7 +128,9 @@ export function Today({ till, version, sent }: Listed): View {
         : say('本机今日流水', "This till's sales today")}
     </h2>
     ${problem && html`<${Problems} problem=${problem} />`}
-    ${!value && !problem && Waiting()}
+    ${!value &&
+      !problem &&
+      (isLate ? html`<p class="soft" data-no-sales>${lateText()}</p>` : Waiting())}
     ${value?.length === 0 && html`<p class="empty">
       ${say('今日暂无流水。', 'No sales yet today.')}
     </p>`}

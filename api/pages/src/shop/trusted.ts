@@ -10,7 +10,7 @@ import { client } from '../parts/client.js';
 import { sendSigned } from '../parts/signing.js';
 import { pointsTo } from '../proof/leaf.js';
 import { say, sum } from '../text.js';
-import { hasUnseenSale, noteSold, wasSoldHere } from './outbox.js';
+import { type Sent, forget as forgetSent, hasUnseenSale, noteSold, wasSoldHere } from './outbox.js';
 import { type Shown, proofIn } from './pickup.js';
 import type { Till } from './till.js';
 
@@ -51,6 +51,9 @@ export const limitOf = (till: Till): number =>
 export const setLimit = (till: Till, points: number): void =>
   remember(limitName(till), points ? `${points}` : null);
 
+export const maySellOffline = (till: Till, secret?: string | null): boolean =>
+  till.maySell && Boolean(secret) && limitOf(till) > 0;
+
 /** The oldest first. Those of all shops if no till is open. */
 export function trusted(till: Till | null): Trusted[] {
   try {
@@ -88,19 +91,41 @@ export function accept(till: Till, shown: Shown, handed: Handed): string {
       'This order was already sent. See its result under “Pending orders”',
     );
   }
+  return keepWithinLimit(till, { ...shown, ...handed, command: fresh() });
+}
+
+/**
+ * Turns a sale that has no answer into an offline one. That keeps the id of its command, so the ledger executes
+ * only one of the two. Returns why it may not be, or nothing.
+ */
+export function acceptSent(till: Till, sent: Sent): string {
+  const { redemption, secret = null, points, quantity, title } = sent.about;
+  const why = keepWithinLimit(till, {
+    redemption,
+    secret,
+    points,
+    quantity,
+    title,
+    command: sent.id,
+  });
+  if (!why) forgetSent(sent);
+  return why;
+}
+
+function keepWithinLimit(till: Till, sale: Omit<Trusted, 'at' | 'fate'>): string {
   const waiting = sum(
     trusted(till)
       .filter(({ fate }) => fate === 'waits')
       .map((each) => each.points),
   );
-  if (waiting + BigInt(handed.points) > limitOf(till)) {
+  if (waiting + BigInt(sale.points) > limitOf(till)) {
     return say(
       `离线额度不足：已用 ${waiting} 积分，最多 ${limitOf(till)}`,
       `Over the offline limit: ${waiting} of ${limitOf(till)} points are used`,
     );
   }
   try {
-    keep(till, { ...shown, ...handed, at: client.now(), command: fresh(), fate: 'waits' });
+    keep(till, { ...sale, at: client.now(), fate: 'waits' });
     return '';
   } catch {
     return say('此浏览器不允许保存数据', 'This browser blocks storage');
