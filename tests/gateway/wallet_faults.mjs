@@ -15,12 +15,12 @@ async function withSlowGateway(me, { page, does, follow }) {
 }
 
 /** The minute's poll would show it too, so the time counts. It has room for a loaded machine. */
-async function noticesHungGateway({ page, does, goHome }) {
+async function noticesHang({ page, does, goHome }, path, notice) {
   await goHome().then(() => does(/560/));
-  await page.route(`${wallet.url}/readyz`, () => {});
-  await page.waitForFunction(() => globalThis.document.body.innerText.includes('正在连接运营方'), null, { polling: 50, timeout: 30_000 });
-  await page.unroute(`${wallet.url}/readyz`);
-  await does(/^(?!.*正在连接运营方)/);
+  await page.route(path, () => {});
+  await page.waitForFunction((text) => globalThis.document.body.innerText.includes(text), notice, { polling: 50, timeout: 30_000 });
+  await page.unroute(path);
+  await does(RegExp(`^(?!.*${notice})`));
   await page.close();
 }
 
@@ -95,8 +95,8 @@ export async function meetFaults(wallets) {
   }
   async function asOthers() {
     await withWrongLogin(stranger);
-    await noticesHungGateway(await wallets.web(idle));
-    await noticesHungGateway(await wallets.mini(idle));
+    for (const kind of ['web', 'mini']) await noticesHang(await wallets[kind](idle), `${wallet.url}/readyz`, '正在连接运营方');
+    await noticesHang(await wallets.web(idle), `${city.url}/v1/schemes`, '暂时无法连接');
   }
   await Promise.all([asHolder(), asOthers()]);
   await Promise.all([holder.page.close(), stranger.page.close()]);

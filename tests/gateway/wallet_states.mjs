@@ -64,6 +64,11 @@ async function offersWhatWorks(me, phone, cause, verdicts, state) {
   }
 }
 
+function hidesRecords({ does, follow, goHome }) {
+  const hidden = /^(?!.*(加载中|无响应|重试)).*无法查看或下载出行等记录/;
+  return does(goHome, hidden, () => follow('history'), /明细/, hidden, () => follow('me'), '下载我的数据', hidden);
+}
+
 /** Sooner than the wallet's poll of each minute, and without a tap. */
 function learns({ page }, { warnings }) {
   const isStored = (expected) => {
@@ -109,6 +114,7 @@ export async function goThroughStates(wallets, cause) {
     const verdicts = new Map();
     for (const phone of phones) await offersWhatWorks(me, phone, cause, verdicts, state);
     assert.ok(state !== 'active' || ![...verdicts.values()].includes(false), 'an active account can do everything');
+    if (state === 'frozen') await hidesRecords(phones[0]);
     if (state === 'closing') await phones[0].does(phones[0].goHome, '阻止', /账户将保留/, () => phones[0].page.keyboard.press('Escape'));
     await Promise.all(phones.map((phone) => phone.follow('orders')));
   }

@@ -9,8 +9,10 @@ export type AccountState =
 /**
  * `spend`: redeem, give, offset, pool, or cancel an order. `link`: link a card. `join`: found or join a group.
  * `rekey`: add or remove an app or phone, also this one. `freeze`: report a phone as stolen.
+ * `records`: see or download rides and other records.
  */
-export type AccountAction = 'spend' | 'link' | 'join' | 'rekey' | 'freeze' | 'erase' | 'close';
+export type AccountAction =
+  'spend' | 'link' | 'join' | 'rekey' | 'freeze' | 'erase' | 'close' | 'records';
 
 export interface Standing {
   state: AccountState;
@@ -21,6 +23,10 @@ export interface Standing {
 const whileFrozen = {
   zh: '账户已冻结，暂时无法进行此操作。如有疑问，请联系客服。',
   en: 'You cannot do this while your account is frozen. Customer service can help.',
+};
+const recordsHidden = {
+  zh: '账户冻结或封禁期间，无法查看或下载出行等记录，以免被他人看到。',
+  en: 'Your trips and other records are hidden while the account is frozen or suspended, to keep them from others.',
 };
 const whileClosing = {
   zh: '账号正在注销，撤销注销后才能进行此操作。',
@@ -51,7 +57,10 @@ export function standingOf({ warnings = [] }: Partial<Home> = {}): Standing {
   if (frozen)
     return {
       state,
-      obstacles: blocked(why, 'spend', 'link', 'join', 'rekey', 'freeze', 'erase', 'close'),
+      obstacles: {
+        ...blocked(why, 'spend', 'link', 'join', 'rekey', 'freeze', 'erase', 'close'),
+        records: recordsHidden,
+      },
     };
   if (state === 'closing')
     return { state, obstacles: blocked(whileClosing, 'spend', 'link', 'rekey', 'close') };

@@ -131,6 +131,7 @@ function Result({ name, verdict, retirement }: Checked): View {
     isOfCode(verdict) &&
     Boolean(verdict.leaf?.effects?.retirement ?? verdict.leaf?.effects?.inventory);
   const hasSheet = retirement !== null || isCertificate || isDeclaration(verdict);
+  const namesSigners = hasSheet && Boolean(retirement ?? verdict.leaf?.effects?.retirement);
   const Shown = nodeAddress() ? NamedContent : Content;
   return html`<section role="status" data-verdict=${verdict.standing}>
     ${!isDeclaration(verdict) && html`<h2>
@@ -143,10 +144,9 @@ function Result({ name, verdict, retirement }: Checked): View {
         ? html`<${Shown} verdict=${verdict} retirement=${retirement} />`
         : html`<${Entry} verdict=${verdict} />`)}
     ${ok && html`<p class="soft">
-      ${say(
-        `截至 ${time(Date.parse(verdict.time))}，签名单位：${cosigners.join('、')}`,
-        `As of ${time(Date.parse(verdict.time))}, signed by ${cosigners.join(', ')}`,
-      )}
+      ${say(`截至 ${time(Date.parse(verdict.time))}`, `As of ${time(Date.parse(verdict.time))}`)}
+      ${!namesSigners &&
+        say(`，签名单位：${cosigners.join('、')}`, `, signed by ${cosigners.join(', ')}`)}
       <br />
       <code data-place>${verdict.receipts[0]?.checkpoint?.origin} ${verdict.index}</code>
     </p>`}

@@ -18,6 +18,7 @@ import { useElderStyle } from '../wallet/elder.js';
 import { Home } from '../wallet/home.js';
 import { Screen, Tabs, useInterval, useIntervalInUse } from '../wallet/layout.js';
 import { useLook } from '../wallet/look.js';
+import { isNodeAnswering } from '../wallet/polling.js';
 import {
   type Visit,
   begin,
@@ -59,7 +60,7 @@ function Later({ pick, props }: { pick: (all: Screens) => unknown; props: Visit 
 
 /** The gateway's data cause no account events, so the wallet also polls. */
 const pollMs = 60_000;
-/** After a service has failed to answer, and between two checks that the gateway is up. */
+/** After a service has failed to answer, and between two checks that node and gateway are up. */
 const retryMs = 5000;
 
 /** The screen that replaces home until the holder has decided. */
@@ -114,6 +115,10 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
   useEffect(awaitGateway, [value]);
   useInterval(awaitGateway, retryMs);
   useIntervalInUse(async () => value && (await app.hasLostGateway()) && showStored(), retryMs);
+  const [isNodeSilent, setNodeSilent] = useState(false);
+  const checkNode = async (): Promise<void> => setNodeSilent(!(await isNodeAnswering()));
+  useIntervalInUse(() => value && !isNodeSilent && checkNode(), retryMs);
+  useInterval(() => isNodeSilent && checkNode(), retryMs);
   useEffect(() => void (value && app.signPooling().catch(() => null)), [value?.home.grams]);
   useEffect(() => {
     if (!value || !isTrusted) return undefined;
@@ -151,11 +156,12 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
     (await loadScreens()).leaveForLogin(visit, { change: 'addLogin' });
   const later = screen || (troubleOf(answer) ? '' : questionOf(overview));
   const isOffline = Boolean(troubleOf(answer)) || !navigator.onLine;
+  const isAway = isOffline || (isNodeSilent && !isHalted());
   return html`<${Offline.Provider} value=${isOffline}>
-    ${isOffline && html`<p class="w-offline" role="status">
+    ${isAway && html`<p class="w-offline" role="status">
       ${say('暂时无法连接，余额为上次保存的数据', 'No connection. Balances are as last saved')}
     </p>`}
-    ${!isOffline && !isHalted() && overview.isGatewayLate && html`<p
+    ${!isAway && !isHalted() && overview.isGatewayLate && html`<p
       class="w-offline"
       role="status"
       data-late

@@ -120,6 +120,7 @@ function problemTitle(problem: Problem): string {
   if (isMissing(problem)) return say('未找到', 'Not found');
   if (problem.code === 'pruned') return say('已超出保留期', 'Past the retention period');
   if (problem.code === 'withheld') return say('登记机构已屏蔽', 'Withheld by a registrar');
+  if (problem.status >= 400 && problem.status < 500) return say('无法显示', 'Cannot be shown');
   return problem.status === 0 && !problem.sentence
     ? say('无法连接服务器', 'The node does not answer')
     : say('服务器无响应', 'No answer');

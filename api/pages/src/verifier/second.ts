@@ -161,7 +161,9 @@ export function Second({ verifier, review, handed, signed }: Second): View {
   >
     <h3>${say('同事已签署这个结论', 'Your colleague has signed this verdict')}</h3>
     <p>
-      <b>${verdictText(body)}</b>, ${levelName(body.level)}
+      <b>${verdictText(body)}</b>
+      ${say('，', ', ')}
+      ${levelName(body.level)}
       ${say('。', '. ')}
       ${methodText(body)}
       ${say('。', '.')}

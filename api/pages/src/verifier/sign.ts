@@ -212,7 +212,9 @@ function Preview({
   >
     <h3>${say('将要签署的内容', 'What you sign')}</h3>
     <p>
-      <b>${verdictText(body)}</b>, ${levelName(body.level)}
+      <b>${verdictText(body)}</b>
+      ${say('，', ', ')}
+      ${levelName(body.level)}
       ${say('。', '. ')}
       ${methodText(body)}
       ${say('。', '.')}

@@ -4,10 +4,11 @@ import { askText } from '../node.js';
 import { type SignedVerdict, methodText } from '../parts/batch_looked.js';
 import { type Fact, Facts, fromEntry, useProof } from '../parts/facts.js';
 import { FailedCheck, Mark } from '../parts/marks.js';
+import { useMembers } from '../parts/names.js';
 import { saveProof } from '../parts/save.js';
 import { type TakenBack, TakenBackLine, reasonText, takenBackIn } from '../parts/taken_back.js';
 import type { ProvenLeaf } from '../proof/leaf.js';
-import { count, massText, say, time } from '../text.js';
+import { count, massText, say, time, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
 import { to } from '../route.js';
 import type { Review } from './review.js';
@@ -70,6 +71,7 @@ function factOf({ time: at, reason, records, index }: TakenBack): Fact {
 export function Verdict({ review }: { review: Review }): View {
   const { batch } = review;
   const proof = useProof(batch.leaves);
+  const members = useMembers();
   if (batch.state === 'submitted') return null;
   const entry = proof.leaves.find(
     ({ leaf }) => leaf.type === 'activity.attest' && leaf.outcome === 'applied',
@@ -98,7 +100,11 @@ export function Verdict({ review }: { review: Review }): View {
       : { shown: issuedText(batch), told: batch.grams };
   const facts: Fact[] = [
     { name: say('结论', 'Verdict'), shown: html`<b>${verdictText(body)}</b>`, ...fromEntry },
-    { name: say('核查机构', 'Verifier'), shown: batch.verifier, told: batch.verifier },
+    {
+      name: say('核查机构', 'Verifier'),
+      shown: titleOf(members.get(batch.verifier ?? ''), batch.verifier ?? ''),
+      told: batch.verifier,
+    },
     { name: say('时间', 'Time'), shown: time(entry.leaf.time), ...fromEntry },
     { name: say('保证程度', 'Assurance'), shown: levelName(body.level), ...fromEntry },
     { name: say('核查方式', 'Method'), shown: methodText(body), ...fromEntry },

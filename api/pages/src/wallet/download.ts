@@ -6,11 +6,12 @@ import { told } from '../parts/work.js';
 import { count, languageNow, say, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import { Sheet } from './layout.js';
+import { obstacleTo } from './obstacle.js';
 import { serviceOf } from './service.js';
 import type { Shown } from './session.js';
 import { gramsText } from './words.js';
 
-export function Download(shown: Shown & { close: () => void }): View {
+function Files(shown: Shown): View {
   const [attempt, setAttempt] = useState(0);
   const answer = useAnswer(`download ${attempt}`, () =>
     told(serviceOf(shown).download(languageNow())),
@@ -27,7 +28,7 @@ export function Download(shown: Shown & { close: () => void }): View {
     <p>${say('正在汇总，记录多时需要几分钟。', 'Collecting it. Many records take minutes.')}</p>
     ${Waiting()}
   `;
-  return html`<${Sheet} title=${say('下载我的数据', 'Download my data')} close=${shown.close}>
+  return html`
     ${files
       ? html`
           <p data-download>
@@ -55,5 +56,12 @@ export function Download(shown: Shown & { close: () => void }): View {
       : troubleOf(answer)
         ? failed
         : waiting}
-  <//>`;
+  `;
 }
+
+export const Download = (shown: Shown & { close: () => void }): View => html`<${Sheet}
+  title=${say('下载我的数据', 'Download my data')}
+  close=${shown.close}
+>
+  ${obstacleTo('records', shown) ?? html`<${Files} ...${shown} />`}
+<//>`;

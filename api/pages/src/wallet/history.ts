@@ -10,6 +10,7 @@ import { type View, html, useAnswer, useJson, useState } from '../view.js';
 import { causeName } from './demo.js';
 import { Row, Screen, more, stacked } from './layout.js';
 import { Lines, type Read } from './lists.js';
+import { obstacleTo } from './obstacle.js';
 import { Rides } from './rides.js';
 import type { Shown } from './session.js';
 import { changeOf, originOf, programmeName, stateName } from './words.js';
@@ -244,7 +245,7 @@ export function History(shown: Shown): View {
     </p>`}
     ${list
       ? html`<${Entries} ...${shown} type=${list === 'gifts' ? 'credit.retire' : ''} />`
-      : html`<${Rides} ...${shown} />`}
+      : (obstacleTo('records', shown) ?? html`<${Rides} ...${shown} />`)}
     ${list === 'gifts' &&
       !shown.overview.obstacles.spend &&
       more(

@@ -6,6 +6,7 @@ import { windowNote } from '../../../js/src/windows.js';
 import { recall } from '../memory.js';
 import { type IconName, icon, iconFor, picture, pictureFor } from '../parts/icons.js';
 import { useOffline } from '../parts/marks.js';
+import { told } from '../parts/work.js';
 import { to } from '../route.js';
 import { count, mass, massText, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useEffect, useLast, useState } from '../view.js';
@@ -14,6 +15,7 @@ import { DemoRide, isDemoCity } from './demo.js';
 import { notEarning, useEarning } from './earning.js';
 import { ElderSwitch, isElder, sayPlainly } from './elder.js';
 import { Row, Screen, Sheet, brand, disc, figure, head, meter, more, ticked } from './layout.js';
+import { obstacleTo } from './obstacle.js';
 import { canExpire } from './persistence.js';
 import { ComingRate, NewestBonus, Shortfalls } from './points.js';
 import { Drawing, streetOf } from './scenes.js';
@@ -312,7 +314,7 @@ export function WaitingRides({ app, overview, version, limit }: Shown & { limit?
 
 /** Beside trips that await verification, it shows only a trip that is at least as new. */
 function LastRide({ app, overview, version }: Shown): View {
-  const { value: answered, problem } = useAnswer('last ride', () => app.lastRides(), version);
+  const { value: answered, problem } = useAnswer('last ride', () => told(app.lastRides()), version);
   const value = useLast('last ride', answered);
   const isOffline = useOffline();
   const ride = newestRide(value?.data ?? []);
@@ -498,7 +500,7 @@ function StandardHome(shown: Shown): View {
     ${isEarning && !isNew && html`<${Unlinked} ...${overview} />`}
     ${points && html`<${NewestBonus} ...${shown} />`}
     <${WaitingRides} ...${shown} limit=${2} />
-    ${!isNew && html`<${LastRide} ...${shown} />`}
+    ${!isNew && (obstacleTo('records', shown) ?? html`<${LastRide} ...${shown} />`)}
     <${DemoRide} ...${shown} />
     ${(isEarning || !isNew) && html`<${Featured} ...${shown} isNew=${isNew} />`}
   `;

@@ -1,5 +1,6 @@
 // A browser opens at most six HTTP/1.1 connections to a node, and each long poll holds one. So a hidden tab asks for
 // events at intervals instead. It keeps its cursor, and so misses none.
+import { within } from '../../../js/src/client.js';
 import { fetchDespiteHalt } from '../halt.js';
 import { nodeAddress } from '../node.js';
 
@@ -32,6 +33,21 @@ async function untilHidden(url: string, options: RequestInit): Promise<Response 
   } finally {
     document.removeEventListener('visibilitychange', abort);
   }
+}
+
+const silenceMs = 4000;
+
+/** A long poll cannot tell a quiet account from a node that hangs. This read also starts the notice of a halt. */
+export function isNodeAnswering(): Promise<boolean> {
+  const node = nodeAddress();
+  const asked = fetchDespiteHalt(node, `${node}v1/schemes`, { cache: 'no-store' }).then((answer) =>
+    answer.text().then(() => answer.status < 500),
+  );
+  return within(
+    asked.catch(() => false),
+    silenceMs,
+    false,
+  );
 }
 
 /** Like `fetch`, but only a visible tab holds a long poll open. */

@@ -150,9 +150,9 @@ function Terms({
           onInput=${(event: Event) => setQuantity(Number((event.target as HTMLInputElement).value))}
         />
       </label>`}
-      ${!isBusy && wallet.codes().some((code) => code.offer === offer.offer) && html`<p
-        class="w-aside"
-      >
+      ${!isBusy &&
+          !overview.obstacles.spend &&
+          wallet.codes().some((code) => code.offer === offer.offer) && html`<p class="w-aside">
         ${say(
           '您已有一份待领取，这将再兑换一份。',
           'You already have one to collect. This adds another.',

@@ -65,7 +65,7 @@ export const ofAccount = new Map<string, (shown: Shown) => View>([
   ['pooling', PoolingScreen],
   ['readers', Readers],
   ['rewards', Rewards],
-  ['ride', OneRide],
+  ['ride', needing('records', OneRide)],
   ['street', ShareStreet],
   ['year', FinishedYear],
 ]);

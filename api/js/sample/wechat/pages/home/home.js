@@ -54,7 +54,7 @@ Page({
     app.signPooling().catch(() => {}); // the next refresh tries again
     app.unread(overview).then((hasUnread) => this.setData({ hasUnread }));
     app.unsent().then((unsent) => this.setData({ unsent: unsent.map(recordsView) }));
-    const [reward, rides] = await Promise.all([app.featured(), app.lastRides()]);
+    const [reward, rides] = await Promise.all([app.featured(), overview.obstacles.records ? { data: [] } : app.lastRides()]);
     const ride = newestRide(rides.data);
     this.rewards = reward ? [reward] : [];
     this.setData({ reward: reward && rewardView(reward), lastRide: ride ? rideView(ride) : null });
