@@ -186,7 +186,12 @@ async function fillTheDisk(desk) {
 }
 
 async function loseTheMajority(desk) {
-  for (const member of ['wallet', 'registry']) await stop(member);
+  await stop('wallet');
+  await desk.page.getByText('If one more node fails').first().waitFor();
+  await desk.page.click('[data-act=drain]');
+  await desk.page.getByText('Stopping this node halts the ledger').waitFor();
+  await desk.page.keyboard.press('Escape');
+  await stop('registry');
   await says(desk, 'down', 'majority', '2 of 4 voters answer, 3 are needed');
   await lookAt(desk, 'majority-lost');
 }

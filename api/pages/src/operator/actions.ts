@@ -44,8 +44,18 @@ function transferTo(status: Status, to: string): Question {
   };
 }
 
-const drain = (): Question => ({
-  title: say('准备停止此节点？', 'Prepare this node for a stop?'),
+/** Whether the ledger has no voter to spare, and this node is one. */
+const isNeeded = ({ alarms, nodes, node }: Status): boolean =>
+  alarms.some(({ code }) => code === 'voters') &&
+  nodes.some((each) => each.node === node && each.voter);
+
+const drain = (status: Status): Question => ({
+  title: isNeeded(status)
+    ? say(
+        '停止此节点会使账本停止。仍要准备停止？',
+        'Stopping this node halts the ledger. Prepare the stop anyway?',
+      )
+    : say('准备停止此节点？', 'Prepare this node for a stop?'),
   text: say(
     '节点将拒绝新的写入，报告未就绪，并让出主节点。它仍会接收区块并联署。只有重启才能恢复。',
     'The node refuses new writes, reports that it is not ready, and gives up leadership. It still takes blocks and cosigns. Only a restart ends this.',
@@ -150,7 +160,7 @@ export function Actions({ status, askAgain }: Shown): View {
       <div>
         <h3>${say('停止或重启', 'Stop or restart')}</h3>
         <p class="act">
-          <button data-act="drain" onClick=${() => ask(drain())}>
+          <button data-act="drain" onClick=${() => ask(drain(status))}>
             ${say('准备停止…', 'Prepare a stop…')}
           </button>
         </p>

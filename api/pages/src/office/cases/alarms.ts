@@ -498,7 +498,14 @@ const rideAlarms = (): Record<string, Advice> => {
       say('节点上缺少已报送的批次', 'The node lacks a batch that was sent'),
       forTechnician('联系节点的运维人员。', 'ask the operator of the node.'),
     ],
-    rides_wrong: [say('核查方认定部分行程有误', 'The verifier found wrong rides'), ask],
+    rides_wrong: [
+      say('核查方认定部分行程有误', 'The verifier found wrong rides'),
+      say(
+        '这些行程没有积分，但仍显示为“可报送”。请向核查方了解是哪几条，再报送更正后的数据。',
+        'They earn nothing, although Deliveries lists them as reportable. ' +
+          'Ask the verifier which they are, and deliver corrected values.',
+      ),
+    ],
     correction_refused: [
       say('更正后的行程不予计入', 'Corrected rides earn nothing'),
       say(

@@ -76,7 +76,7 @@ function fileColumns(
     rows(say('未绑定等', 'Not linked'), 'unlinked'),
     rows(say('重复或旧值', 'Repeated or old'), 'old'),
     rows(say('未计入', 'Not counted'), 'lost'),
-    rows(say('计入', 'Counted'), 'counted'),
+    rows(say('可报送', 'Reportable'), 'counted'),
     { title: say('状态', 'State'), cell: stateTag, isNumber: true },
   ];
 }

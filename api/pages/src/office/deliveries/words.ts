@@ -36,7 +36,7 @@ export const fileText = (file: FileName): string =>
 export type Group = 'unlinked' | 'old' | 'lost' | 'counted';
 
 const outcomes = (): Record<string, [Group, string, string] | undefined> => ({
-  ride: ['counted', '已计入', 'Counted'],
+  ride: ['counted', '可报送，以核查结论为准', 'Reportable, subject to verification'],
   pending: ['counted', '正在计算', 'Being computed'],
   not_linked: ['unlinked', '卡未绑定', 'The card is not linked'],
   left_out: ['unlinked', '不属于本场景', 'Not of this scene'],
