@@ -134,6 +134,7 @@ try {
   await keysStayLocal(url);
   assert.equal((await fetch(`${url}/gateways/wallet/metrics`)).status, 404);
   assert.equal((await fetch(`${url}/gateways/wallet/v1/me`)).status, 401);
+  assert.equal((await fetch(`${url}/gateways/wallet/readyz`)).status, 200);
   await playRoles(browser, url);
   await editOfferDetails(browser, url);
   await readPayouts(browser, url);

@@ -234,7 +234,8 @@ api::Route relay_route(
 
 api::ClientRequest passed_on(const api::Request& request) {
     api::ClientRequest sent;
-    sent.target = request.path.substr(request.path.find("/v1/"));
+    sent.target =
+        request.path.substr(request.path.find('/', std::string_view("/gateways/").size()));
     for (const auto& [name, value] : request.query) {
         sent.target += sent.target.contains('?') ? '&' : '?';
         sent.target += tools::query_value(name) + "=" + tools::query_value(value);
@@ -368,6 +369,8 @@ DemoCity::DemoCity(DemoNodes& nodes, std::uint64_t seed, bool is_lan) : nodes_(n
         routes.push_back(relay_route(pool, "GET", pattern, url(member), passed_on));
         routes.push_back(relay_route(pool, "POST", pattern, url(member), passed_on));
     }
+    // An open wallet checks with it that its gateway is up.
+    routes.push_back(relay_route(pool, "GET", "/gateways/wallet/readyz", url("wallet"), passed_on));
     const auto add_app_route = [&](const char* pattern, const char* target, const auto& body) {
         const auto rewrite = [=, key = api_key("metro")](const api::Request& request) {
             api::ClientRequest sent;
