@@ -28,7 +28,7 @@ export const tasks = {
     await shows(page, '.brand', 'Demo shop');
     await shows(page, '[data-pin]', 'Ledger pinned');
     await see();
-    const asked = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name).join());
+    const asked = await page.evaluate(() => globalThis.performance.getEntriesByType('resource').map(({ name }) => name).join());
     assert.doesNotMatch(asked, /v1\/redemptions\//, "the guide reads the customer's order, and each read is logged");
     await page.click('[data-demo-scan]');
     await page.click('[data-sell]');

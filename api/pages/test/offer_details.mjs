@@ -63,7 +63,7 @@ export async function editOfferDetails(browser, url) {
   await page.getByAltText('照片预览').evaluate((image) => image.decode()); // the gateway's copy
   await page.click('[data-offer="shop.coffee"] button');
   await page.click('[data-add]');
-  await page.fill('[name=title]', 'Tea');
+  await page.fill('[name=title]', 'Matcha');
   await page.fill('[name=price]', '900');
   await page.click('[data-details] summary');
   await choose(photo);
@@ -71,7 +71,7 @@ export async function editOfferDetails(browser, url) {
   await review();
   await page.click('[data-sign]');
   await page.locator('[data-add]').waitFor();
-  assert.equal((await stored('shop.tea')).photo, (await stored()).photo);
+  assert.equal((await stored('shop.matcha')).photo, (await stored()).photo);
   assert.deepEqual(window.faults, []);
   await window.context.close();
 }
