@@ -34,7 +34,7 @@ joins() {
         "$2-$1/node.toml"
 }
 decide() {
-    tanji membership decide "$@" --node "$(api 0)" --key metro/metro.key --also-key ev/ev.key \
+    tanji membership decide "$@" --node "$(api "${asked:-0}")" --key metro/metro.key --also-key ev/ev.key \
         --also-key wallet/wallet.key --also-key rail/rail.key
 }
 newest() { tanji membership list --node "$(api "$1")" --json | tail -n 1; }
@@ -104,7 +104,7 @@ wait "${pid_of[registry]}" || true
 declare -a places=(metro ev wallet registry rail-5 registry-6)
 leader=$(curl -s "$(api 0)/v1/cluster" | jq '.data[] | select(.leader) | .node')
 other=$((leader == 1 ? 2 : 1))
-decide --remove "$leader"
+asked=$((other - 1)) decide --remove "$leader" # a removed node may be unable to prove the outcome
 left=$(jq -cn --argjson gone "$leader" '[1, 2, 3, 5, 6] - [$gone]')
 await settled "$((other - 1))" "$left" '[]'
 await proves "$((other - 1))" without
