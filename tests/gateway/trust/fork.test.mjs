@@ -148,6 +148,8 @@ test('without a conviction, a node keeps what it has cosigned, also if it exclud
   write('cafe/member/other.json', await signedByCulprit(read('metro/member/other.json')));
   assert.match(await refusalOfCafe(), /which this node has cosigned\. city may cosign it too/);
 
+  assert.match(await run('tanjid', 'start -c metro/node.toml', { status: 78 }), /must cosign nothing more/);
+
   fs.rmSync(`${folder}/metro/member/other.json`);
   assert.match(await beginFile('metro', `${short} --key metro.key --exclude city`), /missing +cafe, certco\./);
   write('cafe/member/other.json', await signedByCulprit(read('metro/member/other.json')));

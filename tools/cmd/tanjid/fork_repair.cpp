@@ -48,6 +48,7 @@ constexpr std::array old_ledger_files = {
     "old-records",
     "peers.json",
     "records",
+    "repairing",
     "report",
     "unread",
 };
@@ -280,6 +281,22 @@ Result<NodeIdentity> identity_in(const ledger::Genesis& successor, const Stopped
     return NodeIdentity{.ledger = successor.ledger, .node = number, .log_key = key_id(old->log)};
 }
 
+std::string repair_marker_in(const DataDirectory& directory) {
+    return directory.path + "/repairing";
+}
+
+Status check_not_repairing(const DataDirectory& directory) {
+    if (exists(repair_marker_in(directory))) {
+        return refuse(
+            ErrorCode::bad_request,
+            "this node has agreed to a successor, so it must cosign nothing more: repeat `tanjid "
+            "successor repair`. If all members have deleted that file for good, delete {}",
+            repair_marker_in(directory)
+        );
+    }
+    return {};
+}
+
 Status build_node(
     const DataDirectory& directory, const ledger::Genesis& successor, const DataDirectory& fresh
 ) {
@@ -354,7 +371,7 @@ Status check_repair(
         return refuse(
             ErrorCode::bad_request,
             "the file keeps the nodes of {}, but this node would keep those of {}. Copy the files "
-            "block-fork-* and double-vote-* into evidence/ from the member that began it. If the "
+            "block-fork-* and double-vote-* into evidence/ from a member that has them. If the "
             "members have agreed to leave one out without evidence, add --exclude MEMBER",
             fmt::join(members_of(plan), ", "),
             fmt::join(members_of(own.plan), ", ")
@@ -368,6 +385,11 @@ Status check_repair(
     }
     TRY(check_keeps_cosigned(directory, offered, has_cut, excluded));
     return has_cut ? Status() : check_one_is_honest(offered);
+}
+
+Status keep_stopped(const DataDirectory& directory) {
+    const std::string marker = repair_marker_in(directory);
+    return exists(marker) ? Status() : write_file(marker, "", public_mode, Existing::replace);
 }
 
 ledger::Succession without_convicted(ledger::Succession succession) {
@@ -443,7 +465,7 @@ Status prepare_successor(const Config& config, const ledger::Genesis& successor)
 Status switch_to_successor(const DataDirectory& directory) {
     const DataDirectory prepared = prepared_in(directory);
     if (!exists(prepared.identity())) {
-        return {};
+        return check_not_repairing(directory);
     }
     TRY_ASSIGN(const auto lock, DirectoryLock::take(directory));
     TRY_ASSIGN(const auto old, read_log_identity(directory));

@@ -50,6 +50,9 @@ Status check_repair(
     const DataDirectory& directory, const ledger::Succession& offered, const Exclusion& excluded
 );
 
+// Call it before the member signs. The others take that to mean that this node cosigns no more.
+Status keep_stopped(const DataDirectory& directory);
+
 // Whether the node already belongs to that ledger.
 bool is_installed(const DataDirectory& directory, const ledger::Genesis& successor);
 
@@ -58,8 +61,8 @@ bool is_installed(const DataDirectory& directory, const ledger::Genesis& success
 // repeated with another complete file.
 Status prepare_successor(const Config& config, const ledger::Genesis& successor);
 
-// Replaces the old node by the prepared one, if there is one. A repeat finishes an interrupted
-// call.
+// Replaces the old node by the prepared one, if there is one. Refuses during a repair without one.
+// A repeat finishes an interrupted call.
 Status switch_to_successor(const DataDirectory& directory);
 
 }  // namespace tanji::node

@@ -310,6 +310,7 @@ Status write_for_repair(
 }
 
 Status sign_repair(Succession& succession, const SuccessorOptions& options, const Config& config) {
+    TRY(keep_stopped({config.node.data_dir}));
     if (!options.key.empty()) {
         TRY_ASSIGN(const auto key, read_key(options.key));
         TRY(sign_successor(succession, key, false));
