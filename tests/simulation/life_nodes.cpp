@@ -242,7 +242,9 @@ bool Life::may_lose_state(const Member& node) const {
     };
     const Index first = first_of(std::ranges::max(all, {}, first_of));
     const auto can_follow = [&](const Member* each) {
-        return block_of(each) + story_.keep_blocks >= block_of(&newest) &&
+        // It stays behind, while an erasure may fall due.
+        const bool is_stuck = each->is_disk_full() && block_of(each) < block_of(&newest);
+        return !is_stuck && block_of(each) + story_.keep_blocks >= block_of(&newest) &&
                block_of(each) + 1 >= first;
     };
     std::set<NodeId> vouching;

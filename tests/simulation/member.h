@@ -121,6 +121,7 @@ public:
     void set_tick(Micros tick) { tick_ = tick; }
 
     void set_space(node::DiskSpace space);
+    bool is_disk_full() const { return space_ == node::DiskSpace::full; }
 
     // Input from outside
     void hear(NodeId from, const Network::Lives& lives, const MessagePtr& message);
