@@ -337,8 +337,8 @@ test('a recovery whose objection a successor lacks leaves its login nothing to r
   const said = await wallet.recover(`--ledger ${ok(await request(`${node}/v1/ledger`)).ledger}`);
   assert.match(JSON.stringify(said), /a recovery that had been stopped took effect/);
   for (const gateway of gateways) await gateway.finish();
-  const login = await until(() => robbed.logIn().catch(() => null), 'the gateway has followed');
-  assert.notEqual(login.account, robbed.account);
+  const other = await until(() => person({ card: '' }).catch(() => null), 'the gateway has followed');
+  assert.deepEqual([(await robbed.logIn()).account === robbed.account, (await other.logIn()).account === other.account], [false, true]);
 });
 
 test('a recount pays the sign-up bonus of a pruned notice, also if the account was unreadable at first', async () => {
