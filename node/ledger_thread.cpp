@@ -10,6 +10,7 @@
 #include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
 #include "node/replica/leader_watch.h"
+#include "node/service/all_clear.h"
 #include "node/service/observers.h"
 #include "node/service/public_text.h"
 #include "node/service/stopped_block.h"
@@ -351,6 +352,12 @@ void LedgerThread::stop() {
     store_.flush();
 }
 
+StalledBlockMonitor::StalledBlockMonitor(Dependencies parts)
+    : dependencies_(std::move(parts)),
+      awaits_all_clear_(
+          awaits_all_clear(dependencies_.context.directory, dependencies_.context.identity.genesis)
+      ) {}
+
 void StalledBlockMonitor::waits(const std::optional<WaitingBlock>& waiting) {
     const auto* needs = waiting ? std::get_if<ledger::MissingRecords>(&waiting->why) : nullptr;
     const auto* fatal = waiting ? std::get_if<ExecutionPoint>(&waiting->why) : nullptr;
@@ -438,6 +445,9 @@ Status StalledBlockMonitor::check_entry(const ledger::ParsedCommand& command) co
                        )
                      : check_records(command);
     may = may ? check_public_text(dependencies_.store, command) : may;
+    if (may && awaits_all_clear_) {
+        may = check_all_clear(dependencies_.store, dependencies_.context.identity.genesis, command);
+    }
     // A command that was executed only gets its outcome again. The node that sent it here may not
     // have executed it yet, and would tell its client of the refusal.
     const auto was_executed = [&] {

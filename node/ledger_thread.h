@@ -160,7 +160,7 @@ public:
         // Why blocks wait; empty: they do not.
         std::function<void(const std::string& why, ErrorCode code)> blocked;
     };
-    explicit StalledBlockMonitor(Dependencies parts) : dependencies_(std::move(parts)) {}
+    explicit StalledBlockMonitor(Dependencies parts);
 
     // A block has stalled, or with std::nullopt has resumed.
     void waits(const std::optional<WaitingBlock>& waiting);
@@ -172,14 +172,15 @@ public:
     std::string blocked_reason() const;
 
     // Rejects a command that this node cannot admit now: the settings exclude its type or its
-    // public text, or the records that it needs are missing here. The node then asks others for
-    // them.
+    // public text, its account awaits the all-clear, or the records that it needs are missing here.
+    // The node then asks others for them.
     Status check_entry(const ledger::ParsedCommand& command) const;
 
 private:
     Status check_records(const ledger::ParsedCommand& command) const;
 
     Dependencies dependencies_;
+    bool awaits_all_clear_;
     mutable std::mutex mutex_;  // protects the next three members
     std::string why_;           // empty unless a block is not executed again
     BlockIndex block_ = 0;

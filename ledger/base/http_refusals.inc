@@ -74,8 +74,9 @@ TANJI_CODE(stopped_at_block, 503, again, "本节点停在某个区块", "This no
            "Use another node. Operators run [`tanjid stuck`](operating/recovery.md#crash-loops).")
 TANJI_CODE(left_out, 503, again, "暂不受理此类命令", "Commands of this kind are left out for now",
            "The operators keep them out until they have installed a corrected program "
-           "([`consensus.leave_out`](operating/recovery.md#crash-loops)). Send the "
-           "same bytes later.")
+           "([`consensus.leave_out`](operating/recovery.md#crash-loops)), or a "
+           "[successor](operating/restore.md#successor-ledger) waits for the account's operator. "
+           "Send the same bytes later.")
 TANJI_CODE(not_found, 404, final, "未找到", "There is no such object", "Check the id.")
 TANJI_CODE(erased, 410, final, "已依法删除", "The content was erased at the subject's request",
            "The content was erased as the law demands. Its digests can still be proven.")

@@ -223,6 +223,24 @@ test('a restore revives no login or claim code that a clerk had ended, and leave
   assert.deepEqual([(await profile(thawed)).logins_wanted, await messages(thawed)], [['wechat'], ['login_ended']]);
 });
 
+test('a restore revives no stolen login of an account that 0.7.0 had seen frozen', async () => {
+  const robbed = await person({ card: '' });
+  ok(await send(robbed.key, 'account.freeze', { account: robbed.account, instruction: null }));
+  await compare();
+  await advance(HOUR);
+  const clerk = await hire(wallet, 'clerk');
+  await wallet.stop();
+  await wallet.sql(`UPDATE users SET review_at = NULL WHERE account = '${robbed.account}'`);
+  await wallet.sql("DELETE FROM marks WHERE name = 'older freezes reviewed'");
+  const backup = await wallet.backup();
+  await wallet.start();
+  ok(await clerk.call(`/v1/people/${robbed.account}/freeze`, { login_stolen: true }));
+
+  await wallet.restore(backup);
+  assert.notEqual((await robbed.logIn()).account, robbed.account);
+  await wallet.finish();
+});
+
 test('after a successor, lost accounts open again, and known freezes, erasures, closures and withdrawals stay', async () => {
   const [shy, later, closer, leaver, rider, robbed, careful] = await people(7);
   const freeze = async ({ key, account }) => ok(await send(key, 'account.freeze', { account, instruction: null }));
@@ -306,8 +324,8 @@ test('only the freezes that a successor lacks come back, also after their recove
   assert.equal((await disputed.logIn()).account, disputed.account);
 });
 
-test('a lost freeze is back when `recover --ledger` returns, even while no gateway runs', async () => {
-  const robbed = await person({ card: '' });
+test('no phone acts on a successor until `recover --ledger` has repeated the lost freezes, even while no gateway runs', async () => {
+  const [robbed, spared] = [await person({ card: '' }), await person({ card: '' })];
   await backUpNode();
   ok(await send(robbed.key, 'account.freeze', { account: robbed.account, instruction: null }));
   await compare();
@@ -315,10 +333,13 @@ test('a lost freeze is back when `recover --ledger` returns, even while no gatew
   await successor({ accepting: [] });
   const stateOf = async () => ok(await robbed.read(`/v1/accounts/${robbed.account}`)).state;
   assert.equal(await stateOf(), 'open');
+  const erase = ({ key, account }) => send(key, 'account.erase', { account, instruction: null });
+  for (const me of [robbed, spared]) assert.equal(refusal(await erase(me)), '503 left_out');
   const ledger = `--ledger ${ok(await request(`${node}/v1/ledger`)).ledger}`;
   const said = JSON.stringify(await wallet.recover(ledger));
   assert.equal(await stateOf(), 'frozen');
   assert.match(said, /lost freezes .* in force again/);
+  ok(await erase(spared));
   await Promise.all(gateways.filter((each) => each !== wallet).map((each) => each.recover(ledger)));
   await Promise.all(gateways.map((each) => each.start()));
   for (const gateway of gateways) await gateway.finish();

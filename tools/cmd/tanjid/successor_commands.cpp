@@ -134,15 +134,13 @@ void print_successor_steps(const Succession& succession, const std::string& file
             "The file is complete. Next:\n"
             "  1. Send {} to every member. Each compares the ledger id above, for example by "
             "phone.\n"
-            "  2. Each member closes its node's API to the public: systemctl stop nginx\n"
-            "     Stolen phones could otherwise spend where the ledger has lost a freeze.\n"
-            "  3. Each member with a new node, on its own machine:\n"
+            "  2. Each member with a new node, on its own machine:\n"
             "       tanjid init --member MEMBER --genesis {} --from BACKUP_OR_OLD_DATA_DIR \\\n"
             "         --data-dir NEW_DATA_DIR --out NEW_FOLDER\n"
             "       tanjid start -c NEW_FOLDER/node.toml\n"
-            "  4. Each wallet operator repeats the lost freezes: tanji-gateway recover --ledger "
+            "  3. Each wallet operator repeats the lost freezes: tanji-gateway recover --ledger "
             "ID\n"
-            "  5. When all operators have done so, each member opens its API again.\n",
+            "     Until then its accounts cannot spend, because a phone may be stolen.\n",
             sha256(to_file(succession)).hex(),
             file,
             file

@@ -4,6 +4,8 @@
 #include "ledger/log/leaf.h"
 
 #include <algorithm>
+#include <ranges>
+#include <utility>
 
 namespace tanji::gateway {
 namespace {
@@ -85,6 +87,20 @@ std::string cursor_at_leaf(std::string_view cursor, TreeSize leaf) {
 std::int64_t leaf_of_notice(const JsonValue& notice) {
     const std::string id = required_text(notice, "id");
     return parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0);
+}
+
+std::string notices_since(Gateway& gateway, TimeMs time) {
+    const auto is_older = [&](TreeSize leaf) {
+        const Answer answer = gateway.node().get(fmt::format("/v1/leaves/{}", leaf));
+        if (!answer.ok() && answer.code() != "pruned") {
+            throw answer.problem();
+        }
+        return std::cmp_less(number_of(member_of(answer.json, "block"), "time"), time);
+    };
+    const std::string end = notices_from_now(gateway);
+    const auto leaves = std::views::iota(TreeSize{1}, leaf_of_cursor(end));
+    const auto older = std::ranges::partition_point(leaves, is_older) - leaves.begin();
+    return cursor_at_leaf(end, static_cast<TreeSize>(older));
 }
 
 bool each_notice_after(

@@ -38,6 +38,8 @@ LedgerEntry read_entry(Gateway& gateway, std::int64_t leaf_index);
 // --- The notices of this member's accounts ---
 
 std::string notices_from_now(Gateway& gateway);
+// A cursor at the last older leaf, so that the node says whether it has pruned later ones.
+std::string notices_since(Gateway& gateway, TimeMs time);
 // The first leaf whose notices are not wholly before the cursor, or 0 if that is no cursor.
 TreeSize leaf_of_cursor(std::string_view cursor);
 std::string cursor_at_leaf(std::string_view cursor, TreeSize leaf);

@@ -5,12 +5,11 @@
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/users/login_changes.h"
+#include "tools/gateway/users/older_freezes.h"
 #include "tools/gateway/users/user_table.h"
 
 #include <algorithm>
-#include <ranges>
 #include <set>
-#include <utility>
 
 namespace tanji::gateway {
 namespace {
@@ -20,22 +19,6 @@ const Mark<TimeS> doubted_logins_mark{"logins doubted since"};
 
 bool is_only_suspended(const std::optional<client::AccountView>& view) {
     return view && view->suspended_until && view->frozen_until == view->suspended_until;
-}
-
-// The job `notices` may have passed that time before the gateway noticed the loss. The cursor is
-// at the last older leaf, so that the node says whether it has pruned later ones.
-std::string notices_since(Gateway& gateway, TimeMs time) {
-    const auto is_older = [&](TreeSize leaf) {
-        const Answer answer = gateway.node().get(fmt::format("/v1/leaves/{}", leaf));
-        if (!answer.ok() && answer.code() != "pruned") {
-            throw answer.problem();
-        }
-        return std::cmp_less(number_of(member_of(answer.json, "block"), "time"), time);
-    };
-    const std::string end = notices_from_now(gateway);
-    const auto leaves = std::views::iota(TreeSize{1}, leaf_of_cursor(end));
-    const auto older = std::ranges::partition_point(leaves, is_older) - leaves.begin();
-    return cursor_at_leaf(end, static_cast<TreeSize>(older));
 }
 
 std::set<std::string> accounts_with_doubted_logins(Gateway& gateway, TimeS since) {
@@ -48,6 +31,7 @@ std::set<std::string> accounts_with_doubted_logins(Gateway& gateway, TimeS since
     };
     add(db.all("SELECT account FROM recovered_keys WHERE until>$1", {since}));
     // A frozen account always has a review ahead.
+    review_older_freezes(gateway);
     for (const Row& row : db.all("SELECT * FROM users WHERE review_at IS NOT NULL")) {
         const auto view = read_account(gateway, row.text("account"));
         if (!row.is_null("recovers_at") ||
@@ -67,6 +51,7 @@ std::set<std::string> accounts_with_doubted_logins(Gateway& gateway, TimeS since
             accounts.insert(account);
         }
     };
+    // The job `notices` may have passed that time before the gateway noticed the loss.
     if (!each_notice_after(gateway, notices_since(gateway, earliest), take)) {
         add(db.all("SELECT account FROM users WHERE login IS NOT NULL"));
     }

@@ -67,6 +67,10 @@ void request_user_review(Database& db, const std::string& account) {
     db.run("UPDATE users SET review_at=0 WHERE account=$1", {account});
 }
 
+void request_review_of_all_users(Database& db) {
+    db.run("UPDATE users SET review_at=0");
+}
+
 void request_user_recount(Database& db, const std::string& account) {
     db.run("UPDATE users SET counted_to=NULL, review_at=0 WHERE account=$1", {account});
 }

@@ -57,6 +57,7 @@ inline const Mark<std::string> recount_mark{"recounted"};
 inline constexpr std::string_view recount_done = "z";  // beyond every account
 
 void request_user_review(Database& db, const std::string& account);
+void request_review_of_all_users(Database& db);
 // Lets the next review see the end of a dispute, also if no review has seen it begin.
 void note_user_ruling(Database& db, const std::string& account);
 // Requests a review that also counts the grams anew. Until then, notices add none.

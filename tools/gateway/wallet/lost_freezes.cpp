@@ -1,6 +1,9 @@
 #include "tools/gateway/wallet/lost_freezes.h"
 
+#include "ledger/governance/all_clear.h"
+#include "ledger/governance/successor.h"
 #include "tools/gateway/core/ledger_reads.h"
+#include "tools/gateway/core/marks.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/users/restored_logins.h"
@@ -12,6 +15,9 @@ namespace tanji::gateway {
 namespace {
 
 constexpr TimeS seen_freeze_s = TimeS{30} * 86'400;
+
+// The ledger that has this operator's all-clear, or needs none.
+const Mark<std::string> all_clear_mark{"all clear"};
 
 // `at` is the entry's time in milliseconds. `leaf` is NULL once a freeze has been sent in its
 // place.
@@ -46,7 +52,9 @@ void add_lost_freezes(Gateway& gateway) {
     gateway.on_start([&gateway] { gateway.db().upgrade("seen_freezes", {seen_freeze_table}); });
     gateway.outbox().on("lost freeze", [&gateway](const Answer& answer, const JsonValue& note) {
         const std::string account = text_of(note, "account");
-        if (answer.ok() && user_of_account(gateway, account)) {
+        if (answer.code() == "command_expired") {
+            gateway.db().run("UPDATE seen_freezes SET is_doubted=1 WHERE account=$1", {account});
+        } else if (answer.ok() && user_of_account(gateway, account)) {
             const Message text =
                 tr("A system fault has undone recent steps that protected your account, so it is "
                    "frozen again. Recover it on your phone, or contact customer service");
@@ -133,6 +141,24 @@ void repeat_lost_freezes(Gateway& gateway, const std::string& cursor) {
          db.all("SELECT id FROM outbox WHERE status IS NULL AND id LIKE 'lost freeze %'")) {
         gateway.outbox().deliver(row.text("id"));
     }
+    if (db.one("SELECT account FROM seen_freezes WHERE is_doubted=1 LIMIT 1")) {
+        throw unknown_outcome();  // one has expired on its way, so the next attempt signs it anew
+    }
+}
+
+void give_all_clear(Gateway& gateway, const Hash& id) {
+    if (all_clear_mark.read(gateway.db()) == id.hex()) {
+        return;
+    }
+    NodeClient& node = gateway.node();
+    if (ledger::is_successor_file(node.anonymous().get_text("/v1/genesis"))) {
+        const std::string account = ledger::all_clear_account(id, node.member());
+        const Answer answer = node.execute(client::AccountOpen{account}.draft());
+        if (!answer.ok() && answer.code() != "account_exists") {
+            throw answer.problem();
+        }
+    }
+    all_clear_mark.write(gateway.db(), id.hex());
 }
 
 }  // namespace tanji::gateway

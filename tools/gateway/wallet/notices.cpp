@@ -14,6 +14,7 @@
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/users/login_changes.h"
+#include "tools/gateway/users/older_freezes.h"
 #include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/restored_logins.h"
 #include "tools/gateway/users/support_codes.h"
@@ -347,12 +348,17 @@ void rewind_notices(Gateway& gateway, const std::optional<LedgerCut>& cut) {
         recount_mark.write(db, "0");
         doubt_freezes_from(db, cut->size);
     });
+    const Hash ledger = gateway.node().ledger().ledger;
     repeat_lost_freezes(gateway, notice_cursor_mark.read(db).value_or("now"));
+    give_all_clear(gateway, ledger);
 }
 
 void follow_notices(Gateway& gateway) {
     end_restored_logins(gateway);
+    // Read first: a rewind is recorded before the gateway turns to the successor.
+    const Hash ledger = gateway.node().ledger().ledger;
     reconcile_if_due(gateway, "wallet");
+    give_all_clear(gateway, ledger);  // a new database has no rewind
     for (bool is_caught_up = false; !is_caught_up && !gateway.is_stopping();) {
         const std::string after = notice_cursor_mark.read(gateway.db()).value_or("now");
         const Answer page = gateway.node().get(
@@ -581,6 +587,7 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
 // A round reviews a limited number of users, so that notices need not wait.
 void review_users(Gateway& gateway) {
     end_restored_logins(gateway);
+    review_older_freezes(gateway);
     Database& db = gateway.db();
     const std::vector<Row> due = db.all(
         "SELECT * FROM users WHERE review_at<=$1 ORDER BY review_at LIMIT $2",

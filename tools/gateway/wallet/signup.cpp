@@ -154,8 +154,8 @@ void report_user_recovery(Gateway& gateway, RecoveryReport& report) {
     }
     if (open_rewind(gateway)) {
         report.to_prepare.push_back(
-            tr("The lost freezes that this gateway had seen are in force again. Tell the members "
-               "that keep their nodes closed to the public until then.")
+            tr("The lost freezes that this gateway had seen are in force again, so the nodes let "
+               "this operator's accounts spend.")
         );
         add_untraced(tr("opening, freezing or suspending an account"));
         if (open_restore(gateway)) {  // then no record of it is left
