@@ -65,6 +65,11 @@ def play(block: str, **keys: str) -> str:
     return done.stdout
 
 
+def finish_draft(file: Path) -> None:
+    if file.exists():
+        file.write_text(re.sub(r"[\[〔【].*?[]〕】]|请用您的用户协议|Replace this text", "", file.read_text()))
+
+
 class Consortium:
     """One node, a verifier, and providers whose plan settings are given by member. `others` add their roles."""
 
@@ -88,6 +93,8 @@ class Consortium:
         tanji("found assemble " + " ".join(f"{member}.reply.json" for member in self.ports))
         for member in self.ports:
             tanji(f"found approve founding.json --yes --dir {member}")
+            for name in "privacy-policy.txt", "consent.txt":
+                finish_draft(Path(member, "gateway", name))
 
     @contextlib.contextmanager
     def launched(self):

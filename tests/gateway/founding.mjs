@@ -24,6 +24,7 @@ export async function approvePlan(founders, files = {}) {
   await tanji(`found assemble ${founders.map((member) => `${member}.reply.json`).join(' ')}`);
   const printed = {};
   for (const member of founders) printed[member] = await tanji(`found approve founding.json --dir ${member}`);
+  for (const draft of fs.globSync('*/gateway/{privacy-policy,consent}.txt', { cwd: folder })) write(draft, 'Rehearsal only\n');
   return printed;
 }
 

@@ -95,7 +95,13 @@ describe('operation', () => {
     edit('"gateway.key"', '"second.key"');
     assert.deepEqual(await typesOf('third'), [...least, 'redemption.reserve']);
     const warned = await gateway('check', { cwd });
-    for (const cause of [/until `peers` names/, /privacy-policy.txt is still the draft/, /not ready for users/]) assert.match(warned, cause);
+    for (const cause of [/until `peers` names/, /privacy-policy.txt is still a draft/, /not ready for users/]) assert.match(warned, cause);
+
+    await wallet.restart({ wallet: { policy: `${cwd}/privacy-policy.txt` } });
+    const { digest } = (await request(`${wallet.url}/v1/gateway`)).body.policy;
+    const counter = { user: fresh(), policy: digest, over_14: true, id_seen: true };
+    assert.equal(refusal(await wallet.post('/v1/users', counter)), '409 text_is_draft');
+    await wallet.restart();
 
     fs.writeFileSync(`${cwd}/privacy-policy.txt`, 'Our policy\n');
     edit(/^# peers .*/m, `peers = { bkie = "${metro.url}" }`);
@@ -109,7 +115,8 @@ describe('operation', () => {
 
     await typesOf('third', '--part rides');
     await metro.restart({ peers: undefined, rides: { terms: `${cwd}/consent.txt` } });
-    assert.match(metro.log(), /warning: no card can be linked.*\n.*consent.txt is still the draft/);
+    assert.match(metro.log(), /warning: no card can be linked.*\n.*consent.txt is still a draft/);
+    assert.equal(refusal(await metro.post('/v1/link-tickets', { card: freshCard() })), '409 text_is_draft');
     for (const name of ['gateway', 'second']) await city.tanji(`key revoke ${cwd}/${name}.key --reason rotated`, { by: 'metro' });
   });
 

@@ -141,6 +141,12 @@ class Consortium(Release):
         self.change_settings("city", lambda text: re.sub(r"(?m)^phone = .*\n", "", text).replace(
             "[wallet.login]\n", "[wallet.login]\nphone = false\n"))
 
+    def finish_drafts(self):
+        """The changelog's step for a gateway that still has the example of a legal text."""
+        for name in "privacy-policy.txt", "consent.txt":
+            for file in self.folder.glob(f"*/gateway/{name}"):
+                file.write_text("Rehearsal only\n")
+
     def confirm_voters(self):
         """The changelog's step for a stored pin, if a change of voters has no hand-over certificate."""
         status, policy = ask_with_retries(self.url + "/log/policy")
@@ -165,6 +171,7 @@ class Consortium(Release):
     @contextlib.contextmanager
     def running_gateways(self):
         self.allow_logins_without_phone()
+        self.finish_drafts()
         gateways = [start([self.programs / "tanji-gateway", "run", "-c", f"{each}/gateway/gateway.toml"],
                           self.folder / "node.log", cwd=self.folder, env=self.environment) for each in self.ports]
 

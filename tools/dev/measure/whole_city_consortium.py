@@ -86,6 +86,8 @@ class Consortium(Ledger):
             text = self.gateway_file(member).read_text().replace("[wallet.login]", f"[wallet.login]\n{wechat}")
             text = re.sub("daily_at = .*", f'daily_at = "never"\ndatabase = "{self.database_url(member)}"', text)
             self.gateway_file(member).write_text(re.sub("inbox_quiet_s = .*", "inbox_quiet_s = 0", text))
+            for name in "privacy-policy.txt", "consent.txt":
+                self.gateway_file(member, name).write_text("Rehearsal only\n")
         self.database.folder.mkdir()
         if self.database.user:
             shutil.chown(self.database.folder, self.database.user)

@@ -254,6 +254,7 @@ Json issue_ticket(Gateway& gateway, Call& call) {
         in.error("first_day", tr("must be between {} and today", text_of_day(earliest)));
     }
     in.finish();
+    gateway.state<SceneTerms>().need_final_text(scenes);
     const std::string& digest = card.digest;
     note_card_lookup(gateway, call, digest);
     const std::string ticket =

@@ -10,6 +10,12 @@
 namespace tanji::gateway {
 namespace {
 
+// Its blanks name no provider, recipient or period, so a consent to it would be void.
+bool is_draft_consent(const std::string& text) {
+    constexpr std::array marks{"【草稿", "〔报送方〕", "[A draft", "[provider]"};
+    return std::ranges::any_of(marks, [&](const char* mark) { return text.contains(mark); });
+}
+
 std::string load_consent_text(Gateway& gateway, const std::filesystem::path& file) {
     constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
     std::string text = tools::read_file(file, consent_text_bytes_max);
@@ -18,11 +24,8 @@ std::string load_consent_text(Gateway& gateway, const std::filesystem::path& fil
         json_of(Json(text).text()).is_null()) {
         tools::fail("{}: the consent text must be plain UTF-8, and not empty", file.string());
     }
-    if (std::ranges::any_of(
-            std::array{"【草稿", "〔报送方〕", "[A draft", "[provider]"},
-            [&](const char* mark) { return text.contains(mark); }
-        )) {
-        gateway.warn(tr("{} is still the draft that init wrote: edit it", file.string()));
+    if (is_draft_consent(text)) {
+        gateway.warn(tr("{} is still a draft, so no card can be linked: edit it", file.string()));
     }
     return text;
 }
@@ -80,6 +83,15 @@ std::string SceneTerms::read_scenes(FieldReader& in, const std::string& kind) co
         }
     }
     return scenes;
+}
+
+void SceneTerms::need_final_text(const std::string& scenes) const {
+    need(
+        !is_draft_consent(text_of_scenes(scenes)),
+        409,
+        "text_is_draft",
+        tr("Cards cannot be linked yet, because the provider's consent text is still a draft")
+    );
 }
 
 std::string SceneTerms::text_of_scenes(const std::string& scenes) const {

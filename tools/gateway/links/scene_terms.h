@@ -21,6 +21,8 @@ public:
     // The member `scenes` of a request for a ticket. By default it has the first scene of this
     // kind, `card` or `meter`, and all others of the kind with the same text.
     std::string read_scenes(FieldReader& in, const std::string& kind) const;
+    // Throws 409 `text_is_draft` if one of their texts still has the example's blanks.
+    void need_final_text(const std::string& scenes) const;
     std::string text_of_scenes(const std::string& scenes) const;
     // The titles of their methodologies, as `zh` and `en`.
     Json title_of_scenes(const std::string& scenes) const;

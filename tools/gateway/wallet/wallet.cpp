@@ -123,6 +123,10 @@ constexpr std::string_view policy_example =
     "To prevent a second welcome bonus, we keep a keyed hash of your login and phone number for a "
     "year after you close your account.\n";
 
+bool is_draft_policy(const std::string& text) {
+    return text.contains("请用您的用户协议") || text.contains("Replace this text");
+}
+
 void add_wallet(Gateway& gateway, FieldReader& in) {
     WalletPolicy& policy = gateway.state<WalletPolicy>();
     gateway.on_start([&gateway, &policy, file = gateway.secret_path(in, "policy")] {
@@ -131,8 +135,9 @@ void add_wallet(Gateway& gateway, FieldReader& in) {
         if (policy.text.empty() || !parse_json(Json(policy.text).text())) {
             tools::fail("{} must be a text in UTF-8, and not empty", file.string());
         }
-        if (policy.text.contains("请用您的用户协议") || policy.text.contains("Replace this text")) {
-            gateway.warn(tr("{} is still the draft that init wrote: edit it", file.string()));
+        if (is_draft_policy(policy.text)) {
+            gateway.warn(tr("{} is still a draft, so sign-ups are refused: edit it", file.string())
+            );
         }
     });
     gateway.describe("policy", [&policy] {
@@ -187,8 +192,15 @@ Part wallet_part() {
 }
 
 void need_policy(Gateway& gateway, std::string_view digest) {
+    const WalletPolicy& policy = gateway.state<WalletPolicy>();
     need(
-        digest == gateway.state<WalletPolicy>().digest,
+        !is_draft_policy(policy.text),
+        409,
+        "text_is_draft",
+        tr("Sign-up is not open yet, because the operator's privacy policy is still a draft")
+    );
+    need(
+        digest == policy.digest,
         409,
         "policy_changed",
         tr("The terms have changed. Read and accept them again")

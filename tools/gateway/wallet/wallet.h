@@ -18,7 +18,8 @@ struct WalletPolicy {
     std::string text;
     std::string digest;
 };
-// Throws 409 `policy_changed` unless this is the current policy's digest.
+// Throws 409 `policy_changed` unless this is the current policy's digest, and `text_is_draft` if
+// that policy is still the example.
 void need_policy(Gateway& gateway, std::string_view digest);
 
 // REQUIRES: inside a transaction.

@@ -248,7 +248,7 @@ struct Machine {
         }
         for (const auto& [role, name] : Values{{"provider", known[0]}, {"operator", known[1]}}) {
             if (self.is(role) && !is_present(gateway / name)) {
-                tool.log_info(tr("warning: citizens will see a draft until you add --file {}", name)
+                tool.log_info(tr("warning: citizens cannot take part until you add --file {}", name)
                 );
             }
         }
