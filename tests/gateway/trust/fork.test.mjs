@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { approvePlan, launchCity, read, write } from '../founding.mjs';
 import { request, until } from '../http.mjs';
 import { folder, fresh, isAlive, launch, port, run } from '../machine.mjs';
-import { advance, city, members, node, ok, ports } from '../recovery/node.mjs';
+import { advance, city, memberKey, members, node, ok, ports } from '../recovery/node.mjs';
 import { FaultyVoter } from './faulty_voter.mjs';
 
 // The gateways read their ports on import, and the usual ones leave no room for more nodes.
@@ -51,6 +51,15 @@ async function sell() {
   const order = await buyer.reserve();
   await until(async () => (await confirm(order)).status === 200, 'the till shows the sale');
   sales.push(order);
+}
+
+/** `tanjid` lets no member whose node stays sign without its checks. A faulty one needs no program. */
+function signedWithoutChecks(file) {
+  const key = memberKey('certco');
+  const [, plan, signatures] = /"plan":(.*?),"signatures":(\[.*?\]),"ended"/.exec(file);
+  const signature = key.sign('application/vnd.tanji.successor+json', plan).toString('base64');
+  const all = [...JSON.parse(signatures), { key: key.id, signature }].sort((a, b) => a.key.localeCompare(b.key));
+  return file.replace(signatures, () => JSON.stringify(all));
 }
 
 /** With this signature the file would be complete, and so spare the last honest member its checks. */
@@ -145,14 +154,17 @@ test('without a conviction, a node keeps what it has cosigned, also if it exclud
   const refusalOfCafe = (more = '') => run('tanjid', `${short} --key cafe.key${more}`, { cwd: `${folder}/cafe/member`, status: 78 });
   assert.match(await refusalOfCafe(), /which this node has cosigned\. certco and city may cosign it too/);
   assert.match(await beginFile('metro', `${short} --key metro.key`), /missing +cafe, certco, city\./);
-  write('cafe/member/other.json', await signedByCulprit(read('metro/member/other.json')));
+  write('cafe/member/other.json', signedWithoutChecks(read('metro/member/other.json')));
   assert.match(await refusalOfCafe(), /which this node has cosigned\. city may cosign it too/);
 
+  for (const words of ['successor sign cafe/member/other.json --key cafe/member/cafe.key', 'end --for cafe/member/other.json --data-dir cafe/data']) {
+    assert.match(await run('tanjid', words, { status: 78 }), /keeps the node of cafe/);
+  }
   assert.match(await run('tanjid', 'start -c metro/node.toml', { status: 78 }), /must cosign nothing more/);
 
   fs.rmSync(`${folder}/metro/member/other.json`);
   assert.match(await beginFile('metro', `${short} --key metro.key --exclude city`), /missing +cafe, certco\./);
-  write('cafe/member/other.json', await signedByCulprit(read('metro/member/other.json')));
+  write('cafe/member/other.json', signedWithoutChecks(read('metro/member/other.json')));
   assert.match(await refusalOfCafe(' --exclude city'), /Add --faulty only/);
   proofs.forEach((path, n) => fs.writeFileSync(path, texts[n]));
 });

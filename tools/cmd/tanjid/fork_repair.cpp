@@ -5,6 +5,7 @@
 #include "ledger/ledger.h"
 #include "ledger/log/checkpoint.h"
 #include "ledger/log/evidence.h"
+#include "ledger/log/note.h"
 #include "ledger/state/store/schema.h"
 #include "node/base/file.h"
 #include "node/permissions/permissions.h"
@@ -290,7 +291,9 @@ Status check_not_repairing(const DataDirectory& directory) {
         return refuse(
             ErrorCode::bad_request,
             "this node has agreed to a successor, so it must cosign nothing more: repeat `tanjid "
-            "successor repair`. If all members have deleted that file for good, delete {}",
+            "successor repair FILE --key KEY -c node.toml`. If no node has ended, and all members "
+            "have "
+            "deleted that file for good, delete {}",
             repair_marker_in(directory)
         );
     }
@@ -390,6 +393,43 @@ Status check_repair(
 Status keep_stopped(const DataDirectory& directory) {
     const std::string marker = repair_marker_in(directory);
     return exists(marker) ? Status() : write_file(marker, "", public_mode, Existing::replace);
+}
+
+bool keeps_node_of(const ledger::SuccessorPlan& plan, std::string_view member) {
+    return std::ranges::any_of(plan.terms.voters, [&](const ledger::OldVoter& voter) {
+        return voter.member == member &&
+               std::ranges::any_of(plan.nodes, [&](const ledger::GenesisNode& next) {
+                   return ledger::parse_vkey(next.log)->key == voter.log;
+               });
+    });
+}
+
+bool is_repair(const ledger::SuccessorPlan& plan) {
+    return std::ranges::any_of(plan.terms.voters, [&](const ledger::OldVoter& voter) {
+        return keeps_node_of(plan, voter.member);
+    });
+}
+
+Status check_may_end(const DataDirectory& directory, const ledger::SuccessorPlan& plan) {
+    if (!is_repair(plan) || exists(repair_marker_in(directory))) {
+        return {};
+    }
+    TRY_ASSIGN(const auto identity, read_log_identity(directory));
+    const auto voter = std::ranges::find(plan.terms.voters, identity.node, &ledger::OldVoter::node);
+    if (voter != plan.terms.voters.end() && keeps_node_of(plan, voter->member)) {
+        return needs_repair(voter->member);
+    }
+    return {};
+}
+
+Status needs_repair(std::string_view member) {
+    return refuse(
+        ErrorCode::bad_request,
+        "the file repairs a fork, and keeps the node of {0}. Only that node knows what it has "
+        "cosigned, so run `tanjid successor repair FILE --key KEY -c node.toml` there. If its disk "
+        "is lost, all others begin again with --exclude {0}",
+        member
+    );
 }
 
 ledger::Succession without_convicted(ledger::Succession succession) {

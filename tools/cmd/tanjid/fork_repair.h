@@ -18,6 +18,13 @@ struct Exclusion {
     bool are_faulty = false;  // otherwise they are only gone, and a faulty one may still sign
 };
 
+// The others take the signature or end of a member whose node stays to mean that it has passed
+// check_repair(), and cosigns no more. So `sign` and `end` refuse it with needs_repair().
+bool keeps_node_of(const ledger::SuccessorPlan& plan, std::string_view member);
+bool is_repair(const ledger::SuccessorPlan& plan);
+Status check_may_end(const DataDirectory& directory, const ledger::SuccessorPlan& plan);
+Status needs_repair(std::string_view member);
+
 // Drops the signatures of members whose nodes the plan leaves out. They could otherwise complete a
 // file that an honest member has refused.
 ledger::Succession without_convicted(ledger::Succession succession);
@@ -50,7 +57,7 @@ Status check_repair(
     const DataDirectory& directory, const ledger::Succession& offered, const Exclusion& excluded
 );
 
-// Call it before the member signs. The others take that to mean that this node cosigns no more.
+// Call it before a signature is saved. The others take that to mean that this node cosigns no more.
 Status keep_stopped(const DataDirectory& directory);
 
 // Whether the node already belongs to that ledger.

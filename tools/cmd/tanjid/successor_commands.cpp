@@ -147,6 +147,18 @@ void print_successor_steps(const Succession& succession, const std::string& file
         );
         return;
     }
+    if (is_repair(succession.plan)) {
+        fmt::print(
+            "\nNext, on the machine of each node that stays:\n"
+            "       tanjid successor repair {0} --key MEMBER.key -c node.toml\n"
+            "A governor without such a node:\n"
+            "       tanjid successor sign {0} --key MEMBER.key\n"
+            "Still to sign: {1}\n",
+            file,
+            fmt::join(succession.unsigned_by(), ", ")
+        );
+        return;
+    }
     fmt::print("\nNext:\n");
     if (succession.signed_by().size() < terms.signatures) {
         fmt::print(
@@ -236,6 +248,9 @@ int run_successor_sign(const SuccessorOptions& options) {
     if (!member) {
         return log_message(exit_configuration, member.error().detail);
     }
+    if (keeps_node_of(succession->plan, *member)) {
+        return log_message(exit_configuration, needs_repair(*member).error().detail);
+    }
     print_successor(*succession);
     fmt::print("{} has signed\n", *member);
     return save_successor(*succession, options.file);
@@ -284,6 +299,9 @@ int run_end_node(const SuccessorOptions& options) {
     const bool was_complete = succession->check_complete().has_value();
     create_for_owner_of(options.data_dir);
     const DataDirectory directory{options.data_dir};
+    if (const Status may = check_may_end(directory, succession->plan); !may && !was_complete) {
+        return log_message(exit_configuration, may.error().detail);
+    }
     const auto node = end_node(
         *succession,
         directory,
@@ -308,11 +326,11 @@ Status write_for_repair(
 }
 
 Status sign_repair(Succession& succession, const SuccessorOptions& options, const Config& config) {
-    TRY(keep_stopped({config.node.data_dir}));
     if (!options.key.empty()) {
         TRY_ASSIGN(const auto key, read_key(options.key));
         TRY(sign_successor(succession, key, false));
     }
+    TRY(keep_stopped({config.node.data_dir}));
     TRY_ASSIGN(const bool is_due, is_due_to_end({config.node.data_dir}, succession));
     if (is_due) {
         const std::string& key = options.key.empty() ? config.keys.log : options.key;
@@ -330,6 +348,14 @@ void print_waiting(
             "missing     {}. If one is faulty, or gone for good, all others delete the file, and "
             "begin again with --exclude MEMBER\n",
             fmt::join(awaited, ", ")
+        );
+    } else if (succession.signed_by().size() < succession.plan.terms.signatures) {
+        fmt::print(
+            "missing     {} more of the governors without a node that stays: tanjid successor sign "
+            "{} --key MEMBER.key. Still to sign: {}\n",
+            succession.plan.terms.signatures - succession.signed_by().size(),
+            options.file,
+            fmt::join(succession.unsigned_by(), ", ")
         );
     } else {
         fmt::print(
