@@ -9,6 +9,7 @@
 #include "ledger/state/rocks/rocks_store.h"
 #include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
+#include "node/base/file.h"
 #include "node/replica/leader_watch.h"
 #include "node/service/all_clear.h"
 #include "node/service/observers.h"
@@ -354,9 +355,9 @@ void LedgerThread::stop() {
 
 StalledBlockMonitor::StalledBlockMonitor(Dependencies parts)
     : dependencies_(std::move(parts)),
-      awaits_all_clear_(
-          awaits_all_clear(dependencies_.context.directory, dependencies_.context.identity.genesis)
-      ) {}
+      awaits_all_clear_(exists(dependencies_.context.directory.awaits_all_clear(
+          dependencies_.context.identity.genesis.ledger
+      ))) {}
 
 void StalledBlockMonitor::waits(const std::optional<WaitingBlock>& waiting) {
     const auto* needs = waiting ? std::get_if<ledger::MissingRecords>(&waiting->why) : nullptr;

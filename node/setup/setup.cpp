@@ -311,6 +311,10 @@ Result<InitDone> init_node(const InitRequest& request, const MakeFirstBlock& fir
     if (status) {
         status = write_new(request.out + "/node.toml", commented_node_toml(config), done.files);
     }
+    if (status && ledger::is_successor_file(genesis)) {
+        status =
+            write_file(directory.awaits_all_clear(done.ledger), "", public_mode, Existing::replace);
+    }
     if (status) {
         const NodeIdentity identity = {done.ledger, done.node, keys.log.id()};
         status = request.fill ? create_filled(directory, identity, first, request)

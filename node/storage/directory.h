@@ -46,6 +46,11 @@ struct DataDirectory {
     std::string own_time() const { return path + "/own-time"; }
     // The file of this ledger's successor, once the node has heard of it.
     std::string successor() const { return path + "/successor.json"; }
+    // An empty file that `init` writes for a successor (service/all_clear.h). A fork's repair loses
+    // no certified freeze, and the successors of earlier releases have been open for long.
+    std::string awaits_all_clear(const Hash& ledger) const {
+        return path + "/awaits-all-clear-" + ledger.hex();
+    }
     // Which block is being executed (crash_marker.h).
     std::string executing() const { return path + "/executing"; }
 

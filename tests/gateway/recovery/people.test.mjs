@@ -334,6 +334,9 @@ test('no phone acts on a successor until `recover --ledger` has repeated the los
   const stateOf = async () => ok(await robbed.read(`/v1/accounts/${robbed.account}`)).state;
   assert.equal(await stateOf(), 'open');
   const erase = ({ key, account }) => send(key, 'account.erase', { account, instruction: null });
+  // A citizen's account under the ID of the all-clear neither gives it nor blocks it.
+  const named = /tanji open (\w+)/.exec((await erase(robbed)).body.detail)[1];
+  ok(await send(keyIn(`${folder}/city/member/city.key`), 'account.open', { account: named, kind: 'user', keys: [], owner: null }));
   for (const me of [robbed, spared]) assert.equal(refusal(await erase(me)), '503 left_out');
   const ledger = `--ledger ${ok(await request(`${node}/v1/ledger`)).ledger}`;
   const said = JSON.stringify(await wallet.recover(ledger));

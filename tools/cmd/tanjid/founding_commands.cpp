@@ -5,7 +5,6 @@
 #include "ledger/governance/successor.h"
 #include "node/base/file.h"
 #include "node/recovery/restore.h"
-#include "node/service/all_clear.h"
 #include "node/setup/key_expiry.h"
 #include "node/setup/setup.h"
 #include "node/storage/directory.h"
@@ -133,7 +132,6 @@ int begin_successor(InitOptions& options, const ledger::Genesis& successor) {
         auto filled = fill_successor(options.from, successor, directory).and_then([&] {
             return copy_folder(DataDirectory{options.from}.archive(), directory.archive());
         });
-        filled = filled.and_then([&] { return await_all_clear(directory, successor); });
         if (!filled) {
             static_cast<void>(remove_folder(directory.snapshots()));  // the first error counts
         }

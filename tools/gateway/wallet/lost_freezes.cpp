@@ -45,6 +45,23 @@ bool was_recovered_since(Gateway& gateway, const std::string& account, TimeMs ti
            });
 }
 
+// Returns false if the ID belongs to another account.
+bool try_all_clear(NodeClient& node, const std::string& account) {
+    const Answer opened = node.execute(client::AccountOpen{account, "venue"}.draft());
+    if (opened.ok()) {
+        return true;
+    }
+    if (opened.code() != "account_exists") {
+        throw opened.problem();
+    }
+    const Answer found = node.get("/v1/accounts/" + account);
+    if (!found.ok() && found.status != 403 && found.status != 404) {
+        throw found.problem();
+    }
+    return found.json.text_in("kind") == "venue" &&
+           found.json.text_in("custodian") == node.member();
+}
+
 }  // namespace
 
 void add_lost_freezes(Gateway& gateway) {
@@ -152,10 +169,10 @@ void give_all_clear(Gateway& gateway, const Hash& id) {
     }
     NodeClient& node = gateway.node();
     if (ledger::is_successor_file(node.anonymous().get_text("/v1/genesis"))) {
-        const std::string account = ledger::all_clear_account(id, node.member());
-        const Answer answer = node.execute(client::AccountOpen{account}.draft());
-        if (!answer.ok() && answer.code() != "account_exists") {
-            throw answer.problem();
+        for (std::uint64_t number = 0;
+             !try_all_clear(node, ledger::all_clear_account(id, node.member(), number));
+             ++number) {
+            gateway.need_running();
         }
     }
     all_clear_mark.write(gateway.db(), id.hex());
