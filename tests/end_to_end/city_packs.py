@@ -67,7 +67,7 @@ def play(block: str, **keys: str) -> str:
 
 def finish_draft(file: Path) -> None:
     if file.exists():
-        file.write_text(re.sub(r"[\[〔【].*?[]〕】]|请用您的用户协议|Replace this text", "", file.read_text()))
+        file.write_text(re.sub(r"[\[〔【].*?[]〕】]|请用您的|请保留|Replace this|Keep the next", "", file.read_text()))
 
 
 class Consortium:

@@ -97,6 +97,8 @@ describe('operation', () => {
     const warned = await gateway('check', { cwd });
     for (const cause of [/until `peers` names/, /privacy-policy.txt is still a draft/, /not ready for users/]) assert.match(warned, cause);
 
+    // Without its first lines, the example still has blanks.
+    fs.writeFileSync(`${cwd}/privacy-policy.txt`, fs.readFileSync(`${cwd}/privacy-policy.txt`, 'utf8').split('\n').slice(2).join('\n'));
     await wallet.restart({ wallet: { policy: `${cwd}/privacy-policy.txt` } });
     const { digest } = (await request(`${wallet.url}/v1/gateway`)).body.policy;
     const counter = { user: fresh(), policy: digest, over_14: true, id_seen: true };

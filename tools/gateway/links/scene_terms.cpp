@@ -1,20 +1,14 @@
 #include "tools/gateway/links/scene_terms.h"
 
+#include "tools/gateway/core/drafts.h"
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/ride_data/ride_rules.h"
 #include "tools/lib/base/files.h"
 
 #include <algorithm>
-#include <array>
 
 namespace tanji::gateway {
 namespace {
-
-// Its blanks name no provider, recipient or period, so a consent to it would be void.
-bool is_draft_consent(const std::string& text) {
-    constexpr std::array marks{"【草稿", "〔报送方〕", "[A draft", "[provider]"};
-    return std::ranges::any_of(marks, [&](const char* mark) { return text.contains(mark); });
-}
 
 std::string load_consent_text(Gateway& gateway, const std::filesystem::path& file) {
     constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
@@ -24,9 +18,7 @@ std::string load_consent_text(Gateway& gateway, const std::filesystem::path& fil
         json_of(Json(text).text()).is_null()) {
         tools::fail("{}: the consent text must be plain UTF-8, and not empty", file.string());
     }
-    if (is_draft_consent(text)) {
-        gateway.warn(tr("{} is still a draft, so no card can be linked: edit it", file.string()));
-    }
+    warn_of_draft(gateway, file, text);
     return text;
 }
 
@@ -38,6 +30,9 @@ void SceneTerms::configure(Gateway& gateway) {
     for (FieldReader& scene : settings.objects("scene")) {
         files.push_back(scene.has("terms") ? gateway.secret_path(scene, "terms") : files.front());
     }
+    gateway.describe("consent_is_draft", [this] {
+        return Json(std::ranges::any_of(scenes_, is_draft, &Scene::text));
+    });
     gateway.on_start([this, &gateway, files] {
         auto& setup = gateway.state<RideSetup>();
         std::string all = ",";
@@ -87,7 +82,7 @@ std::string SceneTerms::read_scenes(FieldReader& in, const std::string& kind) co
 
 void SceneTerms::need_final_text(const std::string& scenes) const {
     need(
-        !is_draft_consent(text_of_scenes(scenes)),
+        !is_draft(text_of_scenes(scenes)),
         409,
         "text_is_draft",
         tr("Cards cannot be linked yet, because the provider's consent text is still a draft")

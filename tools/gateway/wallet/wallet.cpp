@@ -1,5 +1,6 @@
 #include "tools/gateway/wallet/wallet.h"
 
+#include "tools/gateway/core/drafts.h"
 #include "tools/gateway/looks/looks.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/other_operators.h"
@@ -123,10 +124,6 @@ constexpr std::string_view policy_example =
     "To prevent a second welcome bonus, we keep a keyed hash of your login and phone number for a "
     "year after you close your account.\n";
 
-bool is_draft_policy(const std::string& text) {
-    return text.contains("请用您的用户协议") || text.contains("Replace this text");
-}
-
 void add_wallet(Gateway& gateway, FieldReader& in) {
     WalletPolicy& policy = gateway.state<WalletPolicy>();
     gateway.on_start([&gateway, &policy, file = gateway.secret_path(in, "policy")] {
@@ -135,14 +132,12 @@ void add_wallet(Gateway& gateway, FieldReader& in) {
         if (policy.text.empty() || !parse_json(Json(policy.text).text())) {
             tools::fail("{} must be a text in UTF-8, and not empty", file.string());
         }
-        if (is_draft_policy(policy.text)) {
-            gateway.warn(tr("{} is still a draft, so sign-ups are refused: edit it", file.string())
-            );
-        }
+        warn_of_draft(gateway, file, policy.text);
     });
     gateway.describe("policy", [&policy] {
         return json_object({{"digest", policy.digest}, {"text", policy.text}});
     });
+    gateway.describe("policy_is_draft", [&policy] { return Json(is_draft(policy.text)); });
 
     FieldReader pages = in.object("providers");
     std::vector<Json> providers;
@@ -194,7 +189,7 @@ Part wallet_part() {
 void need_policy(Gateway& gateway, std::string_view digest) {
     const WalletPolicy& policy = gateway.state<WalletPolicy>();
     need(
-        !is_draft_policy(policy.text),
+        !is_draft(policy.text),
         409,
         "text_is_draft",
         tr("Sign-up is not open yet, because the operator's privacy policy is still a draft")

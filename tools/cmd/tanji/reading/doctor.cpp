@@ -639,10 +639,14 @@ private:
             check_certificate(server, who);
         }
         checked_.insert(about ? text_of(*about, "member") : "");
-        if (about && text_of(part(*about, "policy"), "text").contains("Replace this text")) {
-            note("draft", tr("{} shows citizens the draft of privacy-policy.txt", url), false);
-            ask("cp FILE " + folder + "/privacy-policy.txt", who);
-            ask(restart);
+        for (const auto& [field, file] :
+             {std::pair{"policy_is_draft", "privacy-policy.txt"},
+              std::pair{"consent_is_draft", "consent.txt"}}) {
+            if (about && flag_of(*about, field)) {
+                note("draft", tr("{} refuses new citizens, because its {} is a draft", url, file));
+                ask("cp FILE " + folder + "/" + file, who);
+                ask(restart);
+            }
         }
         if (about && !words_of(*about, "logins").empty()) {
             check_duties(url, *about, who);
