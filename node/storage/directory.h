@@ -51,6 +51,8 @@ struct DataDirectory {
     std::string awaits_all_clear(const Hash& ledger) const {
         return path + "/awaits-all-clear-" + ledger.hex();
     }
+    // An empty file that keeps the node stopped once its member has agreed to a fork's repair.
+    std::string repairing() const { return path + "/repairing"; }
     // Which block is being executed (crash_marker.h).
     std::string executing() const { return path + "/executing"; }
 

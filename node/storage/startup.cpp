@@ -239,6 +239,14 @@ std::expected<Storage, StartError> open_storage(
     }
     TRY(check_identity(directory, identity));
     TRY_ASSIGN(auto superblock, open_superblock(directory, identity, options.fail));
+    if (exists(directory.repairing())) {
+        return ask_operator(
+            "this node has agreed to a successor, so it must cosign nothing more: repeat `tanjid "
+            "successor repair FILE --key KEY -c node.toml`. If all members have deleted that file "
+            "for good, delete {}",
+            directory.repairing()
+        );
+    }
     if (auto finished = finish_rebuild(directory); !finished) {
         return disk("{}", finished.error().detail);
     }

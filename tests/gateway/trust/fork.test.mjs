@@ -160,6 +160,8 @@ test('without a conviction, a node keeps what it has cosigned, also if it exclud
   for (const words of ['successor sign cafe/member/other.json --key cafe/member/cafe.key', 'end --for cafe/member/other.json --data-dir cafe/data']) {
     assert.match(await run('tanjid', words, { status: 78 }), /keeps the node of cafe/);
   }
+  const withCafesKey = 'successor repair other.json -c ../node.toml --key ../../cafe/member/cafe.key';
+  assert.match(await run('tanjid', withCafesKey, { cwd: `${folder}/metro/member`, status: 78 }), /keeps the node of cafe/);
   assert.match(await run('tanjid', 'start -c metro/node.toml', { status: 78 }), /must cosign nothing more/);
 
   fs.rmSync(`${folder}/metro/member/other.json`);

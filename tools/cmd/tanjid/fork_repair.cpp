@@ -10,7 +10,6 @@
 #include "node/base/file.h"
 #include "node/permissions/permissions.h"
 #include "node/setup/setup.h"
-#include "node/storage/superblock.h"
 #include "tools/cmd/tanjid/stopped_node.h"
 #include "tools/cmd/tanjid/successor_file.h"
 
@@ -282,22 +281,13 @@ Result<NodeIdentity> identity_in(const ledger::Genesis& successor, const Stopped
     return NodeIdentity{.ledger = successor.ledger, .node = number, .log_key = key_id(old->log)};
 }
 
-std::string repair_marker_in(const DataDirectory& directory) {
-    return directory.path + "/repairing";
-}
-
-Status check_not_repairing(const DataDirectory& directory) {
-    if (exists(repair_marker_in(directory))) {
-        return refuse(
-            ErrorCode::bad_request,
-            "this node has agreed to a successor, so it must cosign nothing more: repeat `tanjid "
-            "successor repair FILE --key KEY -c node.toml`. If no node has ended, and all members "
-            "have "
-            "deleted that file for good, delete {}",
-            repair_marker_in(directory)
-        );
-    }
-    return {};
+// Empty if the node is no voter.
+Result<std::string> member_of_node(
+    const DataDirectory& directory, const ledger::SuccessorPlan& plan
+) {
+    TRY_ASSIGN(const auto identity, read_log_identity(directory));
+    const auto voter = std::ranges::find(plan.terms.voters, identity.node, &ledger::OldVoter::node);
+    return voter != plan.terms.voters.end() ? voter->member : "";
 }
 
 Status build_node(
@@ -390,9 +380,16 @@ Status check_repair(
     return has_cut ? Status() : check_one_is_honest(offered);
 }
 
-Status keep_stopped(const DataDirectory& directory) {
-    const std::string marker = repair_marker_in(directory);
-    return exists(marker) ? Status() : write_file(marker, "", public_mode, Existing::replace);
+Status keep_stopped(const DataDirectory& directory, const Superblock& checked) {
+    const auto lock = DirectoryLock::take(directory);
+    TRY_ASSIGN(const auto mark, read_superblock(directory));
+    if (!lock || mark.incarnation != checked.incarnation) {
+        return refuse(
+            ErrorCode::bad_request,
+            "the node was started during the check: turn its automatic restart off, and repeat this"
+        );
+    }
+    return write_file(directory.repairing(), "", public_mode, Existing::replace);
 }
 
 bool keeps_node_of(const ledger::SuccessorPlan& plan, std::string_view member) {
@@ -411,15 +408,18 @@ bool is_repair(const ledger::SuccessorPlan& plan) {
 }
 
 Status check_may_end(const DataDirectory& directory, const ledger::SuccessorPlan& plan) {
-    if (!is_repair(plan) || exists(repair_marker_in(directory))) {
+    if (!is_repair(plan) || exists(directory.repairing())) {
         return {};
     }
-    TRY_ASSIGN(const auto identity, read_log_identity(directory));
-    const auto voter = std::ranges::find(plan.terms.voters, identity.node, &ledger::OldVoter::node);
-    if (voter != plan.terms.voters.end() && keeps_node_of(plan, voter->member)) {
-        return needs_repair(voter->member);
-    }
-    return {};
+    TRY_ASSIGN(const auto own, member_of_node(directory, plan));
+    return keeps_node_of(plan, own) ? needs_repair(own) : Status();
+}
+
+Status check_may_sign(
+    const DataDirectory& directory, const ledger::SuccessorPlan& plan, std::string_view member
+) {
+    TRY_ASSIGN(const auto own, member_of_node(directory, plan));
+    return member != own && keeps_node_of(plan, member) ? needs_repair(member) : Status();
 }
 
 Status needs_repair(std::string_view member) {
@@ -505,7 +505,7 @@ Status prepare_successor(const Config& config, const ledger::Genesis& successor)
 Status switch_to_successor(const DataDirectory& directory) {
     const DataDirectory prepared = prepared_in(directory);
     if (!exists(prepared.identity())) {
-        return check_not_repairing(directory);
+        return {};
     }
     TRY_ASSIGN(const auto lock, DirectoryLock::take(directory));
     TRY_ASSIGN(const auto old, read_log_identity(directory));

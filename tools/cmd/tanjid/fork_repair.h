@@ -9,6 +9,7 @@
 #include "ledger/governance/successor.h"
 #include "node/setup/config.h"
 #include "node/storage/directory.h"
+#include "node/storage/superblock.h"
 
 namespace tanji::node {
 
@@ -23,6 +24,10 @@ struct Exclusion {
 bool keeps_node_of(const ledger::SuccessorPlan& plan, std::string_view member);
 bool is_repair(const ledger::SuccessorPlan& plan);
 Status check_may_end(const DataDirectory& directory, const ledger::SuccessorPlan& plan);
+// The same for `repair`, with the key of another member than the node's.
+Status check_may_sign(
+    const DataDirectory& directory, const ledger::SuccessorPlan& plan, std::string_view member
+);
 Status needs_repair(std::string_view member);
 
 // Drops the signatures of members whose nodes the plan leaves out. They could otherwise complete a
@@ -57,8 +62,9 @@ Status check_repair(
     const DataDirectory& directory, const ledger::Succession& offered, const Exclusion& excluded
 );
 
-// Call it before a signature is saved. The others take that to mean that this node cosigns no more.
-Status keep_stopped(const DataDirectory& directory);
+// Call it before the member signs. The others take that to mean that this node cosigns no more.
+// Refuses if the node has run since `checked` was read, before the plan's check.
+Status keep_stopped(const DataDirectory& directory, const Superblock& checked);
 
 // Whether the node already belongs to that ledger.
 bool is_installed(const DataDirectory& directory, const ledger::Genesis& successor);
@@ -68,8 +74,8 @@ bool is_installed(const DataDirectory& directory, const ledger::Genesis& success
 // repeated with another complete file.
 Status prepare_successor(const Config& config, const ledger::Genesis& successor);
 
-// Replaces the old node by the prepared one, if there is one. Refuses during a repair without one.
-// A repeat finishes an interrupted call.
+// Replaces the old node by the prepared one, if there is one. A repeat finishes an interrupted
+// call.
 Status switch_to_successor(const DataDirectory& directory);
 
 }  // namespace tanji::node

@@ -325,12 +325,26 @@ Status write_for_repair(
     return written;
 }
 
+// REQUIRES: the plan has passed the check of this node, whose mark was `checked` before it.
+Status agree_to_repair(
+    Succession succession,
+    const SuccessorOptions& options,
+    const DataDirectory& directory,
+    const Superblock& checked
+) {
+    if (!options.key.empty()) {
+        TRY_ASSIGN(const auto key, read_key(options.key));
+        TRY_ASSIGN(const auto member, sign_successor(succession, key, false));  // only this copy
+        TRY(check_may_sign(directory, succession.plan, member));
+    }
+    return keep_stopped(directory, checked);
+}
+
 Status sign_repair(Succession& succession, const SuccessorOptions& options, const Config& config) {
     if (!options.key.empty()) {
         TRY_ASSIGN(const auto key, read_key(options.key));
         TRY(sign_successor(succession, key, false));
     }
-    TRY(keep_stopped({config.node.data_dir}));
     TRY_ASSIGN(const bool is_due, is_due_to_end({config.node.data_dir}, succession));
     if (is_due) {
         const std::string& key = options.key.empty() ? config.keys.log : options.key;
@@ -419,7 +433,9 @@ Result<Succession> begin_repair(const SuccessorOptions& options, const Config& c
     }
     const DataDirectory directory{config.node.data_dir};
     TRY(stop_node(directory));
+    TRY_ASSIGN(const auto checked, read_superblock(directory));
     TRY_ASSIGN(auto succession, plan_repair(directory, options.until, options.excluded));
+    TRY(agree_to_repair(succession, options, directory, checked));
     TRY(sign_repair(succession, options, config));
     TRY(write_for_repair(succession, options.file, config, Existing::refuse));
     return succession;
@@ -432,7 +448,9 @@ Result<Succession> join_repair(const SuccessorOptions& options, const Config& co
     if (!successor || !is_installed(directory, *successor)) {
         TRY(check_continues(directory, succession));
         TRY(stop_node(directory));
+        TRY_ASSIGN(const auto checked, read_superblock(directory));
         TRY(check_repair(directory, succession, options.excluded));
+        TRY(agree_to_repair(succession, options, directory, checked));
     }
     return succession;
 }
