@@ -56,7 +56,7 @@ Status check_all_clear(
                 "the ledger was restored, and {0} has not yet repeated its lost freezes. Its "
                 "gateway does so after `tanji-gateway recover --ledger ID`. Without a gateway, it "
                 "repeats them itself, and runs `tanji open {1} --venue --key KEY`. If {0} cannot "
-                "act, the governors restore it, or hand its accounts to another operator",
+                "act, the governors restore it. A hand-over of its accounts gives its freezes up",
                 awaited->custodian,
                 awaited->account
             );
