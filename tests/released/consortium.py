@@ -291,6 +291,8 @@ class Consortium(Release):
     def continue_after(self, day):
         """Users, links and the sale are as they were. The link takes a new ride, and the old one counts once."""
         users = [self.call("city", f"/v1/users/{user}") for user in ("li", "wang")]
+        for user in day["users"]:
+            user["policy"]["current"] = self.digest("city/gateway/privacy-policy.txt")  # after finish_drafts()
         lost = missing(day["users"], users, "users", fixed=True)
         assert not lost, lost
         assert self.sell("order-1", day["code"]) == day["sale"], "the stored response is lost"
