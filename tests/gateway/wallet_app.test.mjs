@@ -339,9 +339,17 @@ describe('wallet app', () => {
     assert.deepEqual((await causeOf(me, event)).amounts, [500, 620]);
     await assert.rejects(me.app.give(event, 621), { code: 'inventory_exceeded' });
     await assert.rejects(me.app.give(event, 0.5), { code: 'bad_request' });
+    // The node passes the gift's first part on, and refuses it. That changes the balances from which a repeat is split.
+    const giveAtLyingNode = async (grams) => {
+      me.line.alter = (url) => url.includes('/v1/retirements?') && { status: 403, code: 'key_unknown', retryable: false };
+      await assert.rejects(me.app.give(event, grams), { code: 'key_unknown' });
+      me.line.alter = null;
+    };
+    await giveAtLyingNode(500);
     const [gift] = await Promise.all([me.app.give(event, 500), assert.rejects(me.app.give(event, 500), { isPending: true })]);
     assert.deepEqual(gift.certificates.map(({ verdict }) => verdict.leaf.public.amount), ['300', '200']);
     assert.deepEqual([gift.window, gift.cause.lit, gift.cause.amounts], [1, 1, [120]]);
+    await giveAtLyingNode(120);
     const { window, cause } = await me.app.give(event, 120);
     assert.deepEqual([window, cause.lit, cause.isNeutral, cause.amounts], [2, 2, true, []]);
     assert.deepEqual([me.app.last().totalGrams, me.app.last().givableGrams], [653, 19]);

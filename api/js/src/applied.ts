@@ -114,7 +114,12 @@ export function receiptCheck(
     if (result?.hold_until && result.hold_until !== redemption?.until) throw refuse(unproven, true);
     if (verdict.leaf.outcome === 'applied') return;
     const code = verdict.leaf.code as Problem['code'];
-    throw refuse({ code, detail: 'the ledger refused this', detail_zh: '账本已拒绝该操作' });
+    throw refuse({
+      code,
+      outcome,
+      detail: 'the ledger refused this',
+      detail_zh: '账本已拒绝该操作',
+    });
   };
 }
 

@@ -39,11 +39,10 @@ export interface Doubt {
   isProven?(problem: Partial<Problem>): Promise<boolean>;
 }
 
+/** Each caller adds its own advice. */
 export const unprovenRefusal = {
   code: 'outcome_unknown',
   reason: 'unproven_refusal',
-  detail: 'A node refuses this without proof, but an earlier attempt may have been executed',
-  detail_zh: '节点拒绝了这条指令，但没有给出证明，此前的提交可能已经生效',
   retryable: true,
 } as const;
 

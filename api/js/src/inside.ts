@@ -5,12 +5,12 @@ import { type Client, connect } from './client.js';
 import type { Command, EventPage, Ledger, Outcome } from './contract.js';
 import { commandType } from './hash.js';
 import { type Key, cosign, keyOf, readGrant, verifySignature } from './keys.js';
-import { type Outbox, openOutbox } from './outbox.js';
+import { type Outbox, openOutbox, validMs } from './outbox.js';
 import type { VerifySignature } from './proof/checkpoint.js';
 import { newestPolicy } from './proof/pin.js';
 import { ledgerOf } from './proof/policy.js';
 import { type Refusal, refuse } from './refusal.js';
-import type { Cosigner, Hold, State, Surroundings } from './types.js';
+import type { Cosigner, Hold, Sent, State, Surroundings } from './types.js';
 
 type Body<Type> = Extract<Command, { type: Type }>['body'];
 
@@ -20,6 +20,12 @@ interface Reading {
   mine<Reply>(rest: string): Promise<Reply>;
   /** Waits for the account's next events. */
   eventsAfter(after: string, checkpoints?: boolean, unwanted?: Promise<void>): Promise<EventPage>;
+}
+
+interface Sending extends Pick<Sent, 'account' | 'wish'> {
+  v?: number;
+  cosigner?: Cosigner;
+  hold?: Omit<Hold, 'redemption'>;
 }
 
 /** What all calls of a wallet need. */
@@ -45,11 +51,9 @@ export interface Inside extends Outbox, Reading {
     path: string,
     type: Type,
     body: (id: string) => Body<Type>,
-    more?: { v?: number; cosigner?: Cosigner; account?: string; hold?: Omit<Hold, 'redemption'> },
+    more?: Sending,
   ): Promise<Outcome>;
 }
-
-const validMs = 600_000;
 
 function requireAccount(state: State, account = state.account): void {
   if (!account)
@@ -134,7 +138,7 @@ export async function openInside(around: Surroundings): Promise<Inside> {
     state.ledger = named;
     await meet();
     const { ledger } = state;
-    await outbox.update(() => (state.ledger = ledger));
+    await outbox.update(() => Object.assign(state, { ledger, refused: [] }));
   }
   pin.ledger = state.ledger;
   const seed = fromHex(state.seed) || new Uint8Array();
@@ -156,22 +160,26 @@ export async function openInside(around: Surroundings): Promise<Inside> {
     throw refuse({ code: 'signature_missing', detail, detail_zh: '运营方没有签名', reason: body });
   }
 
+  const endOfCommand = () => now() + validMs;
+
   const send: Inside['send'] = async (path, type, body, more = {}) => {
-    const { v, cosigner, account, hold } = more;
+    const { v, cosigner, account, hold, wish } = more;
     requireAccount(state, account);
+    const repeated = wish && (await outbox.repeat(wish));
+    if (repeated) return repeated;
     if (!client.hasTime()) await meet();
     const redemption = await fresh();
-    const end = now() + validMs;
-    const text = textOf(type, v || 1, redemption, await fresh(), end, body(redemption));
+    const text = textOf(type, v || 1, redemption, await fresh(), endOfCommand(), body(redemption));
     const signed = cosign(enveloped(text, []), key);
     return outbox.deliver({
-      ...{ path, body: cosigner ? await cosigned(signed, cosigner) : signed },
-      ...(account && { account }),
-      ...(hold && { hold: { ...hold, redemption } }),
+      path,
+      body: cosigner ? await cosigned(signed, cosigner) : signed,
+      account,
+      wish,
+      hold: hold && { ...hold, redemption },
     });
   };
 
-  const endOfCommand = () => now() + validMs;
   async function checkKey(account: string): Promise<unknown> {
     await meet();
     const Authorization = `Bearer ${readGrant(key, state.ledger, account, endOfCommand())}`;

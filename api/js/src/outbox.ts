@@ -1,5 +1,6 @@
 // What a wallet stores, and the commands that it sends. Each is stored before it is sent, and sent again
 // with the same bytes until a receipt proves its outcome, or its very first attempt is refused. The ledger executes it once.
+// A node can refuse a command and pass it on all the same, so the holder's repeat of a refused one has the same bytes too.
 import { type RequireApplied, isProvenRefusal } from './applied.js';
 import { fromBase64, textOf } from './bytes.js';
 import { type Client, type Doubt, unprovenRefusal } from './client.js';
@@ -7,6 +8,8 @@ import type { Outcome } from './contract.js';
 import type { Envelope } from './keys.js';
 import { type Refusal, refuse } from './refusal.js';
 import type { Sent, State, Surroundings } from './types.js';
+
+export const validMs = 600_000;
 
 /** Nobody should do again what may have been done. */
 export function refuseAgain(problem?: object): never {
@@ -31,6 +34,8 @@ export interface Outbox {
   /** Changes what is stored, one change after the other. Another window may have changed it, too. */
   update(change: () => void): Promise<unknown>;
   deliver(sent: Sent): Promise<Outcome>;
+  /** Sends the refused command with this wish again. Nothing if there is none, or if the ledger has provably refused it. */
+  repeat(wish: string): Promise<Outcome | undefined>;
   /** Sends again what has no answer. */
   resend(): void;
 }
@@ -47,6 +52,7 @@ export function openOutbox(
   function update(change: () => void): Promise<unknown> {
     const updated = updates.then(async () => {
       Object.assign(state, JSON.parse((await store.get()) || '{}'));
+      state.refused = state.refused?.filter(({ until }) => until > Date.now());
       change();
       await store.set(JSON.stringify(state));
     });
@@ -54,9 +60,15 @@ export function openOutbox(
     return updated;
   }
 
-  const settle = ({ body, account, hold }: Sent, outcome?: Outcome): Promise<unknown> =>
+  const settle = (sent: Sent, outcome?: Outcome, isUnproven?: boolean): Promise<unknown> =>
     update(() => {
+      const { path, body, account, hold } = sent;
       state.outbox = state.outbox.filter((other) => other.body !== body);
+      // After the holder has cancelled an order, the same wish is a new one.
+      state.refused = (state.refused || []).filter(
+        (other) => other.body !== body && !(outcome && path.includes(`${other.hold?.redemption}`)),
+      );
+      if (isUnproven && sent.wish) state.refused.push({ ...sent, until: Date.now() + validMs });
       if (!outcome && account) state.account = '';
       if (!outcome || !hold) return;
       const { index = 0, result } = outcome;
@@ -93,7 +105,8 @@ export function openOutbox(
   async function post(sent: Sent, wasSent: boolean): Promise<Outcome> {
     const outcome = await prove(sent, wasSent).catch(async (refused: Refusal) => {
       if (!refused.problem.retryable) {
-        await settle(sent);
+        const isProven = await isProvenRefusal(requireApplied, sent.body, refused.problem);
+        await settle(sent, undefined, !isProven);
         throw refused;
       }
       if (refused.problem.reason === unprovenRefusal.reason && hasExpired(sent)) {
@@ -107,27 +120,41 @@ export function openOutbox(
     return outcome;
   }
 
+  async function deliver(sent: Sent): Promise<Outcome> {
+    const act = actOf(sent);
+    const isChangeOfPhones = sent.path === '/v1/commands'; // they differ in their commands
+    if (!isChangeOfPhones && state.doubted?.includes(act)) {
+      await update(() => (state.doubted = state.doubted?.filter((other) => other !== act)));
+      throw refuse(mayBeDone);
+    }
+    await update(() => {
+      // A second tap, or a second try after a lost answer.
+      if (!isChangeOfPhones && state.outbox.some((other) => actOf(other) === act)) refuseAgain();
+      if (sent.account) state.account = sent.account;
+      state.outbox.push(sent);
+    });
+    return post(sent, false);
+  }
+
   return {
     update,
+    deliver,
+    async repeat(wish) {
+      await update(() => null); // another window may have stored it
+      const twin = () => state.refused?.find((other) => other.wish === wish);
+      const sent = twin();
+      return (
+        sent &&
+        deliver(sent).catch((refusal: Refusal) => {
+          if (twin() || refusal.isPending || refusal.code === mayBeDone.code) throw refusal;
+          return undefined;
+        })
+      );
+    },
     resend() {
       const again = unanswered;
       unanswered = [];
       for (const sent of again) post(sent, true).catch(() => null); // a refusal shows in the history
-    },
-    async deliver(sent) {
-      const act = actOf(sent);
-      const isChangeOfPhones = sent.path === '/v1/commands'; // they differ in their commands
-      if (!isChangeOfPhones && state.doubted?.includes(act)) {
-        await update(() => (state.doubted = state.doubted?.filter((other) => other !== act)));
-        throw refuse(mayBeDone);
-      }
-      await update(() => {
-        // A second tap, or a second try after a lost answer.
-        if (!isChangeOfPhones && state.outbox.some((other) => actOf(other) === act)) refuseAgain();
-        if (sent.account) state.account = sent.account;
-        state.outbox.push(sent);
-      });
-      return post(sent, false);
     },
   };
 }

@@ -67,11 +67,16 @@ export function purchaseCalls(
       const bought = { offer: offer.offer, quantity, points };
       const hold_s = Math.min(holdSeconds, offer.hold_s_max);
       const body = (id: string) => ({
-        ...{ account, ...bought, hold_s, instruction: null, pickup: pickupOf(id) },
+        account,
+        ...bought,
+        hold_s,
+        instruction: null,
+        pickup: pickupOf(id),
         box: boxOf(id),
       });
       const hold = { ...bought, programme, title, hold_until: 0, pickup_commitment: null };
-      const outcome = await send('/v1/redemptions', 'redemption.reserve', body, { v: 2, hold });
+      const more = { v: 2, hold, wish: `${quantity} ${offer.offer}` };
+      const outcome = await send('/v1/redemptions', 'redemption.reserve', body, more);
       const redemption = outcome.command;
       return {
         redemption,
@@ -100,7 +105,9 @@ export function purchaseCalls(
 
     cancel: (redemption: string): Promise<Outcome> =>
       send(`/v1/redemptions/${redemption}/release`, 'redemption.release', () => ({
-        ...{ redemption, reason: 'cancelled', instruction: null },
+        redemption,
+        reason: 'cancelled',
+        instruction: null,
       })),
 
     /** The code that an online shop takes. Null if the shop has not sent one for this phone. */

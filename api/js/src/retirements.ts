@@ -1,6 +1,6 @@
 // Retires a wallet's credits, and reads their certificates.
 import type { Home } from './contract.js';
-import { commit } from './hash.js';
+import { commit, sha256Hex } from './hash.js';
 import type { Inside } from './inside.js';
 import { refuseAgain } from './outbox.js';
 import { bytesOf, nameSalt } from './pickup.js';
@@ -10,7 +10,7 @@ import { isLess } from './round.js';
 import type { Certificate, RetireOptions } from './types.js';
 
 export function retirementCalls(
-  { state, seed, call, read, send }: Inside,
+  { state, seed, call, read, send, repeat }: Inside,
   home: () => Promise<Home>,
   verify: (file: string) => Verdict,
 ) {
@@ -40,24 +40,32 @@ export function retirementCalls(
       const from = credits.find(
         (each) => !isLess(each.held, grams) && each.class === (options.class || each.class),
       );
-      if (!from) {
-        const detail = `no class has ${grams} grams`;
+      // An earlier attempt may have changed the balances, so the class that they suggest is no part of the wish.
+      const wish = sha256Hex(
+        JSON.stringify([grams, options.class, name, organisation, statement, secret]),
+      );
+      const body = (id: string) => ({
+        account: state.account,
+        class: `${from?.class}`,
+        amount: grams,
+        purpose: 'voluntary' as const,
+        beneficiary: organisation,
+        statement,
+        inventory: null,
+        instruction: null,
+        commitment: organisation && !name ? null : commit('beneficiary', saltOf(id, secret), name),
+      });
+      const outcome = await (from
+        ? send('/v1/retirements', 'credit.retire', body, { wish })
+        : repeat(wish));
+      if (!outcome) {
         throw refuse({
           code: 'insufficient_credits',
-          detail,
+          detail: `no class has ${grams} grams`,
           detail_zh: `没有一类减排量够 ${grams} 克`,
         });
       }
-      const { command } = await send('/v1/retirements', 'credit.retire', (id) => ({
-        ...{
-          account: state.account,
-          class: from.class,
-          amount: grams,
-          purpose: 'voluntary' as const,
-        },
-        ...{ beneficiary: organisation, statement, inventory: null, instruction: null },
-        commitment: organisation && !name ? null : commit('beneficiary', saltOf(id, secret), name),
-      }));
+      const { command } = outcome;
       // The grams are retired already. So an error here must not lead to a second retirement.
       const file = await certificate(command, name, secret).catch(refuseAgain);
       return { retirement: command, file, verdict: verify(file) };

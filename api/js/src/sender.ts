@@ -44,6 +44,11 @@ const requestsMax = 4;
 const validMs = 600_000;
 const json = { 'Content-Type': 'application/json' };
 
+const unprovenText = {
+  detail: 'A node refuses this without proof, but an earlier attempt may have been executed',
+  detail_zh: '节点拒绝了这条指令，但没有给出证明，此前的提交可能已经生效',
+};
+
 const isText = (value: unknown): boolean => typeof value === 'string';
 
 /** Whether a node can read the envelope, and nobody has signed it in another group. */
@@ -107,8 +112,10 @@ export async function openSender(options: SenderOptions): Promise<Sender> {
   /** The commands whose `send` has ended with an unknown outcome. */
   const pending = new Set<string>();
 
-  const giveUp = (command: Waiting, problem: Partial<Problem>): void =>
-    command.reject(refuse(problem, problem.retryable));
+  function giveUp(command: Waiting, problem: Partial<Problem>): void {
+    const text = problem.reason === unprovenRefusal.reason && unprovenText;
+    command.reject(refuse({ ...problem, ...text }, problem.retryable));
+  }
 
   async function onRefusal(command: Waiting, told: Problem): Promise<void> {
     if (told.sentence === 'not_in_groups') return enqueue({ ...command, isAlone: true });

@@ -61,6 +61,8 @@ export interface Sent {
   hold?: Hold;
   /** The account that the wallet has if the ledger accepts the command. */
   account?: string;
+  /** Of a command that spends: what the holder asked for. A repeat has the same, though its body can differ. */
+  wish?: string;
 }
 
 /** What the store keeps. */
@@ -71,6 +73,8 @@ export interface State {
   account: string;
   /** Signed commands without an answer. They are sent again with the same bytes. */
   outbox: Sent[];
+  /** Commands that spend, and that a node has refused without proof. `until` is by this phone's clock. */
+  refused?: (Sent & { until: number })[];
   /** What the outbox has given up without knowing its outcome. Its next repeat is refused, to say so. */
   doubted?: string[];
   /** The last answer of `home`. */

@@ -120,6 +120,8 @@ function accountCalls(inside: Inside, around: Surroundings) {
           key,
         ),
       isSending: (path: string) => state.outbox.some((sent) => sent.path === path),
+      repeat: inside.repeat,
+      refused: () => state.refused || [],
       homeGateway: () => state.homeGateway,
       saveHomeGateway: (found: NonNullable<State['homeGateway']>) =>
         update(() => (state.homeGateway = found)),

@@ -21,10 +21,13 @@ await new Promise((done) => server.listen(0, '127.0.0.1', done));
 const silent = `http://127.0.0.1:${server.address().port}`;
 const plain = overFetch(fetch);
 
-function walletWith(nodes, request, patienceMs = 600_000) {
+function newStore() {
   const { key, account } = accounts.at(-1);
   let stored = JSON.stringify({ seed: seedOf(key).toString('hex'), account, ledger, outbox: [] });
-  const store = { get: () => stored, set: (next) => (stored = next) };
+  return { get: () => stored, set: (next) => (stored = next) };
+}
+
+function walletWith(nodes, request, patienceMs = 600_000, store = newStore()) {
   return open({ nodes, policy: text(join(demo, 'policy.txt')), request, random: randomBytes, store, patienceMs });
 }
 
@@ -189,7 +192,71 @@ async function aHoldIsTheWalletsOwn() {
   await assert.rejects(wallet.buy(offer), { isPending: true });
 }
 
+/** A node that passes each command on. While `lies` is true, it answers with a refusal that has no receipt. */
+function twoFacedNode() {
+  const node = { lies: false, outcomes: new Map() };
+  const store = newStore();
+  const request = async (method, url, ...rest) => {
+    const answer = await plain(method, url, ...rest);
+    if (method !== 'POST') return answer;
+    const reply = JSON.parse(answer.body);
+    const { command, outcome } = answer.status < 400 ? reply : reply.outcome;
+    node.outcomes.set(command, outcome);
+    return node.lies ? { status: 403, body: JSON.stringify({ code: 'key_unknown', retryable: false }) } : answer;
+  };
+  node.restarted = () => walletWith([api], request, 600_000, store);
+  node.refusing = async (act) => {
+    node.lies = true;
+    await assert.rejects(act(await node.restarted()), { code: 'key_unknown', isPending: false });
+    node.lies = false;
+  };
+  return node;
+}
+
+async function aRefusedRetirementCountsOnce() {
+  const node = twoFacedNode();
+  const retire = (wallet) => wallet.retire('1', { name: 'Li' });
+  await node.refusing(retire);
+  await node.refusing(retire);
+  const { retirement, verdict } = await retire(await node.restarted());
+  assert.deepEqual([[...node.outcomes.keys()], verdict.ok], [[retirement], true]);
+  assert.notEqual((await retire(await node.restarted())).retirement, retirement, 'a deliberate second one was swallowed');
+}
+
+async function aRefusedOrderCountsOnce() {
+  const node = twoFacedNode();
+  const offers = await (await node.restarted()).offers({ affordable: true });
+  const [offer] = offers.filter(({ limit }) => !limit).sort((a, b) => a.price - b.price);
+  const buy = (wallet) => wallet.buy(offer);
+  await node.refusing(buy);
+  const wallet = await node.restarted();
+  const bought = await buy(wallet);
+  assert.deepEqual([...node.outcomes.keys()], [bought.redemption]);
+  assert.equal(wallet.codes().filter(({ code }) => code === bought.code).length, 1);
+  await bought.cancel();
+
+  await node.refusing(buy);
+  await wallet.cancel([...node.outcomes.keys()].at(-1));
+  const anew = await buy(wallet);
+  assert.equal((await wallet.redemption(anew.redemption)).state, 'reserved', 'the cancelled order stood in for a new one');
+  await anew.cancel();
+}
+
+/** Its cause may be gone by then, as after a top-up. */
+async function aRecordedRefusalIsSignedAnew() {
+  const node = twoFacedNode();
+  const wallet = await node.restarted();
+  const [offer] = await wallet.offers();
+  const buy = (each) => each.buy({ ...offer, price: '1' });
+  await node.refusing(buy);
+  for (const commands of [2, 3]) {
+    await assert.rejects(buy(wallet), { code: 'price_changed' });
+    assert.deepEqual([...node.outcomes.values()], Array(commands).fill('refused'));
+  }
+}
+
 const cases = [
+  ...[aRefusedRetirementCountsOnce, aRefusedOrderCountsOnce, aRecordedRefusalIsSignedAnew],
   ...[readsMoveOnAndStay, aCommandMovesOn, aSlowLineStillWorks, aFailedCallMovesTheNextOn, aCachedAnswerSetsNoClock],
   ...[abandonedRequestsAreAborted, aServerGetsFourSlots, readsAreFinishedOrNamedAsMissing, aSuccessNeedsItsReceipt, aHoldIsTheWalletsOwn],
 ];

@@ -4,6 +4,7 @@ import type { BodyOf, CommandType } from '../../js/src/contract.js';
 import { commandType } from '../../js/src/hash.js';
 import { client } from './parts/client.js';
 import type { Key } from './parts/key.js';
+import { unprovenTwin } from './unproven.js';
 
 export interface Command {
   id: string;
@@ -28,18 +29,26 @@ function versionOf(type: CommandType, body: object): number {
 
 export const fresh = (): string => toHex(crypto.getRandomValues(new Uint8Array(16)));
 
-/** A command, which the ledger takes for so many milliseconds. It executes each id once. */
+/** The command itself, or the earlier one that it repeats if that may have been executed. */
+export function orEarlier(command: Command): Command {
+  const text = unprovenTwin(command.text) ?? command.text;
+  const { id, not_after } = JSON.parse(text) as Command;
+  return { ...command, id, not_after, text };
+}
+
+/** A command, which the ledger takes for so many milliseconds. It executes each id once. Without an id, see orEarlier(). */
 export function compose<T extends CommandType>(
   ledger: string,
   type: T,
   body: BodyOf<T>,
   validMs: number,
-  id = fresh(),
+  givenId?: string,
 ): Command {
-  const [signed, v] = [client.now(), versionOf(type, body)];
+  const [id, signed, v] = [givenId ?? fresh(), client.now(), versionOf(type, body)];
   const not_after = signed + validMs;
   const text = JSON.stringify({ type, v, ledger, id, not_after, salt: fresh(), body });
-  return { id, signed, not_after, text };
+  const command = { id, signed, not_after, text };
+  return givenId ? command : orEarlier(command);
 }
 
 interface Envelope {

@@ -9,6 +9,7 @@ import assert from 'node:assert/strict';
 import { createPrivateKey, sign } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { Alliance, pae, commandType, sha256 } from '../../../tests/contract/alliance.mjs';
+import { until } from '../../../tests/end_to_end/story.mjs';
 import { violationsOf } from './accessibility.mjs';
 import { openBrowser, openPages, openWindow } from './browser.mjs';
 import { LyingNode, changing } from './lying_proxy.mjs';
@@ -138,6 +139,103 @@ async function needsAReceiptOfALateRefusal(till) {
   await sell(till);
   await expectOutcome(till, 'good');
   assert.deepEqual([await salesSoFar(), answers], [before + 1, []]);
+}
+
+const keyUnknown = { status: 403, body: { status: 403, code: 'key_unknown', retryable: false } };
+
+/** The liar refuses what it gets at these addresses, and submits it all the same. */
+const passingOn = (path) => async ({ url, body }) => {
+  if (!path.test(url)) return null;
+  await fetch(`${alliance.url}/v1/commands?until=certified`, { method: 'POST', headers: { 'content-type': 'application/json' }, body });
+  return keyUnknown;
+};
+
+async function refundFive({ page }) {
+  await page.locator('[data-sale=sale]').first().getByRole('button').click();
+  await page.fill('.refund [name=points]', '5');
+  await page.click('.refund .key.primary');
+}
+
+async function aRefusedRefundCountsOnce(till) {
+  const before = await salesSoFar();
+  liar.lie = passingOn(/\/refund\?/);
+  await refundFive(till);
+  await expectOutcome(till, 'bad');
+  liar.lie = truth;
+  await till.page.reload();
+  for (const refunds of [1, 2]) {
+    await refundFive(till);
+    await expectOutcome(till, 'good');
+    assert.equal(await salesSoFar(), before + refunds);
+  }
+}
+
+/** The answer is lost, and the node refuses the same bytes until they expire by its clock. */
+async function asksForACheckAfterTheExpiry(till) {
+  let lie = { status: 502, body: '' };
+  let refusals = 0;
+  liar.lie = ({ url }) => {
+    if (!confirmation.test(url)) return null;
+    const told = lie;
+    if (refusals++ === 0) lie = keyUnknown;
+    return told;
+  };
+  await sell(till);
+  await until(() => refusals > 2, 'the till sends a refused sale again');
+  assert.equal(await till.page.locator('[data-ticket=wait]').count(), 1);
+  const date = new Date(Date.now() + 180_000).toUTCString();
+  lie = { ...keyUnknown, headers: { date } };
+  const { look: shown, text } = await outcomeAt(till);
+  assert.equal(shown, 'bad');
+  assert.match(text, /^\W*CHECK[^]*may have been executed/);
+  liar.lie = truth;
+  await next(till);
+}
+
+const stock = async () => Number((await (await fetch(`${alliance.url}/v1/offers/shop.latte`)).json()).stock.supplied);
+
+async function previewRestock({ page }) {
+  await page.goto(`${liar.url}/#/shop/offers`);
+  await page.reload();
+  await page.click('[data-offer="shop.latte"] button');
+  await page.fill('[name=units]', '7');
+  await page.press('[name=units]', 'Enter');
+  await page.waitForSelector('[data-sign]');
+}
+
+async function signExpecting({ page }, fault) {
+  await page.click('[data-sign]');
+  await (fault ? page.locator('.preview').getByText(fault).waitFor() : page.waitForSelector('[data-sign]', { state: 'detached' }));
+}
+
+/** Even a dry run has the signature. */
+async function aRefusedRestockCountsOnce(till) {
+  const before = await stock();
+  liar.lie = passingOn(/dry_run=true/);
+  await previewRestock(till);
+  await till.page.click('[data-sign]');
+  await till.page.waitForSelector('.preview .fault:not(:empty)');
+  liar.lie = truth;
+  for (const [notes, units] of [[1, 7], [0, 14]]) {
+    await previewRestock(till);
+    assert.equal(await till.page.locator('[data-repeat]').count(), notes);
+    await signExpecting(till);
+    assert.equal(await stock(), before + units);
+  }
+}
+
+/** The ledger executes it, and the reply lacks the receipt. Then the node refuses the same bytes. */
+async function aButtonNeedsAReceiptOfALateRefusal(till) {
+  const before = await stock();
+  const submission = /commands\?until/;
+  await previewRestock(till);
+  liar.lie = changing(submission, (reply) => ({ ...reply, receipt: undefined }));
+  await signExpecting(till, 'the node gave no valid receipt');
+  liar.lie = ({ url }) => (submission.test(url) ? keyUnknown : null);
+  await signExpecting(till, 'the node refuses this without proof');
+  liar.lie = truth;
+  await signExpecting(till);
+  assert.equal(await stock(), before + 7);
 }
 
 const relabelling = (changes) => changing(/^\/v1\/redemptions\/\w+$/, (order) => ({ ...order, ...changes }));
@@ -310,7 +408,11 @@ try {
   await takesTheOutcomeFromTheLeaf(till);
   await refundNeedsAReceipt(till, earlier);
   await needsAReceiptOfALateRefusal(till);
+  await aRefusedRefundCountsOnce(till);
   await checksThePrice(till);
+  await asksForACheckAfterTheExpiry(till);
+  await aRefusedRestockCountsOnce(till);
+  await aButtonNeedsAReceiptOfALateRefusal(till);
   assert.deepEqual(till.faults, []);
   await till.context.close();
   await refusesALaterForgery(browser, earlier);

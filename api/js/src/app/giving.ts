@@ -1,7 +1,7 @@
 // Giving grams to a place or an event: retirements that cover its inventory. A retirement takes one class, and
 // each methodology and year has its own, so a gift may need several. Their amounts are public and could
 // identify a ride, so the parts are round wherever the balances allow it.
-import type { Home, Inventory } from '../contract.js';
+import type { Home, Inventory, Outcome } from '../contract.js';
 import { refuseAgain } from '../outbox.js';
 import { type Refusal, refuse } from '../refusal.js';
 import type { Certificate, RetireOptions } from '../types.js';
@@ -131,8 +131,10 @@ function checkGift(grams: number, { state, uncovered }: Inventory, home: Home): 
   }
 }
 
+const wishOf = (inventory: string, grams: number): string => `gift ${inventory} ${grams}`;
+
 export function givingCalls({ wallet, list, stored }: Context) {
-  const { call, send } = wallet.internal;
+  const { call, send, repeat, refused } = wallet.internal;
   let isGiving = false;
 
   async function certificateOf(retirement: string): Promise<Certificate> {
@@ -146,35 +148,53 @@ export function givingCalls({ wallet, list, stored }: Context) {
       purpose: kind === 'event' ? ('event' as const) : ('neutrality' as const),
       ...{ beneficiary: null, commitment: null, statement: '', inventory: id, instruction: null },
     };
-    return send('/v1/retirements', 'credit.retire', () => body, { v: 2 });
+    return send('/v1/retirements', 'credit.retire', () => body, { v: 2, wish: wishOf(id, grams) });
+  }
+
+  /** The grams of a refused retirement that fits into this gift. It may have been executed, and changed the split. */
+  function refusedPart(id: string, grams: number): number {
+    const fitting = refused().map(({ wish = '' }) => {
+      const part = Number(wish.split(' ').pop());
+      return wish === wishOf(id, part) && part <= grams ? part : 0;
+    });
+    return Math.max(0, ...fitting);
   }
 
   async function give(id: string, grams: number, name: string): Promise<Gift> {
     const readBoth = () => Promise.all([call<Inventory>(`/v1/inventories/${id}`), wallet.home()]);
-    const [before, home] = await readBoth();
-    checkGift(grams, before, home);
+    let [before, home] = await readBoth();
+    const earlier = refusedPart(id, grams);
+    if (!earlier || earlier < grams) checkGift(grams - earlier, before, home);
     const loading: Promise<Certificate | null>[] = [];
-    let [given, isPending] = [0, false];
+    let [given, unread, isPending] = [0, 0, false];
+    const count = ({ command }: Outcome, amount: number): void => {
+      given += amount;
+      unread += amount;
+      loading.push(certificateOf(command).catch(() => null));
+    };
     try {
-      for (const part of splitByClass(home.credits, grams)) {
-        const { command } = await retire(before, part.name, part.amount);
-        given += part.amount;
-        loading.push(certificateOf(command).catch(() => null));
+      if (earlier) {
+        const repeated = await repeat(wishOf(id, earlier));
+        if (repeated) count(repeated, earlier);
+        [before, home] = await readBoth();
+        unread = 0;
+        if (given < grams) checkGift(grams - given, before, home);
       }
+      for (const part of given < grams ? splitByClass(home.credits, grams - given) : [])
+        count(await retire(before, part.name, part.amount), part.amount);
     } catch (refusal) {
       if (!given) throw refusal;
       ({ isPending } = refusal as Refusal);
     }
     // Nothing may throw from here on, or the user would give again.
-    const expected = causeOf(
-      { ...before, uncovered: `${Number(before.uncovered) - given}` },
-      Number(home.grams) - given,
-    );
+    const missing = Math.max(Number(before.uncovered) - unread, 0);
+    const lacking = (uncovered: number): Inventory => ({ ...before, uncovered: `${uncovered}` });
+    const expected = causeOf(lacking(missing), Math.max(Number(home.grams) - unread, 0));
     const cause = await readBoth().then(
       ([after, left]) => causeOf(after, Number(left.grams)),
       () => expected,
     );
-    const window = Math.max(expected.lit, causeOf(before, 0).lit + 1);
+    const window = Math.max(expected.lit, causeOf(lacking(missing + given), 0).lit + 1);
     const certificates = (await Promise.all(loading)).filter((each) => each !== null);
     return { grams: given, isPending, name, cause, window, certificates };
   }

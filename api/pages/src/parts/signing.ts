@@ -1,9 +1,11 @@
 // Shows a command in words before it is signed, and sends it.
 import type { Doubt, Refusal } from '../../../js/src/client.js';
 import type { Outcome } from '../../../js/src/contract.js';
+import { textIn } from '../command.js';
 import { pinned } from '../proof/first_use.js';
 import { proveOutcome, requireApplied } from '../proof/outcome.js';
 import { say } from '../text.js';
+import { isUnproven, keepUnproven } from '../unproven.js';
 import { type View, html, useEffect, useState } from '../view.js';
 import { client } from './client.js';
 import { useWork } from './work.js';
@@ -13,17 +15,24 @@ const json = { 'Content-Type': 'application/json' };
 /** The envelopes that may have reached the ledger. */
 const attempted = new Set<string>();
 
-async function requireProvenRefusal(envelope: string, { problem }: Refusal): Promise<void> {
-  const leaf = await proveOutcome(envelope, problem.outcome?.receipt).catch(() => null);
-  if (leaf?.outcome === 'refused') return;
-  throw new Error(
+async function isProvenRefusal(envelope: string, { problem }: Refusal): Promise<boolean> {
+  const receipt = problem.outcome?.receipt;
+  const leaf = receipt && (await proveOutcome(envelope, receipt).catch(() => null));
+  return leaf?.outcome === 'refused';
+}
+
+const unprovenRefusal = (): Error =>
+  new Error(
     say(
       '结果未知：节点拒绝了本次提交，但没有给出证明，此前的提交可能已经生效。请再次提交，不会重复执行；如需重新填写，请先刷新查看结果。',
       'Outcome unknown: the node refuses this without proof, but an earlier attempt may have succeeded. ' +
         'Submit again: nothing is done twice. Before you enter it anew, reload and look at the result.',
     ),
   );
-}
+
+/** Whether these bytes can never be applied. A repeat then needs the receipt of that, so that the next one is signed anew. */
+const isSpent = ({ code, problem }: Refusal): boolean =>
+  code === 'command_expired' || problem.outcome?.replayed === true;
 
 /**
  * Sends a signed command. A refusal would stay public for ever, so the node tries the command out first. The same
@@ -31,13 +40,20 @@ async function requireProvenRefusal(envelope: string, { problem }: Refusal): Pro
  */
 export async function sendSigned(envelope: string): Promise<Outcome> {
   const doubt: Doubt = { isRaised: attempted.has(envelope) };
-  if (!doubt.isRaised) await client.call('/v1/commands?dry_run=true', json, envelope);
+  const text = textIn(envelope) ?? '{}';
+  const isRepeat = isUnproven(text);
+  keepUnproven(text);
+  if (!doubt.isRaised) {
+    await client.call('/v1/commands?dry_run=true', json, envelope).catch((fault: Refusal) => {
+      if (!isRepeat || !isSpent(fault)) throw fault;
+    });
+  }
   attempted.add(envelope);
   return client
     .call<Outcome>('/v1/commands?until=certified&wait=5', json, envelope, undefined, doubt)
     .catch(async (fault: Refusal) => {
       if (!fault.problem.retryable) {
-        if (doubt.isRaised) await requireProvenRefusal(envelope, fault);
+        if (!(await isProvenRefusal(envelope, fault)) && doubt.isRaised) throw unprovenRefusal();
         attempted.delete(envelope);
         throw fault;
       }
@@ -78,6 +94,7 @@ export function Signing({
   const { isBusy, run, fault } = useWork();
   const [place, setPlace] = useState<HTMLElement | null>(null);
   useEffect(() => place?.focus(), [place]); // the keyboard was in the form
+  const [isRepeat] = useState(() => isUnproven(text));
   const [first, ...rest] = says;
   const start = (): void =>
     run(async () => {
@@ -93,6 +110,12 @@ export function Signing({
   >
     <p class="big">${first}</p>
     ${rest.map((sentence) => html`<p>${sentence}</p>`)}
+    ${isRepeat && html`<p class="note" data-repeat>
+      ${say(
+        '这与此前的一次提交相同。即使那次已经生效，也只计一次。如需再办一笔，请在本次完成后重新填写。',
+        'This repeats an earlier attempt, and counts once even if that one took effect. For a second one, enter it again afterwards.',
+      )}
+    </p>`}
     <p class="buttons">
       <button class="primary" data-sign disabled=${isBusy} onClick=${start}>
         ${isBusy ? say('正在发送…', 'Sending…') : label}

@@ -8,8 +8,10 @@ import {
   verifyFile,
   verifyOutcome,
 } from '../../../js/src/proof/verify.js';
+import { textIn } from '../command.js';
 import { reasonText } from '../parts/refusals.js';
 import { say } from '../text.js';
+import { forgetUnproven } from '../unproven.js';
 import { pinned } from './first_use.js';
 import { withSignatures } from './signature.js';
 import { mustHold, renewTrust } from './trust.js';
@@ -31,10 +33,13 @@ export const proveReceipt = (receipt: Receipt): Promise<Leaf> =>
   certifiedLeaf((policy, isSigned) => verifyFile(JSON.stringify(receipt), policy, isSigned));
 
 /** The entry of exactly these signed bytes. It may be a refusal. */
-export const proveOutcome = (envelope: string, receipt?: Receipt): Promise<Leaf> =>
-  certifiedLeaf((policy, isSigned) =>
+export async function proveOutcome(envelope: string, receipt?: Receipt): Promise<Leaf> {
+  const leaf = await certifiedLeaf((policy, isSigned) =>
     verifyOutcome(envelope, JSON.stringify(receipt ?? {}), policy, isSigned),
   );
+  forgetUnproven(textIn(envelope) ?? '');
+  return leaf;
+}
 
 /** For a button that sends the same bytes again. Rejects with a message unless the command was provably applied. */
 export async function requireApplied(envelope: string, { receipt }: Outcome): Promise<void> {

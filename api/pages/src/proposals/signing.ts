@@ -1,7 +1,7 @@
 // Signs with a key file. The secret is read for one signature and then overwritten; no request or storage gets it.
 import type { Refusal } from '../../../js/src/client.js';
 import type { Action, OwnedKey } from '../../../js/src/contract.js';
-import { type Command, compose, envelopeOf, fresh } from '../command.js';
+import { type Command, compose, envelopeOf, fresh, orEarlier } from '../command.js';
 import { Refused, askJson, nodeAddress } from '../node.js';
 import { client } from '../parts/client.js';
 import { reasonText } from '../parts/refusals.js';
@@ -128,7 +128,8 @@ export function Signer({ setting, label, offer, done }: SignerProps): View {
     const name = JSON.stringify([chosen?.key.keyid, text, equalsBefore]);
     const kept = composed.get(name);
     const isUsable = kept && (sent.has(kept.id) || kept.not_after > client.now());
-    const command = isUsable ? kept : commandOf(setting.ledger, unsigned, place);
+    const made = isUsable ? kept : commandOf(setting.ledger, unsigned, place);
+    const command = isUsable || equalsBefore ? made : orEarlier(made);
     composed.set(name, command);
     return command;
   };

@@ -20,6 +20,7 @@ import { sendProven } from '../parts/signing.js';
 import { pinned } from '../proof/first_use.js';
 import { proveReceipt } from '../proof/outcome.js';
 import { type Bilingual, clock, say } from '../text.js';
+import { keepUnproven } from '../unproven.js';
 import { forgetSecret, keepSecret, keptSecret } from './key.js';
 import { type About, deliver } from './outbox.js';
 
@@ -108,6 +109,7 @@ const sender =
   (path, type, body, about) => {
     const command = compose(ledger, type, body, validMs);
     const { id, signed, not_after } = command;
+    keepUnproven(command.text);
     deliver({ id, path, body: envelopeOf(command, key), signed, not_after, about, answer: null });
     return id;
   };

@@ -1,0 +1,69 @@
+// The commands that this browser has sent and whose outcome no receipt has proven. A node can lose its answer, or refuse
+// a command and pass it on all the same. So the same entry is the same command again, which the ledger executes once.
+import { recallJson, remember } from './memory.js';
+import { client } from './parts/client.js';
+
+interface Signed {
+  type: string;
+  ledger: string;
+  not_after: number;
+  body: object;
+}
+
+interface Unproven {
+  text: string;
+  /** By this device's clock, because a node can lie about the time. */
+  until: number;
+}
+
+/**
+ * The commands that would count twice, and the fields in which a repeat can differ because the clock or the first
+ * attempt has changed them. Others set a state, which may have changed since, or the ledger refuses their repeat.
+ */
+const incidentalFields = new Map<string, string[]>([
+  ['declaration.file', []],
+  ['inventory.file', []],
+  ['offer.restock', []],
+  ['proposal.open', ['expires_at']],
+  ['redemption.refund', ['units']],
+]);
+
+/** A till's command expires sooner than a cashier repeats it. */
+const keptAtLeastMs = 600_000;
+const name = 'unproven';
+/** For browsers that allow no storage. */
+let unstored: Unproven[] = [];
+
+const all = (): Unproven[] =>
+  (recallJson<Unproven[]>(name) ?? unstored).filter(({ until }) => until > Date.now());
+
+function store(kept: Unproven[]): void {
+  unstored = kept;
+  remember(name, JSON.stringify(kept));
+}
+
+function essenceOf(text: string): string {
+  const { type, ledger, body } = JSON.parse(text) as Signed;
+  const fields = Object.entries(body).filter(([key]) => !incidentalFields.get(type)?.includes(key));
+  return JSON.stringify([ledger, type, fields]);
+}
+
+const others = (text: string): Unproven[] => all().filter((each) => each.text !== text);
+
+/** Call it before a signature leaves the browser, even for a dry run. */
+export function keepUnproven(text: string): void {
+  const { type, not_after } = JSON.parse(text) as Signed;
+  const until = Date.now() + Math.max(not_after - client.now(), keptAtLeastMs);
+  const hasExpired = not_after < Math.min(Date.now(), client.now());
+  if (incidentalFields.has(type) && !hasExpired) store([...others(text), { text, until }]);
+}
+
+export const isUnproven = (text: string): boolean => all().some((each) => each.text === text);
+
+export function forgetUnproven(text: string): void {
+  if (isUnproven(text)) store(others(text));
+}
+
+/** The text of the kept command that this one repeats. */
+export const unprovenTwin = (text: string): string | undefined =>
+  all().find((each) => essenceOf(each.text) === essenceOf(text))?.text;
