@@ -24,7 +24,8 @@ async function isProvenRefusal(envelope: string, { problem }: Refusal): Promise<
 const unprovenRefusal = (): Error =>
   new Error(
     say(
-      '结果未知：节点拒绝了本次提交，但没有给出证明，此前的提交可能已经生效。请再次提交，不会重复执行；如需重新填写，请先刷新查看结果。',
+      '结果未知：节点拒绝了本次提交，但没有给出证明，此前的提交可能已经生效。' +
+        '请再次提交，不会重复执行；如需重新填写，请先刷新查看结果。',
       'Outcome unknown: the node refuses this without proof, but an earlier attempt may have succeeded. ' +
         'Submit again: nothing is done twice. Before you enter it anew, reload and look at the result.',
     ),
@@ -112,7 +113,8 @@ export function Signing({
     ${rest.map((sentence) => html`<p>${sentence}</p>`)}
     ${isRepeat && html`<p class="note" data-repeat>
       ${say(
-        '这与此前的一次提交相同。即使那次已经生效，也只计一次。如需再办一笔，请在本次完成后重新填写。',
+        '这与此前的一次提交相同。即使那次已经生效，也只计一次。' +
+          '如需再办一笔，请在本次完成后重新填写。',
         'This repeats an earlier attempt, and counts once even if that one took effect. For a second one, enter it again afterwards.',
       )}
     </p>`}

@@ -92,13 +92,15 @@ function repeatsView({
   return html`
     ${again && html`<p class="note" data-paid-again>
       ${say(
-        `这是新一期：其中 ${count(again)} 人已从同名名单领过同样的积分（最近一次在${lastDay}），将再领一次。`,
+        `这是新一期：其中 ${count(again)} 人已从同名名单领过同样的积分` +
+          `（最近一次在${lastDay}），将再领一次。`,
         `This is a new round. It pays again ${count(again)} whom a list of this name paid the same points, last on ${lastDay}.`,
       )}
     </p>`}
     ${skipped && html`<p class="note">
       ${say(
-        '“此前已领”的人在 60 天内已从同名名单（或数据恢复时丢失的名单）获得同样的积分，本次不发放。',
+        '“此前已领”的人在 60 天内已从同名名单（或数据恢复时丢失的名单）获得同样的积分，' +
+          '本次不发放。',
         'Those already paid got the same points within 60 days, from a list of this name or one that a restore has lost. ' +
           'They get nothing now. ',
       )}
