@@ -56,6 +56,15 @@ export const confirmedError = (): Error =>
     ),
   );
 
+/** `tanji` confirms a payment for several closings in parts, of which the first has the payment's ID. */
+const begunError = (): Error =>
+  new Error(
+    say(
+      '这笔款项已有人确认，但可能只确认了一部分。请刷新查看已收金额，并联系原经办人。',
+      'Somebody has confirmed this payment, but perhaps only in part. Reload to see what is paid, and ask them to finish it.',
+    ),
+  );
+
 const statusOf = async (id: string): Promise<string> =>
   (await read<{ status: string }>(`/v1/commands/${id}`)).status;
 
@@ -84,7 +93,7 @@ export async function unusedPaymentId(
     const words = [digest, month.payer, month.currency, value, number, keyOf(reference)];
     const id = sha256Hex(`tanji/payment@v1\n${words.join(' ')}`).slice(0, 32);
     const status = await statusOf(id);
-    if (status === 'applied' && !isInstalment) throw confirmedError();
+    if (status === 'applied' && !isInstalment) throw begunError();
     if (status !== 'applied' && status !== 'refused') return id;
   }
 }

@@ -164,7 +164,15 @@ void finish_payment(
     const KeptList& payment,
     const std::function<Delivered(const OutboxEntry&)>& send
 ) {
-    for (const Unanswered& part : payment.commands) {
+    // A part enters the outbox only after the outcomes of the earlier ones were proven.
+    const std::vector<Unanswered> outbox = unanswered_commands();
+    const auto waiting = std::ranges::find_last_if(payment.commands, [&](const Unanswered& part) {
+        return std::ranges::any_of(outbox, [&](const Unanswered& each) {
+            return each.envelope.payload == part.envelope.payload;
+        });
+    });
+    for (const Unanswered& part :
+         waiting.empty() ? std::span(payment.commands) : std::span(waiting)) {
         const auto answer = try_call([&] { return send(pack(part.envelope)); });
         if (!answer || answer->code == name_of(ErrorCode::outcome_unknown)) {
             tool.err << tool.text(payment_advice(payment)) << '\n';

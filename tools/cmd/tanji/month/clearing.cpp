@@ -534,7 +534,10 @@ void confirm_payment(CliContext& tool, const PaymentOptions& given) {
         return dispatch(tool, payment_draft(whole, first, options.reference), options.send);
     }
     if (!options.is_instalment) {
-        check_new_payment({months.front(), *value, options.reference}, months, all);
+        const ReceivedPayment payment{months.front(), *value, options.reference};
+        check_new_payment(payment, months, all);
+        // Fails if a colleague has begun, before what is still owed could suggest a wrong value.
+        unused_payment_id(remote, payment, all, false);
     }
     confirm_new_payment(tool, remote, facts, months, all, *value, options);
 }

@@ -29,11 +29,16 @@ std::string reference_key(const std::string& reference) {
     );
 }
 
-}  // namespace
+struct Share {
+    LeafIndex leaf = 0;
+    std::string closing;
+    Amount value = 0;
 
-// A closing knows only its share of a transfer, and one transfer can take several commands. So it
-// is any run of consecutive shares in which no closing occurs twice.
-void check_new_payment(
+    auto operator<=>(const Share&) const = default;
+};
+
+// What `months` have got under the payment's reference from a payer of `paid`, oldest first.
+std::vector<Share> shares_of(
     const ReceivedPayment& payment,
     const std::vector<SettledMonth>& paid,
     const std::vector<SettledMonth>& months
@@ -41,7 +46,7 @@ void check_new_payment(
     const auto parties = [](const SettledMonth& month) {
         return std::tie(month.payer, month.payee, month.currency);
     };
-    std::vector<std::tuple<LeafIndex, std::string, Amount>> shares;
+    std::vector<Share> shares;
     for (const SettledMonth& month : months) {
         for (const ConfirmedShare& share : month.payments) {
             if (reference_key(share.reference) == reference_key(payment.reference) &&
@@ -51,17 +56,59 @@ void check_new_payment(
         }
     }
     std::ranges::sort(shares);
+    return shares;
+}
+
+// A closing knows only its share of a transfer, and one transfer can take several commands. So it
+// is a run of consecutive shares in which no closing occurs twice. Returns the sum of the first
+// such run, as far as it stays within `value`.
+Amount first_transfer(std::span<const Share> shares, Amount value) {
+    std::set<std::string> closings;
+    Amount sum = 0;
+    for (const Share& share : shares) {
+        if (!closings.insert(share.closing).second || share.value > value - sum) {
+            break;
+        }
+        sum += share.value;
+    }
+    return sum;
+}
+
+// The ledger has applied the payment's first command in this leaf, but perhaps not its others.
+[[noreturn]] void fail_as_begun(
+    const ReceivedPayment& payment, const std::vector<SettledMonth>& months, LeafIndex leaf
+) {
+    std::vector<Share> shares = shares_of(payment, {payment.month}, months);
+    std::erase_if(shares, [&](const Share& share) { return share.leaf < leaf; });
+    const Amount confirmed = first_transfer(shares, payment.value);
+    if (confirmed == 0 || confirmed == payment.value) {  // none: `months` were read before that
+        fail_as_confirmed(payment);
+    }
+    fail(
+        Exit::refused,
+        "only {0} of the {1} {2} with the reference {3} is confirmed so far. The person who began "
+        "can finish it with tanji resume. If they cannot, confirm the rest for the unpaid "
+        "closings, "
+        "with --value {4}",
+        exact_money(confirmed),
+        exact_money(payment.value),
+        payment.month.currency,
+        payment.reference,
+        exact_money(payment.value - confirmed)
+    );
+}
+
+}  // namespace
+
+void check_new_payment(
+    const ReceivedPayment& payment,
+    const std::vector<SettledMonth>& paid,
+    const std::vector<SettledMonth>& months
+) {
+    const std::vector<Share> shares = shares_of(payment, paid, months);
     for (auto first = shares.begin(); first != shares.end(); ++first) {
-        std::set<std::string> closings;
-        Int128 sum = 0;
-        for (const auto& [leaf, closing, value] : std::span(first, shares.end())) {
-            if (!closings.insert(closing).second) {
-                break;
-            }
-            sum += value;
-            if (sum == payment.value) {
-                fail_as_confirmed(payment);
-            }
+        if (first_transfer({first, shares.end()}, payment.value) == payment.value) {
+            fail_as_confirmed(payment);
         }
     }
 }
@@ -105,9 +152,10 @@ CommandId unused_payment_id(
 ) {
     for (std::uint64_t number = 0;; ++number) {
         const CommandId id = payment_id(payment, months, number);
-        const std::string status = text_of(remote.get_json("/v1/commands/" + id.hex()), "status");
+        const JsonValue command = remote.get_json("/v1/commands/" + id.hex());
+        const std::string status = text_of(command, "status");
         if (status == "applied" && !is_instalment) {
-            fail_as_confirmed(payment);
+            fail_as_begun(payment, months, number_of(command, "leaf_index"));
         }
         if (status != "applied" && status != "refused" && !reserved.contains(id)) {
             return id;

@@ -127,7 +127,11 @@ public:
         };
         for (const SettledMonth& month : months) {
             const auto outcome = try_call([&] { return act(month); });
-            if (!outcome) {
+            const bool is_lost_race =
+                !outcome && outcome.error().code == name_of(ErrorCode::id_reused);
+            if (is_lost_race) {
+                lost_races_ += line_of(month.partner_of(member), outcome.error());
+            } else if (!outcome) {
                 add_failure(month.partner_of(member), outcome.error());
             }
             rows.push_back(
@@ -135,7 +139,7 @@ public:
                  month.payer.empty() ? month.members[0] : month.payer,
                  month.payee.empty() ? month.members[1] : month.payee,
                  exact_money((month.*amount)()) + " " + month.currency,
-                 outcome.value_or("failed")}
+                 outcome.value_or(is_lost_race ? "sent_by_other" : "failed")}
             );
             if (tool_.json) {
                 tool_.print(json_object({
@@ -153,12 +157,19 @@ public:
 
     void add_failure(const std::string& subject, const Failure& failure) {
         cause_ = failures_.empty() ? failure.cause : cause_;
-        const Message why(to_text(failure, "en"), to_text(failure, "zh"));
-        failures_ += Message("\n  ") + with_subject(subject, why);
+        failures_ += line_of(subject, failure);
     }
 
-    // Fails with all failures, and the exit status of the first.
+    // Fails with all failures, and the exit status of the first. A lost race proves no success.
     void conclude_run() const {
+        if (!lost_races_.empty()) {
+            const Message note =
+                tr("check these, because another command came first:{}", lost_races_);
+            if (failures_.empty()) {
+                fail(Exit::refused, note);
+            }
+            tool_.err << tool_.text(note) << '\n';
+        }
         if (!failures_.empty()) {
             fail(
                 cause_, "these failed, and running the command again repeats no other:{}", failures_
@@ -173,6 +184,11 @@ public:
     std::vector<SettledMonth> months;
 
 private:
+    static Message line_of(const std::string& subject, const Failure& failure) {
+        const Message why(to_text(failure, "en"), to_text(failure, "zh"));
+        return Message("\n  ") + with_subject(subject, why);
+    }
+
     void require_statement_with(const std::string& other) const {
         if (std::ranges::none_of(months, [&](const SettledMonth& month) {
                 return month.partner_of(member) == other;
@@ -184,6 +200,7 @@ private:
     const CliContext& tool_;
     const SendOptions& send_;
     Message failures_;
+    Message lost_races_;
     Exit cause_ = Exit::done;
 };
 

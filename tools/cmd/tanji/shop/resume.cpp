@@ -94,7 +94,10 @@ private:
         };
         const bool needs_signer = std::ranges::any_of(list.commands, is_outdated);
         if (list.is_payment() && needs_signer) {
-            failures_.push_back(make_error(Exit::refused, payment_advice(list)));
+            failures_.push_back(make_error(
+                Exit::refused,
+                tr("the remaining commands have expired, and {}", payment_advice(list))
+            ));
             return;
         }
         if (list.is_payment()) {
