@@ -30,12 +30,8 @@ const otherVoters = {
   detail_zh:
     '节点提供的投票节点无法由账本证实。如成员单位确已更换节点，请将 tanji trust update 保存的文件作为 policy 传入',
 } as const;
-const unproven = {
-  code: 'outcome_unknown',
-  detail: 'The node gave no valid receipt. Send the same command again',
-  detail_zh: '节点未提供有效回执，请重新发送同一条指令',
-  retryable: true,
-} as const;
+/** Each caller adds its own advice. */
+const unproven = { code: 'outcome_unknown', retryable: true } as const;
 
 const signaturesKept = 1000;
 

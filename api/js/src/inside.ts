@@ -138,7 +138,7 @@ export async function openInside(around: Surroundings): Promise<Inside> {
     state.ledger = named;
     await meet();
     const { ledger } = state;
-    await outbox.update(() => Object.assign(state, { ledger, refused: [] }));
+    await outbox.update(() => Object.assign(state, { ledger, untold: [] }));
   }
   pin.ledger = state.ledger;
   const seed = fromHex(state.seed) || new Uint8Array();
@@ -165,8 +165,6 @@ export async function openInside(around: Surroundings): Promise<Inside> {
   const send: Inside['send'] = async (path, type, body, more = {}) => {
     const { v, cosigner, account, hold, wish } = more;
     requireAccount(state, account);
-    const repeated = wish && (await outbox.repeat(wish));
-    if (repeated) return repeated;
     if (!client.hasTime()) await meet();
     const redemption = await fresh();
     const text = textOf(type, v || 1, redemption, await fresh(), endOfCommand(), body(redemption));

@@ -1,6 +1,7 @@
 // What a wallet stores, and the commands that it sends. Each is stored before it is sent, and sent again
 // with the same bytes until a receipt proves its outcome, or its very first attempt is refused. The ledger executes it once.
-// A node can refuse a command and pass it on all the same, so the holder's repeat of a refused one has the same bytes too.
+// A node can refuse a command and pass it on all the same, and an answer can come after its call has thrown. So until a call
+// has returned its success, the holder's repeat of a command that spends has the same bytes too.
 import { type RequireApplied, isProvenRefusal } from './applied.js';
 import { fromBase64, textOf } from './bytes.js';
 import { type Client, type Doubt, unprovenRefusal } from './client.js';
@@ -34,8 +35,10 @@ export interface Outbox {
   /** Changes what is stored, one change after the other. Another window may have changed it, too. */
   update(change: () => void): Promise<unknown>;
   deliver(sent: Sent): Promise<Outcome>;
-  /** Sends the refused command with this wish again. Nothing if there is none, or if the ledger has provably refused it. */
+  /** Sends the untold command with this wish again. Nothing if there is none, or if the ledger has provably refused it. */
   repeat(wish: string): Promise<Outcome | undefined>;
+  /** The holder gets its outcome now, so the same wish is a new one from here on. */
+  tell(wish: string): Promise<unknown>;
   /** Sends again what has no answer. */
   resend(): void;
 }
@@ -52,7 +55,7 @@ export function openOutbox(
   function update(change: () => void): Promise<unknown> {
     const updated = updates.then(async () => {
       Object.assign(state, JSON.parse((await store.get()) || '{}'));
-      state.refused = state.refused?.filter(({ until }) => until > Date.now());
+      state.untold = state.untold?.filter(({ until }) => until > Date.now());
       change();
       await store.set(JSON.stringify(state));
     });
@@ -62,13 +65,13 @@ export function openOutbox(
 
   const settle = (sent: Sent, outcome?: Outcome, isUnproven?: boolean): Promise<unknown> =>
     update(() => {
-      const { path, body, account, hold } = sent;
-      state.outbox = state.outbox.filter((other) => other.body !== body);
-      // After the holder has cancelled an order, the same wish is a new one.
-      state.refused = (state.refused || []).filter(
-        (other) => other.body !== body && !(outcome && path.includes(`${other.hold?.redemption}`)),
-      );
-      if (isUnproven && sent.wish) state.refused.push({ ...sent, until: Date.now() + validMs });
+      const { body, account, hold, wish } = sent;
+      const isOther = (other: Sent): boolean => other.body !== body;
+      const isNew = outcome && !state.outbox.every(isOther); // or another window has got it
+      state.outbox = state.outbox.filter(isOther);
+      state.untold = (state.untold || []).filter(isOther);
+      if (wish && (isNew || isUnproven))
+        state.untold.push({ ...sent, until: Date.now() + validMs });
       if (!outcome && account) state.account = '';
       if (!outcome || !hold) return;
       const { index = 0, result } = outcome;
@@ -130,6 +133,8 @@ export function openOutbox(
     await update(() => {
       // A second tap, or a second try after a lost answer.
       if (!isChangeOfPhones && state.outbox.some((other) => actOf(other) === act)) refuseAgain();
+      if (state.untold?.some(({ wish, body }) => wish === sent.wish && body !== sent.body))
+        refuseAgain();
       if (sent.account) state.account = sent.account;
       state.outbox.push(sent);
     });
@@ -139,9 +144,11 @@ export function openOutbox(
   return {
     update,
     deliver,
+    tell: (wish) =>
+      update(() => (state.untold = state.untold?.filter((other) => other.wish !== wish))),
     async repeat(wish) {
       await update(() => null); // another window may have stored it
-      const twin = () => state.refused?.find((other) => other.wish === wish);
+      const twin = () => state.untold?.find((other) => other.wish === wish);
       const sent = twin();
       return (
         sent &&

@@ -12,11 +12,22 @@ export function purchaseCalls(
   home: () => Promise<Home>,
   vouchers: Surroundings['vouchers'],
 ) {
-  const { state, seed, call, read, mine, send, eventsAfter } = inside;
+  const { state, seed, call, read, mine, send, repeat, tell, eventsAfter } = inside;
   const redemptionOf = (id: string) => read<Redemption>(`/v1/redemptions/${id}`);
   const pickupOf = (redemption: string): string =>
     commit('pickup', redemption, pickupSecret(seed, redemption));
   const boxOf = (id: string) => (vouchers ? vouchers.boxOf(boxSecret(seed, id)) : null);
+
+  /** An order that has ended answers no wish, except a coupon, which its shop sells without the holder. */
+  async function repeatOrder(wish: string, { pickup }: Offer): Promise<Outcome | undefined> {
+    const outcome = await repeat(wish);
+    if (!outcome) return undefined;
+    const order = await redemptionOf(outcome.command);
+    if (order.state === 'reserved' || (order.voucher && !pickup)) return outcome;
+    await home(); // drops its code
+    await tell(wish);
+    return undefined;
+  }
 
   const calls = {
     /** What this phone has to collect, also without a network, and what it is still buying. */
@@ -75,8 +86,11 @@ export function purchaseCalls(
         box: boxOf(id),
       });
       const hold = { ...bought, programme, title, hold_until: 0, pickup_commitment: null };
-      const more = { v: 2, hold, wish: `${quantity} ${offer.offer}` };
-      const outcome = await send('/v1/redemptions', 'redemption.reserve', body, more);
+      const wish = `${quantity} ${offer.offer}`;
+      const outcome =
+        (await repeatOrder(wish, offer)) ||
+        (await send('/v1/redemptions', 'redemption.reserve', body, { v: 2, hold, wish }));
+      await tell(wish);
       const redemption = outcome.command;
       return {
         redemption,

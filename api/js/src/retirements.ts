@@ -10,7 +10,7 @@ import { isLess } from './round.js';
 import type { Certificate, RetireOptions } from './types.js';
 
 export function retirementCalls(
-  { state, seed, call, read, send, repeat }: Inside,
+  { state, seed, call, read, send, repeat, tell }: Inside,
   home: () => Promise<Home>,
   verify: (file: string) => Verdict,
 ) {
@@ -55,9 +55,9 @@ export function retirementCalls(
         instruction: null,
         commitment: organisation && !name ? null : commit('beneficiary', saltOf(id, secret), name),
       });
-      const outcome = await (from
-        ? send('/v1/retirements', 'credit.retire', body, { wish })
-        : repeat(wish));
+      const outcome =
+        (await repeat(wish)) ||
+        (from && (await send('/v1/retirements', 'credit.retire', body, { wish })));
       if (!outcome) {
         throw refuse({
           code: 'insufficient_credits',
@@ -68,6 +68,7 @@ export function retirementCalls(
       const { command } = outcome;
       // The grams are retired already. So an error here must not lead to a second retirement.
       const file = await certificate(command, name, secret).catch(refuseAgain);
+      await tell(wish);
       return { retirement: command, file, verdict: verify(file) };
     },
 

@@ -49,6 +49,11 @@ const unprovenText = {
   detail_zh: '节点拒绝了这条指令，但没有给出证明，此前的提交可能已经生效',
 };
 
+const noReceiptText = {
+  detail: 'The node gave no valid receipt. Send the same command again',
+  detail_zh: '节点未提供有效回执，请重新发送同一条指令',
+};
+
 const isText = (value: unknown): boolean => typeof value === 'string';
 
 /** Whether a node can read the envelope, and nobody has signed it in another group. */
@@ -223,7 +228,9 @@ export async function openSender(options: SenderOptions): Promise<Sender> {
     async send(command) {
       try {
         const outcome = await answerTo(command);
-        await requireApplied(command, outcome);
+        await requireApplied(command, outcome).catch((fault: Refusal) => {
+          throw fault.isPending ? refuse({ ...fault.problem, ...noReceiptText }, true) : fault;
+        });
         pending.delete(command);
         return outcome;
       } catch (fault) {

@@ -73,8 +73,8 @@ export interface State {
   account: string;
   /** Signed commands without an answer. They are sent again with the same bytes. */
   outbox: Sent[];
-  /** Commands that spend, and that a node has refused without proof. `until` is by this phone's clock. */
-  refused?: (Sent & { until: number })[];
+  /** Commands that spend and may be applied, though no call has returned that. `until` is by this phone's clock. */
+  untold?: (Sent & { until: number })[];
   /** What the outbox has given up without knowing its outcome. Its next repeat is refused, to say so. */
   doubted?: string[];
   /** The last answer of `home`. */

@@ -121,7 +121,8 @@ function accountCalls(inside: Inside, around: Surroundings) {
         ),
       isSending: (path: string) => state.outbox.some((sent) => sent.path === path),
       repeat: inside.repeat,
-      refused: () => state.refused || [],
+      tell: inside.tell,
+      untold: () => state.untold || [],
       homeGateway: () => state.homeGateway,
       saveHomeGateway: (found: NonNullable<State['homeGateway']>) =>
         update(() => (state.homeGateway = found)),

@@ -194,7 +194,7 @@ async function aHoldIsTheWalletsOwn() {
 
 /** A node that passes each command on. While `lies` is true, it answers with a refusal that has no receipt. */
 function twoFacedNode() {
-  const node = { lies: false, outcomes: new Map() };
+  const node = { lies: false, drops: false, outcomes: new Map() };
   const store = newStore();
   const request = async (method, url, ...rest) => {
     const answer = await plain(method, url, ...rest);
@@ -202,9 +202,10 @@ function twoFacedNode() {
     const reply = JSON.parse(answer.body);
     const { command, outcome } = answer.status < 400 ? reply : reply.outcome;
     node.outcomes.set(command, outcome);
+    if (node.drops) throw new Error('no answer');
     return node.lies ? { status: 403, body: JSON.stringify({ code: 'key_unknown', retryable: false }) } : answer;
   };
-  node.restarted = () => walletWith([api], request, 600_000, store);
+  node.restarted = () => walletWith([api], request, node.drops ? 0 : 600_000, store);
   node.refusing = async (act) => {
     node.lies = true;
     await assert.rejects(act(await node.restarted()), { code: 'key_unknown', isPending: false });
@@ -223,6 +224,19 @@ async function aRefusedRetirementCountsOnce() {
   assert.notEqual((await retire(await node.restarted())).retirement, retirement, 'a deliberate second one was swallowed');
 }
 
+/** The answer comes in the background, where no screen shows it. */
+async function aLateAnswerGoesToTheRepeat() {
+  const node = twoFacedNode();
+  node.drops = true;
+  await assert.rejects((await node.restarted()).retire('1'), { isPending: true });
+  node.drops = false;
+  const wallet = await node.restarted();
+  while (wallet.unanswered()) await sleep(50);
+  const { retirement } = await wallet.retire('1');
+  assert.deepEqual([...node.outcomes.keys()], [retirement]);
+  assert.notEqual((await wallet.retire('1')).retirement, retirement, 'a deliberate second one was swallowed');
+}
+
 async function aRefusedOrderCountsOnce() {
   const node = twoFacedNode();
   const offers = await (await node.restarted()).offers({ affordable: true });
@@ -236,7 +250,7 @@ async function aRefusedOrderCountsOnce() {
   await bought.cancel();
 
   await node.refusing(buy);
-  await wallet.cancel([...node.outcomes.keys()].at(-1));
+  await (await walletWith([api], plain)).cancel([...node.outcomes.keys()].at(-1));
   const anew = await buy(wallet);
   assert.equal((await wallet.redemption(anew.redemption)).state, 'reserved', 'the cancelled order stood in for a new one');
   await anew.cancel();
@@ -256,7 +270,7 @@ async function aRecordedRefusalIsSignedAnew() {
 }
 
 const cases = [
-  ...[aRefusedRetirementCountsOnce, aRefusedOrderCountsOnce, aRecordedRefusalIsSignedAnew],
+  ...[aRefusedRetirementCountsOnce, aLateAnswerGoesToTheRepeat, aRefusedOrderCountsOnce, aRecordedRefusalIsSignedAnew],
   ...[readsMoveOnAndStay, aCommandMovesOn, aSlowLineStillWorks, aFailedCallMovesTheNextOn, aCachedAnswerSetsNoClock],
   ...[abandonedRequestsAreAborted, aServerGetsFourSlots, readsAreFinishedOrNamedAsMissing, aSuccessNeedsItsReceipt, aHoldIsTheWalletsOwn],
 ];

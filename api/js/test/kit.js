@@ -273,11 +273,14 @@ async function retiringOnce(store) {
   const left = Number((await back.home()).grams);
   check(left === grams - 1, `of ${grams} g, ${left} are left after one retirement`);
 
+  await back.retire('1');
   const bare = (method, url, ...rest) =>
     /certificate$/.test(url) ? Promise.reject(new Error('no answer')) : surroundings.request(method, url, ...rest);
   const half = await openWith(store, { request: bare, patienceMs: 0 });
   const { isPending, message } = await refusalOf(() => half.retire('1'), 'no certificate');
   check(isPending, `only the certificate is missing: ${message}`);
+  await back.retire('1');
+  check(Number((await back.home()).grams) === grams - 2, 'a repeat has retired again');
 }
 
 // Once an attempt may have reached the ledger, only a receipt settles the command.
@@ -298,6 +301,7 @@ async function retiringAtLyingNode(store) {
   const kept = JSON.parse(store.get());
   const back = await openWith(store);
   await until(() => back.unanswered() === 0, 'an honest node settles it');
+  await back.retire('1');
   check(Number((await back.home()).grams) === grams - 1, 'one retirement did not count once');
 
   // After its expiry it blocks nothing, but the next tap is warned.

@@ -6,6 +6,7 @@ import { client } from './parts/client.js';
 interface Signed {
   type: string;
   ledger: string;
+  id: string;
   not_after: number;
   body: object;
 }
@@ -25,6 +26,7 @@ const incidentalFields = new Map<string, string[]>([
   ['inventory.file', []],
   ['offer.restock', []],
   ['proposal.open', ['expires_at']],
+  ['redemption.confirm', []], // counts once anyway, but only its own receipt shows SOLD
   ['redemption.refund', ['units']],
 ]);
 
@@ -50,15 +52,20 @@ function essenceOf(text: string): string {
 
 const others = (text: string): Unproven[] => all().filter((each) => each.text !== text);
 
-/** Call it before a signature leaves the browser, even for a dry run. */
 export function keepUnproven(text: string): void {
   const { type, not_after } = JSON.parse(text) as Signed;
   const until = Date.now() + Math.max(not_after - client.now(), keptAtLeastMs);
-  const hasExpired = not_after < Math.min(Date.now(), client.now());
-  if (incidentalFields.has(type) && !hasExpired) store([...others(text), { text, until }]);
+  if (incidentalFields.has(type)) store([...others(text), { text, until }]);
 }
 
 export const isUnproven = (text: string): boolean => all().some((each) => each.text === text);
+
+/** By both clocks, because a node can lie about the time. */
+export const hasExpired = (text: string): boolean =>
+  (JSON.parse(text) as Signed).not_after < Math.min(Date.now(), client.now());
+
+export const isUnprovenId = (id: string): boolean =>
+  all().some(({ text }) => (JSON.parse(text) as Signed).id === id);
 
 export function forgetUnproven(text: string): void {
   if (isUnproven(text)) store(others(text));

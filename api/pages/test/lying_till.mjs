@@ -170,6 +170,19 @@ async function aRefusedRefundCountsOnce(till) {
   }
 }
 
+async function aRefusedSaleIsSoldOnce(till) {
+  const code = await shop.reserve();
+  liar.lie = passingOn(confirmation);
+  for (const look of ['bad', 'good']) {
+    assert.equal(await scan(till, code), 'ask');
+    await till.page.click('[data-sell]');
+    await expectOutcome(till, look);
+    liar.lie = truth;
+  }
+  assert.equal(await scan(till, code), 'bad');
+  await next(till);
+}
+
 /** The answer is lost, and the node refuses the same bytes until they expire by its clock. */
 async function asksForACheckAfterTheExpiry(till) {
   let lie = { status: 502, body: '' };
@@ -211,11 +224,15 @@ async function signExpecting({ page }, fault) {
 /** Even a dry run has the signature. */
 async function aRefusedRestockCountsOnce(till) {
   const before = await stock();
+  const other = { page: await till.context.newPage() };
+  await previewRestock(other);
   liar.lie = passingOn(/dry_run=true/);
   await previewRestock(till);
   await till.page.click('[data-sign]');
   await till.page.waitForSelector('.preview .fault:not(:empty)');
   liar.lie = truth;
+  await signExpecting(other, 'Another window has sent the same');
+  await other.page.close();
   for (const [notes, units] of [[1, 7], [0, 14]]) {
     await previewRestock(till);
     assert.equal(await till.page.locator('[data-repeat]').count(), notes);
@@ -409,6 +426,7 @@ try {
   await refundNeedsAReceipt(till, earlier);
   await needsAReceiptOfALateRefusal(till);
   await aRefusedRefundCountsOnce(till);
+  await aRefusedSaleIsSoldOnce(till);
   await checksThePrice(till);
   await asksForACheckAfterTheExpiry(till);
   await aRefusedRestockCountsOnce(till);

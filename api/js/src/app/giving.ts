@@ -131,10 +131,16 @@ function checkGift(grams: number, { state, uncovered }: Inventory, home: Home): 
   }
 }
 
-const wishOf = (inventory: string, grams: number): string => `gift ${inventory} ${grams}`;
+/** One retirement of a gift. */
+interface Part {
+  wish: string;
+  amount: number;
+}
+
+const gramsOf = (parts: Part[]): number => sum(parts.map(({ amount }) => amount));
 
 export function givingCalls({ wallet, list, stored }: Context) {
-  const { call, send, repeat, refused } = wallet.internal;
+  const { call, send, repeat, tell, untold } = wallet.internal;
   let isGiving = false;
 
   async function certificateOf(retirement: string): Promise<Certificate> {
@@ -142,46 +148,57 @@ export function givingCalls({ wallet, list, stored }: Context) {
     return { retirement, file, verdict: wallet.verify(file) };
   }
 
-  function retire({ id, kind }: Inventory, creditClass: string, grams: number) {
+  function retire({ id, kind }: Inventory, creditClass: string, { wish, amount }: Part) {
     const body = {
-      ...{ account: wallet.account(), class: creditClass, amount: `${grams}` },
+      ...{ account: wallet.account(), class: creditClass, amount: `${amount}` },
       purpose: kind === 'event' ? ('event' as const) : ('neutrality' as const),
       ...{ beneficiary: null, commitment: null, statement: '', inventory: id, instruction: null },
     };
-    return send('/v1/retirements', 'credit.retire', () => body, { v: 2, wish: wishOf(id, grams) });
+    return send('/v1/retirements', 'credit.retire', () => body, { v: 2, wish });
   }
 
-  /** The grams of a refused retirement that fits into this gift. It may have been executed, and changed the split. */
-  function refusedPart(id: string, grams: number): number {
-    const fitting = refused().map(({ wish = '' }) => {
-      const part = Number(wish.split(' ').pop());
-      return wish === wishOf(id, part) && part <= grams ? part : 0;
-    });
-    return Math.max(0, ...fitting);
+  /** The parts of earlier attempts that fit into this gift. They may have been executed, and changed the split. */
+  function untoldParts(id: string, grams: number): Part[] {
+    const parts: Part[] = [];
+    for (const { wish = '' } of untold()) {
+      const [, inventory, amount] = wish.split(' ');
+      if (inventory === id && gramsOf(parts) + Number(amount) <= grams)
+        parts.push({ wish, amount: Number(amount) });
+    }
+    return parts;
   }
 
   async function give(id: string, grams: number, name: string): Promise<Gift> {
     const readBoth = () => Promise.all([call<Inventory>(`/v1/inventories/${id}`), wallet.home()]);
     let [before, home] = await readBoth();
-    const earlier = refusedPart(id, grams);
-    if (!earlier || earlier < grams) checkGift(grams - earlier, before, home);
+    const earlier = untoldParts(id, grams);
+    if (!earlier.length || gramsOf(earlier) < grams)
+      checkGift(grams - gramsOf(earlier), before, home);
     const loading: Promise<Certificate | null>[] = [];
+    const wishes: string[] = [];
     let [given, unread, isPending] = [0, 0, false];
-    const count = ({ command }: Outcome, amount: number): void => {
+    const count = ({ command }: Outcome, { wish, amount }: Part): void => {
       given += amount;
       unread += amount;
+      wishes.push(wish);
       loading.push(certificateOf(command).catch(() => null));
     };
     try {
-      if (earlier) {
-        const repeated = await repeat(wishOf(id, earlier));
-        if (repeated) count(repeated, earlier);
+      for (const part of earlier) {
+        const repeated = await repeat(part.wish);
+        if (repeated) count(repeated, part);
+      }
+      if (earlier.length) {
         [before, home] = await readBoth();
         unread = 0;
         if (given < grams) checkGift(grams - given, before, home);
       }
-      for (const part of given < grams ? splitByClass(home.credits, grams - given) : [])
-        count(await retire(before, part.name, part.amount), part.amount);
+      for (const { name: from, amount } of given < grams
+        ? splitByClass(home.credits, grams - given)
+        : []) {
+        const part = { amount, wish: `gift ${id} ${amount} ${given} ${Date.now()}` }; // parts can be equal
+        count(await retire(before, from, part), part);
+      }
     } catch (refusal) {
       if (!given) throw refusal;
       ({ isPending } = refusal as Refusal);
@@ -196,6 +213,7 @@ export function givingCalls({ wallet, list, stored }: Context) {
     );
     const window = Math.max(expected.lit, causeOf(lacking(missing + given), 0).lit + 1);
     const certificates = (await Promise.all(loading)).filter((each) => each !== null);
+    for (const wish of wishes) await tell(wish).catch(() => null);
     return { grams: given, isPending, name, cause, window, certificates };
   }
 

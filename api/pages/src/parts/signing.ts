@@ -5,7 +5,7 @@ import { textIn } from '../command.js';
 import { pinned } from '../proof/first_use.js';
 import { proveOutcome, requireApplied } from '../proof/outcome.js';
 import { say } from '../text.js';
-import { isUnproven, keepUnproven } from '../unproven.js';
+import { hasExpired, isUnproven, keepUnproven, unprovenTwin } from '../unproven.js';
 import { type View, html, useEffect, useState } from '../view.js';
 import { client } from './client.js';
 import { useWork } from './work.js';
@@ -43,7 +43,7 @@ export async function sendSigned(envelope: string): Promise<Outcome> {
   const doubt: Doubt = { isRaised: attempted.has(envelope) };
   const text = textIn(envelope) ?? '{}';
   const isRepeat = isUnproven(text);
-  keepUnproven(text);
+  if (!hasExpired(text)) keepUnproven(text); // even the dry run has the signature
   if (!doubt.isRaised) {
     await client.call('/v1/commands?dry_run=true', json, envelope).catch((fault: Refusal) => {
       if (!isRepeat || !isSpent(fault)) throw fault;
@@ -70,6 +70,15 @@ export async function sendSigned(envelope: string): Promise<Outcome> {
 /** Also requires the receipt that proves that the ledger applied the command. */
 export async function sendProven(envelope: string): Promise<void> {
   await pinned(); // nothing is sent whose receipt could not be verified
+  const text = textIn(envelope) ?? '{}';
+  if (!isUnproven(text) && unprovenTwin(text)) {
+    throw new Error(
+      say(
+        '另一个窗口已提交相同内容，可能已经生效，因此本次没有发送。请返回并重新核对。',
+        'Another window has sent the same, which may have taken effect. So this was not sent: go back, and review it again.',
+      ),
+    );
+  }
   await requireApplied(envelope, await sendSigned(envelope));
 }
 

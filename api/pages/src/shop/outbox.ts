@@ -3,10 +3,11 @@
 // stored too, until somebody has seen it.
 //
 // A command counts as executed only with a certified receipt for its bytes. A refusal that the ledger has not recorded
-// has no receipt, and counts if every node of the till gives one at the first attempt.
+// has no receipt, and counts if every node of the till gives one at the first attempt. Such a command stays in unproven.ts.
 import type { Client, Doubt, Refusal } from '../../../js/src/client.js';
 import type { CommandStatus, Outcome, Problem, Receipt } from '../../../js/src/contract.js';
 import type { Check } from '../../../js/src/proof/verify.js';
+import { textIn } from '../command.js';
 import { recallJson, remember } from '../memory.js';
 import { nodeAddress } from '../node.js';
 import { client } from '../parts/client.js';
@@ -14,6 +15,7 @@ import { expiredIn } from '../proof/leaf.js';
 import { proveOutcome } from '../proof/outcome.js';
 import { Distrust } from '../proof/trust.js';
 import { type Bilingual, say } from '../text.js';
+import { keepUnproven } from '../unproven.js';
 import { useEffect, useState } from '../view.js';
 import { secondNode } from './second_node.js';
 
@@ -46,6 +48,8 @@ export interface Sent {
   signed: number;
   not_after: number;
   about: About;
+  /** The cashier has entered it again after a refusal without proof. */
+  isRepeat?: boolean;
   answer: Answer | null;
   /** A node has claimed an outcome, and its receipt failed this check. */
   doubt?: Check;
@@ -197,6 +201,7 @@ async function send(sent: Sent, wasSent: boolean): Promise<void> {
   // Another window may have got the answer, or somebody has seen it there.
   const isOpen = stored().some((each) => each.id === sent.id && !each.answer);
   if (isOpen && (answer ?? doubt)) store({ ...sent, answer, doubt });
+  if (isOpen && answer && !answer.isProven) keepUnproven(textIn(sent.body) ?? '{}');
   if (answer) answers += 1;
   if (answer ?? doubt) tell();
 }

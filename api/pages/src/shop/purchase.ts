@@ -5,6 +5,7 @@ import { client } from '../parts/client.js';
 import { reasonText } from '../parts/refusals.js';
 import { checkReason } from '../proof/checks.js';
 import { say } from '../text.js';
+import { isUnprovenId } from '../unproven.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { useLate } from './late.js';
 import { AskForTrust, TakenOnTrust } from './on_trust.js';
@@ -66,7 +67,11 @@ function Found({ bought, isChecked, isPaidElsewhere, ...scanned }: Scanned & Ord
     <//>`;
   }
   const proof = proofIn(shown, bought);
-  const why = whyNot(bought, till, client.now()) || (proof === 'none' ? '' : proofText(proof));
+  // This till showed STOP or CHECK for a sale that the ledger has. Confirming again brings its receipt.
+  const isOwnSale =
+    isPaidElsewhere && bought.steps.some(({ command }) => isUnprovenId(command ?? ''));
+  const obstacle = isOwnSale ? '' : whyNot(bought, till, client.now());
+  const why = obstacle || (proof === 'none' ? '' : proofText(proof));
   if (why) {
     const isPaid = isPaidElsewhere && !['wrong', 'missing'].includes(proof);
     const word = isPaid ? say('已付积分', 'PAID') : stopWord();

@@ -134,6 +134,12 @@ function Done({ sent, till, next, answer }: Ticket & { answer: Answer }): View {
     ticket="good"
   >
     <p>${detailsOf(sent, answer.time)} <${Mark} is="checked" /></p>
+    ${sent.isRepeat && sent.about.act === 'refund' && html`<p data-repeat>
+      ${say(
+        '这是此前提交的那笔退款，只计一次。如需再退一笔，请重新操作。',
+        'This is the refund that you entered before, and it counts once. For a second one, enter it again.',
+      )}
+    </p>`}
     ${sent.about.act === 'refund' && html`<${Expired}
       points=${sent.about.points}
       expired=${BigInt(answer.expired ?? 0)}

@@ -20,7 +20,7 @@ import { sendProven } from '../parts/signing.js';
 import { pinned } from '../proof/first_use.js';
 import { proveReceipt } from '../proof/outcome.js';
 import { type Bilingual, clock, say } from '../text.js';
-import { keepUnproven } from '../unproven.js';
+import { isUnproven } from '../unproven.js';
 import { forgetSecret, keepSecret, keptSecret } from './key.js';
 import { type About, deliver } from './outbox.js';
 
@@ -109,8 +109,17 @@ const sender =
   (path, type, body, about) => {
     const command = compose(ledger, type, body, validMs);
     const { id, signed, not_after } = command;
-    keepUnproven(command.text);
-    deliver({ id, path, body: envelopeOf(command, key), signed, not_after, about, answer: null });
+    const isRepeat = isUnproven(command.text);
+    deliver({
+      id,
+      path,
+      body: envelopeOf(command, key),
+      signed,
+      not_after,
+      about,
+      isRepeat,
+      answer: null,
+    });
     return id;
   };
 

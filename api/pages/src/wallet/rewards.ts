@@ -153,10 +153,17 @@ function Terms({
       ${!isBusy &&
           !overview.obstacles.spend &&
           wallet.codes().some((code) => code.offer === offer.offer) && html`<p class="w-aside">
-        ${say(
-          '您已有一份待领取，这将再兑换一份。',
-          'You already have one to collect. This adds another.',
-        )}
+        ${wallet.internal
+          .untold()
+          .some(({ hold }) => hold?.offer === offer.offer && hold.quantity === quantity)
+          ? say(
+              '您此前的提交已经下单。再次确认只会显示该订单，不再扣积分。',
+              'Your earlier attempt has placed this order. Confirming shows it, and takes no more points.',
+            )
+          : say(
+              '您已有一份待领取，这将再兑换一份。',
+              'You already have one to collect. This adds another.',
+            )}
       </p>`}
       ${fault}
       ${obstacleTo('spend', { overview }) ?? html`<div class="w-foot">
