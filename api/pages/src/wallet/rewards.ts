@@ -151,6 +151,7 @@ function Terms({
         />
       </label>`}
       ${!isBusy &&
+          !wallet.unanswered() &&
           !overview.obstacles.spend &&
           wallet.codes().some((code) => code.offer === offer.offer) && html`<p class="w-aside">
         ${wallet.internal
