@@ -4,7 +4,7 @@
 import { connect } from './client.js';
 import type { Bilingual } from './contract.js';
 import { sha256Hex } from './hash.js';
-import { openHomeGateway } from './home_gateway.js';
+import { type About, openHomeGateway } from './home_gateway.js';
 import { type Refusal, refuse } from './refusal.js';
 import type { Surroundings } from './types.js';
 import type { Wallet } from './wallet.js';
@@ -34,19 +34,6 @@ export interface Login {
   account_lost?: boolean;
   /** The last one that this login has asked for. */
   rebinding?: Rebinding;
-}
-
-export interface About {
-  member: string;
-  logins: string[];
-  /** Sign-up needs a verified phone number. */
-  phone?: boolean;
-  /** Of customer service. */
-  hotline?: string | null;
-  policy: { digest: string; text: string };
-  providers: { provider: string; url: string }[];
-  /** The other operators' gateways, by member. */
-  wallet?: { others?: { [member: string]: string } };
 }
 
 /** The setting `wallet.look`. */

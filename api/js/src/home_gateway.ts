@@ -2,8 +2,21 @@
 // The node names the custodian, and the app's own gateway names its address. The wallet stores the result, so the
 // home's own app makes no further request for it, and a guest does not depend on its own gateway.
 import type { AccountView } from './contract.js';
-import type { About } from './gateway.js';
 import type { Wallet } from './wallet.js';
+
+/** A gateway's description of itself. */
+export interface About {
+  member: string;
+  logins: string[];
+  /** Sign-up needs a verified phone number. */
+  phone?: boolean;
+  /** Of customer service. */
+  hotline?: string | null;
+  policy: { digest: string; text: string };
+  providers: { provider: string; url: string }[];
+  /** The other operators' gateways, by member. */
+  wallet?: { others?: { [member: string]: string } };
+}
 
 /** `own` is the address of the app's gateway, and `askOwn` reads its description. */
 export function openHomeGateway(wallet: Wallet, own: string, askOwn: () => Promise<About>) {

@@ -1,7 +1,6 @@
 export type * as Contract from './contract.js';
 export { openGateway } from './gateway.js';
 export type {
-  About,
   Acceptance,
   Gateway,
   GatewayOptions,
@@ -12,6 +11,7 @@ export type {
   LoginProof,
   Me,
 } from './gateway.js';
+export type { About } from './home_gateway.js';
 export { cosign, keyOf, readGrant, verifySignature } from './keys.js';
 export { verifyFile } from './proof/verify.js';
 export type {

@@ -10,56 +10,14 @@ import type {
   Member,
   Methodology,
 } from '../contract.js';
-import type { Gateway, Link, Looks, Me } from '../gateway.js';
+import type { Gateway } from '../gateway.js';
 import { sha256Hex } from '../hash.js';
 import type { Proven, Verdict, VerifySignature } from '../proof/verify.js';
 import type { Refusal } from '../refusal.js';
 import type { Page } from '../types.js';
 import type { Wallet } from '../wallet.js';
-import { type TaggedParts, openOpening } from './opening.js';
-import type { StoredConsent } from './pooling.js';
-import type { OfferDetails, Shop } from './rewards.js';
-import type { Months, ProvenMonths } from './total.js';
-import type { Inbox } from './unread.js';
-
-type Method = Pick<Methodology, 'title' | 'inputs'>;
-
-/** What the app stores for one account. */
-export interface Stored {
-  account: string;
-  utcOffsetMinutes?: number;
-  me?: Me | null;
-  /** Unix milliseconds. */
-  meReadAt?: number;
-  months?: Months;
-  keptGrams?: number;
-  undatedGrams?: number;
-  /** The node tells only the sum of the months up to this one, so they are the gateway's or the last known. */
-  prunedThrough?: string;
-  proven?: ProvenMonths;
-  /** Digest of the policy under which `proven` was verified. */
-  policy?: string;
-  /** Why the last verification failed. */
-  failure?: string | null;
-  /** By offer, for pickups without a network. */
-  shops?: { [offer: string]: Shop };
-  pooling?: StoredConsent;
-  /** Whether the gateway had a back office when it was last asked. */
-  hasOffice?: boolean;
-  inbox?: Inbox;
-  looks?: Looks & { readAt: number };
-  parts?: TaggedParts;
-  /** A published methodology never changes in its ledger, which the digest of the policy identifies. */
-  methods?: { policy: string; byRef: { [ref: string]: Method } };
-  /** Of one revision of the featured offer. */
-  featured?: { version: string; details: OfferDetails | null } | null;
-  /** Unix seconds of the last loss after which the holder has checked their links. */
-  linksChecked?: number;
-  /** Live links that a restored gateway stopped listing since that check. If the provider lost them too, only this phone knows. */
-  vanishedLinks?: Link[];
-  /** A closure has begun on this phone, and may be unfinished. */
-  isLeaving?: boolean;
-}
+import { openOpening } from './opening.js';
+import type { Method, Stored } from './stored.js';
 
 export interface Proof {
   ok: boolean;

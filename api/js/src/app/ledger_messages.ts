@@ -2,7 +2,6 @@
 // keeps no second travel diary.
 import type { Bilingual, HistoryLine, LineSource } from '../contract.js';
 import { type Context, type Mode, gramsOf, modeOf, nullIf, sum, untranslated } from './context.js';
-import type { Message } from './messages.js';
 import {
   balanceNote,
   bonusText,
@@ -19,7 +18,19 @@ import { isNews, type reminders } from './unread.js';
 
 /** The lines of one log entry, or of one day's rides. */
 type Lines = [HistoryLine, ...HistoryLine[]];
-export type Wording = Pick<Message, 'kind' | 'title' | 'text' | 'points' | 'about'>;
+export interface Wording {
+  /** Chooses the icon. */
+  kind:
+    | ('trips' | 'bike' | 'records' | 'bonus' | 'goodwill' | 'corrected' | 'points')
+    | ('expiring' | 'shortfall' | 'answer' | 'staff' | 'read');
+  title: Bilingual;
+  /** May be what staff wrote: show it as plain text. */
+  text: Bilingual;
+  /** The change of the available points. */
+  points: number;
+  /** Of a cancelled or corrected record, for a question about it. */
+  about?: { provider: string; day: string | null };
+}
 
 const modeNames: { [mode in Mode]?: Bilingual } = {
   metro: { zh: '地铁', en: 'Metro' },

@@ -1,6 +1,6 @@
 // The wallet's messages: what the ledger did, merged with the answers, actions and reads of the operator's staff.
 // A page has whole days of all these lists, so pages need no merging.
-import type { Bilingual, HistoryLine } from '../contract.js';
+import type { HistoryLine } from '../contract.js';
 import type { Page } from '../types.js';
 import { type Context, nullIf } from './context.js';
 import { type Wording, ledgerMessages, reminderWording } from './ledger_messages.js';
@@ -8,23 +8,12 @@ import { pointsOf } from './overview.js';
 import { type StaffRead, groupReads } from './staff_reads.js';
 import { inboxOf, reminders } from './unread.js';
 
-export interface Message {
+export interface Message extends Wording {
   /** Stays the same when the list is read again. */
   id: string;
-  /** Chooses the icon. */
-  kind:
-    | ('trips' | 'bike' | 'records' | 'bonus' | 'goodwill' | 'corrected' | 'points')
-    | ('expiring' | 'shortfall' | 'answer' | 'staff' | 'read');
   /** Unix milliseconds. */
   time: number;
-  title: Bilingual;
-  /** May be what staff wrote: show it as plain text. */
-  text: Bilingual;
-  /** The change of the available points. */
-  points: number;
   isUnread: boolean;
-  /** Of a cancelled or corrected record, for a question about it. */
-  about?: { provider: string; day: string | null };
 }
 
 export interface MessageDay {

@@ -5,10 +5,9 @@ import { within } from '../client.js';
 import type { Home, HomeParts } from '../contract.js';
 import type { Gateway, LinkStatus, Me } from '../gateway.js';
 import type { Wallet } from '../wallet.js';
-import type { Stored } from './context.js';
+import type { Stored } from './stored.js';
 
 export type PartName = Exclude<keyof HomeParts, 'refused'>;
-export type TaggedParts = { [name: string]: { tag: string; value?: unknown } };
 
 export interface News {
   rides: { [link: string]: LinkStatus['rides'] };

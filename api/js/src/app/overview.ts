@@ -5,20 +5,14 @@ import type { Gateway, Link, LinkStatus, Me } from '../gateway.js';
 import type { Refusal } from '../refusal.js';
 import { windowGrams } from '../windows.js';
 import { closesAt, lastClosureStep } from './closure.js';
-import {
-  type Context,
-  type Mode,
-  type Stored,
-  gramsOf,
-  modeOf,
-  sum,
-  untranslated,
-} from './context.js';
+import { type Context, type Mode, gramsOf, modeOf, sum, untranslated } from './context.js';
 import { type CheckIn, checkIn, placeText, storedCheckIn } from './daily.js';
 import { rereadMs } from './earning.js';
 import type { PartName } from './opening.js';
+import type { Points } from './points.js';
 import { type Standing, standingOf } from './standing.js';
-import { type MonthCheck, type Months, type Verification, openTotal, totalOf } from './total.js';
+import type { Months, Stored } from './stored.js';
+import { type MonthCheck, type Verification, openTotal, totalOf } from './total.js';
 
 export { windowGrams };
 
@@ -36,18 +30,6 @@ export interface Street {
   lit: number;
   hollow: number;
   nextWindowGrams: number;
-}
-
-export interface Points {
-  programme: string;
-  title: Bilingual;
-  available: number;
-  pending: number;
-  held: number;
-  /** Points that were taken back after they were used. Later points settle it first. */
-  shortfall: number;
-  /** The next points to expire. `on` is the last day on which they can be spent. */
-  expiring: { on: string; points: number } | null;
 }
 
 /** Rides of one batch that awaits its verifier. */

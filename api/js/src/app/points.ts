@@ -9,7 +9,18 @@ import type {
 } from '../contract.js';
 import type { Page } from '../types.js';
 import { type Context, modeOf, sum } from './context.js';
-import type { Points } from './overview.js';
+
+export interface Points {
+  programme: string;
+  title: Bilingual;
+  available: number;
+  pending: number;
+  held: number;
+  /** Points that were taken back after they were used. Later points settle it first. */
+  shortfall: number;
+  /** The next points to expire. `on` is the last day on which they can be spent. */
+  expiring: { on: string; points: number } | null;
+}
 
 export type Rate = ProgrammeView['rate'];
 

@@ -5,6 +5,7 @@ import type { Bilingual } from '../contract.js';
 import { sha256Hex } from '../hash.js';
 import type { Refusal } from '../refusal.js';
 import type { Context } from './context.js';
+import type { StoredConsent } from './stored.js';
 
 export interface PoolingOffer {
   /** The member that gets the credits. */
@@ -24,9 +25,6 @@ export interface Pooling {
   waitingGrams: number;
   pooledGrams: number;
 }
-
-/** `ending`: the gateway has yet to learn that the consent has ended. */
-export type StoredConsent = { to: string; terms: string } | 'ending' | null;
 
 interface Reply extends Pick<Pooling, 'offer' | 'since'> {
   due: boolean;

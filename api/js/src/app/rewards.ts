@@ -5,21 +5,7 @@ import { sha256Hex } from '../hash.js';
 import { unitsLeft } from '../stock.js';
 import type { PickupCode } from '../types.js';
 import { type Context, chunksOf, untranslated } from './context.js';
-
-export interface OfferDetails {
-  icon: string | null;
-  /** A URL at the app's gateway. */
-  photo?: string;
-  address: Bilingual | null;
-  hours: Bilingual | null;
-  terms: Bilingual | null;
-}
-
-export interface Shop {
-  merchantName: Bilingual;
-  holdSeconds: number;
-  details: OfferDetails | null;
-}
+import type { OfferDetails, Shop } from './stored.js';
 
 export interface Reward extends Shop {
   offer: Offer;

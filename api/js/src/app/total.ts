@@ -6,19 +6,8 @@ import { sleep } from '../client.js';
 import type { Earned } from '../contract.js';
 import type { Link, Me } from '../gateway.js';
 import { Fault, must } from '../proof/check.js';
-import { type Context, type Stored, chunksOf, entryOf, nullIf, sum } from './context.js';
-
-/** Grams by month. */
-export type Months = { [month: string]: number };
-
-interface ProvenMonth {
-  /** The month's figure when it was verified. */
-  grams: number;
-  provenGrams: number;
-  /** Proven allocations, by leaf index. */
-  issued: { [leaf: string]: number };
-}
-export type ProvenMonths = { [month: string]: ProvenMonth };
+import { type Context, chunksOf, entryOf, nullIf, sum } from './context.js';
+import type { Months, ProvenMonth, ProvenMonths, Stored } from './stored.js';
 
 export interface Verification {
   state: 'pending' | 'verified' | 'partial' | 'failed';

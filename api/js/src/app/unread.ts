@@ -2,22 +2,9 @@
 import type { HistoryLine } from '../contract.js';
 import type { Page } from '../types.js';
 import type { Context } from './context.js';
-import type { Overview, Points } from './overview.js';
-
-/** Positions in the node's history and in the gateway's messages. */
-interface Position {
-  leaf: number;
-  message: number;
-}
-
-export interface Inbox {
-  newest: Position;
-  read: Position;
-  /** The `reminders` that were read. */
-  reminders: string[];
-  /** The balances for which `newest.leaf` is known. */
-  balances: string;
-}
+import type { Overview } from './overview.js';
+import type { Points } from './points.js';
+import type { Inbox, Position } from './stored.js';
 
 const remindedDays = 30;
 const linesForNews = 12;

@@ -3,17 +3,8 @@ import { say, sum } from '../text.js';
 import { dayMs } from '../zone.js';
 import { byWords, totalWords } from './bill_ticks.js';
 import type { Span } from './quantities.js';
-import {
-  type Column,
-  type Part,
-  type Row,
-  type Table,
-  type ValueOf,
-  amountName,
-  groupsOf,
-  isBlank,
-  opening,
-} from './table.js';
+import { type Table, type ValueOf, amountName, groupsOf, isBlank, opening } from './table.js';
+import type { Column, Part, Row } from './table_parts.js';
 
 /** The rows and columns that count, after the person's choices. */
 export interface Selection {

@@ -4,7 +4,8 @@ import { type View, html } from '../view.js';
 import { type Review, columnName } from './bill_rows.js';
 import type { Cell, Item } from './bills.js';
 import { Field } from './fields.js';
-import type { Choices, Column } from './table.js';
+import type { Choices } from './table.js';
+import type { Column } from './table_parts.js';
 import { usualSources } from './usual.js';
 
 interface Question {

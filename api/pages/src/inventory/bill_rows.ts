@@ -2,7 +2,8 @@
 import { count, say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import type { Proposal } from './bills.js';
-import type { Choices, Column, Part, Row, Table } from './table.js';
+import type { Choices, Table } from './table.js';
+import type { Column, Part, Row } from './table_parts.js';
 
 /** A table, what is proposed for it, and what the person has chosen. */
 export interface Review {

@@ -1,6 +1,6 @@
 // Tells voided bills from valid ones. A cell that says so plainly voids its row, and any other hint gives a warning.
 import { say } from '../text.js';
-import type { Column, Row } from './table.js';
+import type { Column, Row } from './table_parts.js';
 
 const voidWords =
   '作废|作廢|废票|红冲|冲红|冲销|冲正|撤销|取消|无效|失效|删除|' +

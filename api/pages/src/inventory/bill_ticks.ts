@@ -3,9 +3,6 @@ import { say, sum } from '../text.js';
 import { type Span, unitsIn } from './quantities.js';
 import {
   type Choices,
-  type Column,
-  type Part,
-  type Row,
   type Table,
   type ValueOf,
   amountName,
@@ -14,6 +11,7 @@ import {
   money,
   reading,
 } from './table.js';
+import type { Column, Part, Row } from './table_parts.js';
 
 const never: [RegExp, zh: string, en: string][] = [
   [/无功|reactive|kvar/i, '无功电量', 'reactive energy'],

@@ -14,15 +14,8 @@ import {
   unitsIn,
   unitsOf,
 } from './quantities.js';
-import {
-  type Choices,
-  type Column,
-  type Part,
-  type Row,
-  type Table,
-  groupsOf,
-  isBlank,
-} from './table.js';
+import { type Choices, type Table, groupsOf, isBlank } from './table.js';
+import type { Column, Part, Row } from './table_parts.js';
 import { typed, unitOf } from './units.js';
 import { usualSources } from './usual.js';
 

@@ -7,7 +7,6 @@ import { sourcesIn } from './named.js';
 import {
   type DecimalMark,
   type Span,
-  type Unit,
   decimals,
   doubtful,
   hull,
@@ -17,21 +16,9 @@ import {
   spanIn,
   unitsIn,
 } from './quantities.js';
+import type { Column, Part, Row } from './table_parts.js';
 import { typed } from './units.js';
 
-/** A row or a column. */
-export interface Part {
-  name: string;
-  sources: string[];
-  units: Unit[];
-  span: Span | null;
-}
-export type Row = Part & TableRow & { isVoided: boolean };
-/** `opening` is a meter's reading at the start of a row's period. */
-export type Column = Part & {
-  at: number;
-  role: 'text' | 'aside' | 'opening' | 'reading' | 'amount' | 'computed';
-};
 /** By `row LINE`, `column AT`, `role AT`, `cell LINE AT`, `source ITEM`, `unit ITEM` and `mark`. A tick is `on` or `off`. */
 export type Choices = { [what: string]: string | undefined };
 export type Bill = { name: string; rows: TableRow[] };
