@@ -4,7 +4,6 @@ import { createRequire } from 'node:module';
 const fromSdk = createRequire(new URL('api/js/', import.meta.url));
 const js = fromSdk('@eslint/js');
 const { defineConfig } = fromSdk('eslint/config');
-const { createNodeResolver, importX } = fromSdk('eslint-plugin-import-x');
 const typescript = fromSdk('typescript-eslint');
 
 const globalsOf = (names) => Object.fromEntries(names.split(/\s+/).map((name) => [name, 'readonly']));
@@ -39,15 +38,8 @@ export default defineConfig([
   },
   {
     files: ['api/pages/src/**/*.ts'],
-    plugins: { 'import-x': importX },
-    settings: {
-      'import-x/extensions': ['.ts'],
-      'import-x/resolver-next': [createNodeResolver({ extensionAlias: { '.js': ['.ts', '.js'] } })],
-    },
     rules: {
-      // Types and `import()` do not decide the order in which modules start, so they may close a cycle.
-      'import-x/no-cycle': ['error', { ignoreExternal: true, allowUnsafeDynamicCyclicDependency: true }],
-      // `import { type A }` still loads its module, but the rule above would skip it.
+      // `import { type A }` still loads its module.
       '@typescript-eslint/no-import-type-side-effects': 'error',
       'preserve-caught-error': 'off', // the oldest browsers have no `cause`
     },

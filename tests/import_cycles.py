@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Fails if modules of the pages or the SDK import each other in a cycle.
 
-Types and `import()` count too, which ESLint's rule skips: no module of a cycle can be read or moved without the others.
+Types and `import()` count too: no module of a cycle can be read or moved without the others.
 
     import_cycles.py [ROOT]
 """
