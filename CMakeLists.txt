@@ -425,7 +425,7 @@ target_link_libraries(seal PUBLIC tools_base PRIVATE OpenSSL::Crypto)
 
 # The command line of everybody who has no node.
 set(cli_folders
-    accounts activities alliance bench check command credits declarations dossier founding import import/page
+    accounts activities alliance check command credits declarations dossier founding import import/page
     inventory keys methodology mirror month reading remote replica shop trust withhold)
 list(TRANSFORM cli_folders PREPEND tools/cmd/tanji/)
 tanji_library(cli tools/cmd/tanji ${cli_folders})
@@ -456,6 +456,13 @@ add_executable(tanji tools/cmd/tanji/main.cpp)
 # With jemalloc, an import needs a tenth less CPU time.
 target_link_libraries(tanji PRIVATE cli CLI11::CLI11 $<$<CONFIG:Release>:PkgConfig::jemalloc>)
 
+# The load generators of tools/benchmark and of some stories. No package has them.
+tanji_library(bench tools/dev/bench)
+target_link_libraries(bench PUBLIC cli)
+add_executable(tanji-bench tools/dev/bench/main.cpp)
+target_link_libraries(tanji-bench PRIVATE bench $<$<CONFIG:Release>:PkgConfig::jemalloc>)
+set_target_properties(bench tanji-bench PROPERTIES EXCLUDE_FROM_ALL $<NOT:$<BOOL:${TANJI_ALL_TESTS}>>)
+
 # What a member runs beside a node, for its users and back ends.
 set(gateway_folders backup campaigns core grants intake link_table links looks office older_data ride_batches ride_data
     ride_table rides shop support today users verdicts wallet)
@@ -475,14 +482,14 @@ target_link_libraries(tanji-gateway
     PRIVATE gateway version CLI11::CLI11 $<$<CONFIG:Release>:PkgConfig::jemalloc>)
 
 # These wait more than they compute, and compile faster with -O1.
-foreach(library tools_base ledger_client postgres terminal cli gateway)
+foreach(library tools_base ledger_client postgres terminal cli bench gateway)
     target_compile_options(${library} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()
 
 add_library(portable OBJECT tools/cmd/portable/start.cpp)
 target_compile_options(portable PRIVATE ${tanji_warnings})
 
-foreach(program tanjid tanjid-demo tanji tanji-gateway)
+foreach(program tanjid tanjid-demo tanji tanji-bench tanji-gateway)
     target_link_libraries(${program} PRIVATE portable)
     target_compile_options(${program} PRIVATE ${tanji_warnings})
     tanji_reuse_headers(${program} headers)

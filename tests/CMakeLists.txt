@@ -112,7 +112,7 @@ tanji_tests(table     LINK table PkgConfig::zip)
 tanji_tests(facts     LINK facts)
 tanji_tests(seal      LINK seal)
 tanji_tests(gateway_tables LINK gateway)
-tanji_tests(tools     LINK cli HOT proof ledger anchor)
+tanji_tests(tools     LINK bench cli HOT proof ledger anchor)
 target_sources(tools_tests PRIVATE anchor/stamp_authority.cpp ledger/world.cpp ledger/world_genesis.cpp)
 
 add_test(NAME house.layering

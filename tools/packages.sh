@@ -221,11 +221,16 @@ build_programs() {
     build release "${program_targets[@]}"
 }
 
+build_benchmark() {
+    build release "${program_targets[@]}" tanji-bench
+}
+
 build_simulator() {
     build release simulation_tests
 }
 
-# prepare programs|simulator [DEPENDENCY…]: installs and builds what is missing or outdated. It prints only to stderr.
+# prepare programs|benchmark|simulator [DEPENDENCY…]: installs and builds what is missing or outdated. It prints only
+# to stderr.
 prepare() {
     step packages install "${build_packages[@]}" "${@:2}"
     step build "build_$1"

@@ -4,7 +4,7 @@
     anchor_cost.py FOLDER_OF_THE_PROGRAMS ANVIL [SECONDS [RECORDS]]
 
 A node gets anchors of one kind at a time, first at the default interval and then every 10 seconds,
-while `tanji bench submit` sends batches. In the last row, the chain's node accepts connections and
+while `tanji-bench submit` sends batches. In the last row, the chain's node accepts connections and
 never answers, and the other outsiders are asked every 10 seconds. The threads that get anchors are
 called `anchors`, so the kernel counts their time separately. Status 1 if a row needs 1 % or more,
 or if the silent chain stops the other anchors."""
@@ -120,7 +120,7 @@ class Measurement:
         node = self.launch("node.log", self.programs / "tanjid", "start", "-c",
                            self.node / "node.toml", *words_of({"drain.delay_s": 0, **settings}))
         until(lambda: is_ready(self.alliance.port), "the node does not start")
-        bench = [self.programs / "tanji", "bench", "submit", "--node",
+        bench = [self.programs / "tanji-bench", "submit", "--node",
                  f"http://127.0.0.1:{self.alliance.port}", "--key",
                  self.alliance.data / "keys/metro.key", "--methodology", "metro-shenzhen@1"]
         load = self.folder / "load"

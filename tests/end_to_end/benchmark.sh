@@ -13,7 +13,7 @@ mkdir data
 ulimit -Sn 1024  # as in a shell of a new machine
 chmod 755 . data # PostgreSQL does not run as root, and has to get in
 
-(ulimit -n 100 && ! "$programs/tanji" bench submit --load none --connections 50 2> said) || fail "50 connections fit"
+(ulimit -n 100 && ! "$programs/tanji-bench" submit --load none --connections 50 2> said) || fail "50 connections fit"
 grep -q "50 connections need 264 open files" said || fail "it does not name the limit of open files"
 
 # Ratios are 1, 2 and 3. The ratio of the medians would be 2.67.

@@ -103,7 +103,7 @@ class Story(snapshot.Story):
 
     def fill(self, records, stride):
         """Submits synthetic rides, and waits until all nodes have a snapshot with them."""
-        self.run("tanji", "bench", "submit", "--key", "metro/metro.key", "--methodology", "metro-shenzhen@1",
+        self.run("tanji-bench", "submit", "--key", "metro/metro.key", "--methodology", "metro-shenzhen@1",
                  "--records", records, "--accounts", 2)
         self.await_snapshot(self.write_to_multiple(stride))
 
@@ -191,7 +191,7 @@ def erase(story):
         until(lambda: all(max(kept(each)) > before for each in story.nodes), "the erasure gets no snapshot")
 
     known = {each["id"] for each in read("/v1/activities?limit=500")["data"]}
-    story.run("tanji", "bench", "submit", *metro, "--methodology", "metro-shenzhen@1", "--records", 30, "--batch", 30,
+    story.run("tanji-bench", "submit", *metro, "--methodology", "metro-shenzhen@1", "--records", 30, "--batch", 30,
               "--accounts", 30)
     batch, = {each["id"] for each in read("/v1/activities?limit=500")["data"]} - known
     story.run("tanji", "--yes", "attest", batch, "--accept", "--method", "all", "--evidence", DIGEST,

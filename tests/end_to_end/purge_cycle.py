@@ -125,8 +125,9 @@ class Story:
     def plant_rides(self):
         """Returns the only ride of each of 30 people."""
         def submit(records, accounts):
-            self.tanji(["metro"], "bench", "submit", "--methodology", "metro-shenzhen@1", "--records", records,
-                       "--batch", records, "--accounts", accounts, "--operator-key", "demo/keys/wallet.key")
+            self.run(self.nodes[1], "tanji-bench", "submit", "--methodology", "metro-shenzhen@1", "--records", records,
+                     "--batch", records, "--accounts", accounts, "--key", "demo/keys/metro.key",
+                     "--operator-key", "demo/keys/wallet.key")
 
         self.tanji(GOVERNORS, "publish", "factors", ROOT / "packs/factors.json")
         self.tanji(GOVERNORS, "publish", "methodology", ROOT / "packs/metro-shenzhen.json", "--scheme", "sz-ph")

@@ -186,9 +186,9 @@ expect 'SELECT firm, year, allowed, emitted, days, retired, offsets, surplus FRO
     $'metro|2023|1000||0|0|0|\nmetro|2024|1000|2000|365|30|30|\nmetro|2025|2000|2000|365|150|100|100'
 
 # --- More than one chunk of leaves. A changed byte in the second keeps only that one out.
-said 0 bench mix --pairs 4200 --group 500 --accounts 100 --connections 1 --warm-up 0 --seconds 600 \
+tanji-bench mix --pairs 4200 --group 500 --accounts 100 --connections 1 --warm-up 0 --seconds 600 \
     --methodology metro-shenzhen@1 --token-file metro.token \
-    --verifier-key $certco --{provider,operator,merchant}-key="$TANJI_KEY"
+    --verifier-key $certco --{provider,operator,merchant}-key="$TANJI_KEY" >said 2>&1 || fail "$(cat said)"
 open
 said 0 mirror "$TANJI_NODE" site
 cp -r site damaged

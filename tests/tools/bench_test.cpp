@@ -1,6 +1,6 @@
 #include "ledger/log/command.h"
 #include "ledger/log/group.h"
-#include "tools/cmd/tanji/bench/requests.h"
+#include "tools/dev/bench/requests.h"
 
 #include <map>
 #include <numeric>

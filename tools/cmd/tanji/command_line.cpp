@@ -57,7 +57,7 @@ const std::vector<HelpSection>& help_sections() {
           "rules",
           "withhold"}},
         {"Keys and raw commands", {"key", "send", "cosign", "submit", "resume"}},
-        {"Tools", {"bench", "completion", "man", "version"}},
+        {"Tools", {"completion", "man", "version"}},
     };
     return sections;
 }
@@ -145,15 +145,7 @@ void collect_helps(
     }
 }
 
-}  // namespace
-
-CommandLine::CommandLine(CliContext& tool)
-    : tool_(tool),
-      app_(std::make_unique<CLI::App>(
-          "Tanji 碳迹: command-line client for a ledger of carbon credits and points.", "tanji"
-      )) {
-    app_->formatter(std::make_shared<GroupedHelpFormatter>());
-    Group all(*app_, state_);
+void register_tanji(Group& all) {
     all.examples(
         "tanji found plan                                  begin to found a consortium",
         "tanji doctor                                      check its nodes and gateways",
@@ -162,6 +154,31 @@ CommandLine::CommandLine(CliContext& tool)
         "tanji verify receipt.json --policy policy.txt     verify a receipt offline",
         "tanji audit http://127.0.0.1:8460                 audit the public log"
     );
+    for (const auto describe :
+         {register_keys,          register_trust,      register_commands,    register_resume,
+          register_import,        register_activities, register_accounts,    register_opening,
+          register_credits,       register_offers,     register_redeem,      register_pickup,
+          register_sale,          register_refunds,    register_till,        register_sales,
+          register_vouchers,      register_month,      register_publish,     register_membership,
+          register_methodologies, register_members,    register_roles,       register_shops,
+          register_proposals,     register_schemes,    register_terms,       register_event_keys,
+          register_nodes,         register_rules,      register_reading,     register_verify,
+          register_dossier,       register_audit,      register_watch,       register_mirror,
+          register_replica,       register_anchors,    register_inventories, register_declarations,
+          register_withhold}) {
+        describe(all);
+    }
+    register_doctor(all);
+    founding::register_founding(all);
+}
+
+}  // namespace
+
+CommandLine::CommandLine(CliContext& tool, const Program& program)
+    : tool_(tool),
+      app_(std::make_unique<CLI::App>(program.about, program.name)) {
+    app_->formatter(std::make_shared<manual::HelpFormatter>());
+    Group all(*app_, state_);
     app_->fallthrough();
     app_->require_subcommand(1);
     app_->set_help_flag("-h,--help", "show this help");
@@ -190,22 +207,18 @@ CommandLine::CommandLine(CliContext& tool)
                 throw CLI::Success{};
             }
     )->description("print the version");
-    for (const auto describe :
-         {register_keys,          register_trust,      register_commands, register_resume,
-          register_import,        register_activities, register_accounts, register_opening,
-          register_credits,       register_offers,     register_redeem,   register_pickup,
-          register_sale,          register_refunds,    register_till,     register_sales,
-          register_vouchers,      register_month,      register_publish,  register_membership,
-          register_methodologies, register_members,    register_roles,    register_shops,
-          register_proposals,     register_schemes,    register_terms,    register_event_keys,
-          register_nodes,         register_rules,      register_reading,  register_verify,
-          register_dossier,       register_audit,      register_watch,    register_mirror,
-          register_replica,       register_anchors,    register_bench,    register_inventories,
-          register_declarations,  register_withhold}) {
-        describe(all);
-    }
-    register_doctor(all);
-    founding::register_founding(all);
+    program.add_subcommands(all);
+}
+
+CommandLine::CommandLine(CliContext& tool)
+    : CommandLine(
+          tool,
+          {.name = "tanji",
+           .about = "Tanji 碳迹: command-line client for a ledger of carbon credits and points.",
+           .add_subcommands = register_tanji}
+      ) {
+    app_->formatter(std::make_shared<GroupedHelpFormatter>());
+    Group all(*app_, state_);
     register_manual(all, *app_);
 }
 

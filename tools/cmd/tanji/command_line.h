@@ -16,8 +16,16 @@ namespace tanji::tools {
 
 class CommandLine {
 public:
+    struct Program {
+        std::string name;
+        std::string about;
+        void (*add_subcommands)(Group& top);
+    };
+
     // Fills `tool` with the global options. REQUIRES: `tool` outlives this object.
     explicit CommandLine(CliContext& tool);
+    // The same for another program that takes the global options of `tanji`.
+    CommandLine(CliContext& tool, const Program& program);
     ~CommandLine();
     CommandLine(const CommandLine&) = delete;
     CommandLine& operator=(const CommandLine&) = delete;

@@ -180,7 +180,6 @@ void register_audit(Group& top);
 void register_watch(Group& top);
 void register_mirror(Group& top);
 void register_anchors(Group& top);
-void register_bench(Group& top);
 
 // Adds the subcommands that write the manual page of `app` and its completion for shells. REQUIRES:
 // `app` outlives the run.

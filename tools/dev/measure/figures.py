@@ -6,7 +6,7 @@ import statistics
 from collections.abc import Generator, Sequence
 from typing import Any
 
-COMMAND_BYTES = 460  # of one that `tanji bench mix` makes, with its signature
+COMMAND_BYTES = 460  # of one that `tanji-bench mix` makes, with its signature
 
 # Names of the systems in the tables. The last five are suffixes.
 OURS, BASELINE = "Tanji", "baseline"

@@ -19,6 +19,7 @@ sys.dont_write_bytecode = True
 import retention  # noqa: E402
 from facts import facts  # noqa: E402
 from place import Failed, Place, Process, Word, free_ports, get, until  # noqa: E402
+from programs import bench_of  # noqa: E402
 from tables import aligned, number  # noqa: E402
 
 PORTION = 1_000_000  # records that are made, and then sent, at a time
@@ -75,7 +76,7 @@ def read_options() -> argparse.Namespace:
                     "long a restart after kill -9 takes, and how long a new node needs to join.",
         epilog="example: tools/dev/measure/growth.py --programs build/release --sizes 1e6,1e7")
     parser.add_argument("--programs", type=pathlib.Path, required=True, metavar="DIR",
-                        help="folder of tanjid and tanji")
+                        help="folder of tanjid, tanji and tanji-bench")
     parser.add_argument("--sizes", type=counts, default=[10**6, 10**7], metavar="LIST",
                         help="numbers of records (default: 1e6,1e7)")
     parser.add_argument("--years", type=int, choices=(3, 6, 9),
@@ -126,16 +127,20 @@ class Node:
         self.process = self.start()
         return time.monotonic() - begin
 
+    def run(self, *words: Word) -> str:
+        return self.place.run([*words, "--node", f"http://127.0.0.1:{self.port}"], env={"HOME": str(self.place.folder)})
+
     def tanji(self, *words: Word) -> str:
-        return self.place.run([self.programs / "tanji", *words, "--node", f"http://127.0.0.1:{self.port}"],
-                              env={"HOME": str(self.place.folder)})
+        return self.run(self.programs / "tanji", *words)
+
+    def submit(self, *words: Word) -> str:
+        return self.run(*bench_of(self.programs), "submit", *words)
 
     def send(self, records: int, accounts: int) -> dict[str, Any]:
         load = self.place.folder / "load"
-        self.tanji("bench", "submit", "--key", self.folder / "keys/metro.key", "--methodology", METHODOLOGY,
-                   "--records", records, "--accounts", accounts, "--prepare", load)
-        sent = json.loads(self.tanji(
-            "bench", "submit", "--load", load, "--connections", 4, "--json", "--node-pid", self.process.pid))
+        self.submit("--key", self.folder / "keys/metro.key", "--methodology", METHODOLOGY,
+                    "--records", records, "--accounts", accounts, "--prepare", load)
+        sent = json.loads(self.submit("--load", load, "--connections", 4, "--json", "--node-pid", self.process.pid))
         load.unlink()
         return dict(sent)
 

@@ -148,7 +148,7 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--install", action="store_true",
                         help="also install the compared systems, Chromium and the SDK's packages (no questions)")
     parser.add_argument("--programs", type=pathlib.Path, metavar="DIR",
-                        help="folder of tanjid and tanji (default: builds them into build/release)")
+                        help="folder of tanjid, tanji and tanji-bench (default: builds them into build/release)")
     parser.add_argument("--folder", type=pathlib.Path, default=pathlib.Path("/var/tmp"), metavar="DIR",
                         help="where the data lies meanwhile, on the disk that is measured (default: /var/tmp)")
     options = parser.parse_args()
@@ -190,7 +190,7 @@ def make_programs(options: argparse.Namespace) -> pathlib.Path:
         steps += ['step peers install "${peer_packages[@]}"',
                   'step sdk "$root/tests/needs" "$root/api/js" "$root/api/pages"']
     if not options.programs:
-        steps.append("prepare programs")
+        steps.append("prepare benchmark")
     script = ["set -euo pipefail", f"root='{ROOT}'", '. "$root/tools/packages.sh"', *steps]
     if steps and subprocess.run(["bash", "-c", "\n".join(script)], stdout=sys.stderr).returncode != 0:
         raise Failed("a package cannot be installed, or the programs cannot be built")

@@ -1,4 +1,4 @@
-"""The small Go programs beside this file, built when they are needed."""
+"""The load generators: `tanji-bench`, and the small Go programs beside this file, built when they are needed."""
 
 import os
 import pathlib
@@ -6,11 +6,20 @@ import shutil
 import subprocess
 from collections.abc import Mapping
 
-from place import Failed, Missing, Place
+from place import Failed, Missing, Place, Word
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 LIBRARIES = pathlib.Path("/usr/share/gocode")  # where Debian's packages of Go libraries are
+
+
+def bench_of(programs: pathlib.Path) -> list[Word]:
+    """The command that loads these programs' nodes. Release 0.7.0 has it as a subcommand of `tanji`."""
+    if (programs / "tanji-bench").exists():
+        return [programs / "tanji-bench"]
+    if subprocess.run([programs / "tanji", "bench"], capture_output=True).stderr.count(b"a subcommand is required"):
+        return [programs / "tanji", "bench"]
+    raise Failed(f"there is no tanji-bench in {programs}: build that target")
 
 
 def built(place: Place, name: str) -> pathlib.Path:

@@ -18,6 +18,7 @@ import urllib.error
 import urllib.request
 
 from place import Failed, Place, Word, free_ports, get, until
+from programs import bench_of
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 
@@ -78,8 +79,9 @@ def measure(place: Place, programs: pathlib.Path, leaves: int) -> bool:
     peaks_mb = []
     for goal in (leaves // 10, leaves):
         while (missing := goal - size()) > 0:
-            place.run([tanji, "bench", "mix", "--demo", "demo", "--group", 500, "--connections", 4, "--warm-up", 0,
-                       "--pairs", max(2000, missing // 2), "--seconds", 3600, "--until", "certified"])
+            place.run([*bench_of(programs), "mix", "--demo", "demo", "--group", 500, "--connections", 4,
+                       "--warm-up", 0, "--pairs", max(2000, missing // 2), "--seconds", 3600,
+                       "--until", "certified"])
         place.run(["psql", "-X", database, "-c", "DROP SCHEMA IF EXISTS tanji CASCADE"])
         audit_s, _ = timed(place, [tanji, "audit", node])
         load_s, peak_mb = timed(place, [tanji, "replica", node, database])

@@ -1,4 +1,4 @@
-"""Reservations and confirmations on Tanji, sent by `tanji bench`. Each ledger and its signed load are prepared
+"""Reservations and confirmations on Tanji, sent by `tanji-bench`. Each ledger and its signed load are prepared
 once, and every measurement runs on a copy."""
 
 import contextlib
@@ -13,6 +13,7 @@ from typing import Any
 from figures import AT_FOLLOWER, COMMAND_CLIENTS, IN_GROUPS, Line, Measured, Work
 from node_cost import Cluster
 from place import Failed, Kept, Place, Process, Word, free_ports
+from programs import bench_of
 from tills import SETUP, waits
 
 GROUP, GROUP_CLIENTS = 250, 8
@@ -61,7 +62,7 @@ class Commands:
     def tills(self, version: Version, nodes: int, delay_ms: int) -> Measured:
         with self.running(version, "lone", nodes, delay_ms) as (cluster, folder):
             def wait(victim: Process | None = None) -> Any:
-                return waits(self.place, self.programs / "tanji", folder, cluster.follower, self.seconds, victim)
+                return waits(self.place, self.programs, folder, cluster.follower, self.seconds, victim)
 
             def line(work: Work) -> Line:
                 return Line(version.name, nodes, work, delay_ms, SETUP)
@@ -103,5 +104,5 @@ class Commands:
         return Kept(self.place, folder), port
 
     def mix(self, port: int, *words: Word) -> str:
-        return self.place.run([self.programs / "tanji", "bench", "mix", "--json", "--node",
+        return self.place.run([*bench_of(self.programs), "mix", "--json", "--node",
                                f"http://127.0.0.1:{port}", *words])

@@ -1,4 +1,4 @@
-"""How long customers wait at the tills of a shop: `tanji bench till`."""
+"""How long customers wait at the tills of a shop: `tanji-bench till`."""
 
 import json
 import pathlib
@@ -7,6 +7,7 @@ import time
 from typing import Any
 
 from place import Failed, Place, Process, Word, until
+from programs import bench_of
 
 TILLS = 20
 SALES = 50  # a second, at all tills together
@@ -16,13 +17,13 @@ UNDISTURBED_S = 1
 SETUP = f"{TILLS} tills at a follower, {SALES} sales a second"
 
 
-def waits(place: Place, tanji: pathlib.Path, folder: pathlib.Path, port: int, seconds: float,
+def waits(place: Place, programs: pathlib.Path, folder: pathlib.Path, port: int, seconds: float,
           victim: Process | None = None) -> Any:
     """The waits until the shop may hand over. `victim` is a node that is killed meanwhile."""
     log = place.folder / "tills.log"
     log.unlink(missing_ok=True)
     words: list[Word] = [
-        tanji, "bench", "till", "--node", f"http://127.0.0.1:{port}", "--json", "--demo", folder,
+        *bench_of(programs), "till", "--node", f"http://127.0.0.1:{port}", "--json", "--demo", folder,
         "--tills", TILLS, "--rate", SALES, "--accounts", ACCOUNTS, "--seconds", max(LEAST_S, round(seconds))]
     tills = place.start(log.name, words, stdout=subprocess.PIPE)
     if victim:
@@ -31,5 +32,5 @@ def waits(place: Place, tanji: pathlib.Path, folder: pathlib.Path, port: int, se
         victim.kill()
     said = tills.communicate()[0]
     if tills.returncode != 0:
-        raise Failed(f"tanji bench till failed: {' '.join(log.read_text().split())[-500:]}")
+        raise Failed(f"tanji-bench till failed: {' '.join(log.read_text().split())[-500:]}")
     return json.loads(said)

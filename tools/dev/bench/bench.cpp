@@ -1,4 +1,4 @@
-#include "tools/cmd/tanji/bench/bench.h"
+#include "tools/dev/bench/bench.h"
 
 #include "ledger/base/bytes.h"
 #include "ledger/base/json.h"
@@ -6,9 +6,9 @@
 #include "ledger/log/batch.h"
 #include "ledger/log/command.h"
 #include "tools/cmd/tanji/accounts/accounts.h"
-#include "tools/cmd/tanji/bench/requests.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/terminal/subcommand.h"
+#include "tools/dev/bench/requests.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/present_members.h"
@@ -406,7 +406,7 @@ std::vector<RequestPair> load_pairs(const std::string& file) {
     for (auto reserve = reader.next(); reserve || pairs.empty(); reserve = reader.next()) {
         auto confirm = reader.next();
         if (!reserve || !confirm || !reserve->body.starts_with('{')) {
-            fail("cannot read {} as a file of `tanji bench mix --prepare`", file);
+            fail("cannot read {} as a file of `tanji-bench mix --prepare`", file);
         }
         pairs.push_back({
             .reserve = {std::move(reserve->body), reserve->signature, reserve->records},
@@ -434,16 +434,15 @@ void bench_submit(CliContext& tool, const BenchOptions& options) {
     unwrap(done);
 }
 
-void register_bench(Group& top) {
-    Group bench = top.group("bench", "load-test a node with synthetic data");
+void register_bench(Group& bench) {
     bench.examples(
-        "tanji bench submit --methodology metro-shenzhen@1 --records 1000000",
-        "tanji bench mix --demo /tmp/demo --until certified"
+        "tanji-bench submit --methodology metro-shenzhen@1 --records 1000000",
+        "tanji-bench mix --demo /tmp/demo --until certified"
     );
     bench.add("submit", "submit SYNTHETIC batches over HTTP until they are certified")
         .examples(
-            "tanji bench submit --methodology metro-shenzhen@1 --key bike.pem --records 1000000",
-            "tanji bench submit … --prepare load.bin && tanji bench submit --load load.bin"
+            "tanji-bench submit --methodology metro-shenzhen@1 --key bike.pem --records 1000000",
+            "tanji-bench submit … --prepare load.bin && tanji-bench submit --load load.bin"
         )
         .run(bench_submit, add_submit_options);
     bench
@@ -452,8 +451,8 @@ void register_bench(Group& top) {
         )
         .examples(
             "tanjid demo --keep /tmp/demo --no-input &",
-            "tanji bench mix --demo /tmp/demo --until certified --node-pid $!",
-            "tanji bench mix --demo /tmp/demo --rate 500 --seconds 20"
+            "tanji-bench mix --demo /tmp/demo --until certified --node-pid $!",
+            "tanji-bench mix --demo /tmp/demo --rate 500 --seconds 20"
         )
         .run(bench_mix, add_mix_options);
     bench
@@ -462,13 +461,13 @@ void register_bench(Group& top) {
             "measure how long customers wait at tills, from the scanned code until the shop may "
             "hand over (SYNTHETIC)"
         )
-        .examples("tanji bench till --demo /tmp/demo --rate 50 --tills 20")
+        .examples("tanji-bench till --demo /tmp/demo --rate 50 --tills 20")
         .run(bench_till, add_till_options);
 }
 
 void require_bench_rules(const LedgerInfo& facts) {
     require_rules(
-        facts, older_rules::lacks_attestation_methods, Message("tanji bench", "tanji bench")
+        facts, older_rules::lacks_attestation_methods, Message("tanji-bench", "tanji-bench")
     );
 }
 

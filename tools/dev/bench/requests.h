@@ -6,8 +6,8 @@
 
 #include "api/client/client_pool.h"
 #include "ledger/base/crypto.h"
-#include "tools/cmd/tanji/bench/bench.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/dev/bench/bench.h"
 #include "tools/lib/client/commands.h"
 #include "tools/lib/client/remote.h"
 

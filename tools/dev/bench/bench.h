@@ -1,4 +1,4 @@
-// `tanji bench`: load generators that measure a node's throughput and latency over HTTP. `submit`
+// `tanji-bench`: load generators that measure a node's throughput and latency over HTTP. `submit`
 // uploads batches, `mix` reserves and confirms points, and `till` times sales at a point of sale.
 // Requests are signed before the clock starts. A run is a closed loop, or an open loop at a fixed
 // rate; then latency counts from the scheduled time, which avoids coordinated omission. All data is
@@ -10,6 +10,7 @@
 #include "ledger/carbon/methodology/factor_set.h"
 #include "ledger/carbon/methodology/methodology.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/client/compose.h"
 #include "tools/lib/rides/record_maker.h"
 
@@ -19,6 +20,8 @@
 #include <vector>
 
 namespace tanji::tools {
+
+void register_bench(Group& bench);
 
 struct BenchOptions {
     std::string prepare;  // only make the batches and write them to this file

@@ -1,13 +1,13 @@
-// The redemption workloads of bench.h. `tanji bench mix` sends pairs of reserve and confirm, and
-// compares the throughput with the rate at which this machine verifies signatures. `tanji bench
+// The redemption workloads of bench.h. `tanji-bench mix` sends pairs of reserve and confirm, and
+// compares the throughput with the rate at which this machine verifies signatures. `tanji-bench
 // till` makes the calls of the point-of-sale page, retries included, and measures from the scan
 // until the sale is certified.
 
 #include "ledger/base/crypto.h"
 #include "ledger/log/command.h"
-#include "tools/cmd/tanji/bench/bench.h"
-#include "tools/cmd/tanji/bench/requests.h"
 #include "tools/cmd/tanji/remote/credentials.h"
+#include "tools/dev/bench/bench.h"
+#include "tools/dev/bench/requests.h"
 
 #include <algorithm>
 #include <atomic>

@@ -1,4 +1,4 @@
-#include "tools/cmd/tanji/bench/requests.h"
+#include "tools/dev/bench/requests.h"
 
 #include "ledger/carbon/parties/scheme.h"
 #include "ledger/log/batch.h"
