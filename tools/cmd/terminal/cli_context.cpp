@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <iostream>
+#include <memory>
 
 #include <sys/ioctl.h>
 #include <unistd.h>
@@ -76,6 +77,21 @@ CliContext::operator ClientOptions() const {
         };
     }
     return options;
+}
+
+CliContext::operator CheckContext() const {
+    const auto tool = std::make_shared<const CliContext>(*this);
+    const auto begin_job = [tool](std::string label, std::string unit, std::uint64_t total) {
+        auto progress = std::make_shared<Progress>(*tool, std::move(label), std::move(unit), total);
+        return [progress](std::uint64_t done) { progress->at(done); };
+    };
+    return {
+        .client = *this,
+        .policy_file = policy_file,
+        .language = language,
+        .on_note = [tool](std::string_view note) { tool->log_info(note); },
+        .begin_job = begin_job,
+    };
 }
 
 bool CliContext::shows_progress() const {

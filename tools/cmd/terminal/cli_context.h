@@ -8,6 +8,7 @@
 #include "ledger/base/crypto.h"
 #include "tools/lib/base/failure.h"
 #include "tools/lib/base/format.h"
+#include "tools/lib/client/check_context.h"
 #include "tools/lib/client/remote.h"
 
 #include <chrono>
@@ -49,6 +50,8 @@ struct CliContext {
     // The nodes and the token. A failover is reported like log_info(). REQUIRES: `err` outlives
     // the result.
     operator ClientOptions() const;  // NOLINT(google-explicit-constructor): `Remote remote(tool)`
+    // Notes and progress go to `err`. REQUIRES: it outlives the result.
+    operator CheckContext() const;  // NOLINT(google-explicit-constructor): `find_trust(tool, …)`
 
     // The message in the language of --lang.
     std::string text(const Message& message) const { return message.in(language); }

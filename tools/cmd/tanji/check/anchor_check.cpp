@@ -126,7 +126,7 @@ Result<std::string> contradiction_of(
 
 // Only the node that the user's file names for this chain and contract is asked.
 AnchorAnswer check_reference(
-    const CliContext& tool, const Anchor& anchor, const AnchorTrust& trust
+    const CheckContext& tool, const Anchor& anchor, const AnchorTrust& trust
 ) {
     const auto claim = ledger::read_chain_reference(anchor);
     if (!claim) {
@@ -171,7 +171,7 @@ AnchorAnswer check_reference(
     return found;
 }
 
-AnchorAnswer check_chain(const CliContext& tool, const Anchor& anchor, const AnchorTrust& trust) {
+AnchorAnswer check_chain(const CheckContext& tool, const Anchor& anchor, const AnchorTrust& trust) {
     if (ledger::is_chain_reference(anchor)) {
         return check_reference(tool, anchor, trust);
     }
@@ -276,7 +276,7 @@ std::vector<std::string> read_names(
     AuditSource& source, const std::string& file, const std::filesystem::path& copy
 ) {
     auto text = try_call([&] { return source.get(file); });
-    if (!text && text.error().cause == Exit::unavailable) {
+    if (!text && text.error().cause == Cause::unavailable) {
         throw text.error();
     }
     std::vector<std::string> names;
@@ -361,7 +361,7 @@ std::string_view name_of(AnchorStatus standing) {
     return standing_names.at(static_cast<std::size_t>(standing));
 }
 
-CheckedAnchor check_anchor(const CliContext& tool, Anchor anchor, const AnchorTrust& trust) {
+CheckedAnchor check_anchor(const CheckContext& tool, Anchor anchor, const AnchorTrust& trust) {
     AnchorAnswer found = anchor.kind == AnchorKind::timestamp ? check_timestamp(anchor, trust)
                          : anchor.kind == AnchorKind::witness ? check_witness(anchor, trust)
                                                               : check_chain(tool, anchor, trust);
@@ -379,14 +379,6 @@ CheckedAnchor check_anchor(const CliContext& tool, Anchor anchor, const AnchorTr
     };
 }
 
-void print_finding(const CliContext& tool, AnchorStatus standing, std::string_view message) {
-    if (standing == AnchorStatus::proven || standing == AnchorStatus::invalid) {
-        tool.tick(standing == AnchorStatus::proven, message);
-    } else if (!tool.json && !tool.quiet) {
-        tool.out << "    " << message << '\n';
-    }
-}
-
 void write(JsonWriter& out, const CheckedAnchor& checked) {
     out.open_object().member("kind", name_of(checked.anchor.kind));
     out.member("standing", name_of(checked.standing));
@@ -395,9 +387,9 @@ void write(JsonWriter& out, const CheckedAnchor& checked) {
     out.member("sentence", checked.message).close_object();
 }
 
-ledger::EvmClient chain_node_of(const CliContext& tool, const TrustedChain& chain) {
+ledger::EvmClient chain_node_of(const CheckContext& tool, const TrustedChain& chain) {
     const api::SplitUrl url = api::split_url(chain.url);
-    const unsigned timeout_s = tool.timeout_s;
+    const unsigned timeout_s = tool.client.timeout_s;
     const auto post = [url,
                        timeout_s](const std::string& body) -> Result<ledger::EvmClient::Reply> {
         const api::ClientRequest request{
@@ -413,7 +405,7 @@ ledger::EvmClient chain_node_of(const CliContext& tool, const TrustedChain& chai
 }
 
 BlockFinality finality_of(
-    const CliContext& tool, const TrustedChain& chain, std::uint64_t block, const Hash& hash
+    const CheckContext& tool, const TrustedChain& chain, std::uint64_t block, const Hash& hash
 ) {
     if (const auto known = chain.headers.find(block); known != chain.headers.end()) {
         return {.standing = compared(known->second, hash)};
@@ -426,26 +418,26 @@ BlockFinality finality_of(
 }
 
 NamedAnchor newest_of_witness(
-    const CliContext& tool, const QueriedWitness& witness, const std::string& origin
+    const CheckContext& tool, const QueriedWitness& witness, const std::string& origin
 ) {
     api::SplitUrl url = api::split_url(witness.url);
     while (url.target.ends_with('/')) {
         url.target.pop_back();
     }
     const std::string target = fmt::format("{}/{}/checkpoint", url.target, sha256(origin).hex());
-    const auto reply = ask_outsider(tool.timeout_s, url.server, {"GET", target, {}, {}});
+    const auto reply = ask_outsider(tool.client.timeout_s, url.server, {"GET", target, {}, {}});
     if (!reply || reply->status != 200) {
         const std::string server = api::without_logins(url.server);
         const std::string why =
             reply ? fmt::format("{} answered with HTTP status {}", server, reply->status)
                   : reply.error().detail;
-        fail(Exit::unavailable, "the witness {}: {}", witness.key.name, why);
+        fail(Cause::unavailable, "the witness {}: {}", witness.key.name, why);
     }
     const std::string& note = reply->body;
     auto anchor = ledger::witness_anchor(note, cosignatures_by(witness.key, note), witness.key);
     if (!anchor) {
         fail(
-            Exit::unavailable,
+            Cause::unavailable,
             "the witness {} shows no checkpoint that it has cosigned: {}",
             witness.key.name,
             anchor.error().detail
@@ -470,7 +462,7 @@ std::vector<NamedAnchor> newest_anchors(AuditSource& source, const std::string& 
     std::vector<NamedAnchor> anchors;
     for (const AnchorFile& file : newest_files(source)) {
         if (std::chrono::steady_clock::now() > deadline) {
-            fail(Exit::unavailable, "{} did not serve its newest anchors within a minute", name);
+            fail(Cause::unavailable, "{} did not serve its newest anchors within a minute", name);
         }
         anchors.push_back(read_files(source, name, {&file, 1}, {}).front());
     }

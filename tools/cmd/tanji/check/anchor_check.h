@@ -11,7 +11,7 @@
 #include "ledger/base/json.h"
 #include "tools/cmd/tanji/check/anchor_trust.h"
 #include "tools/cmd/tanji/check/log_tree.h"
-#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/check_context.h"
 
 #include <cstdint>
 #include <filesystem>
@@ -33,15 +33,15 @@ struct CheckedAnchor {
 // Checks the proof of an anchor. It does not check that the members signed its note. Asks a node of
 // the chain if the trust file names one, and otherwise needs no network. The message is in the
 // tool's language and contains no name or time that the proof does not cover.
-CheckedAnchor check_anchor(const CliContext& tool, ledger::Anchor anchor, const AnchorTrust& trust);
+CheckedAnchor check_anchor(
+    const CheckContext& tool, ledger::Anchor anchor, const AnchorTrust& trust
+);
 
-// Prints the message of a check, with a tick if something is proven and a cross if it is invalid.
-void print_finding(const CliContext& tool, AnchorStatus standing, std::string_view message);
 // {"kind","standing","size","time","sentence"}; `time` is null unless a proof covers it.
 void write(JsonWriter& out, const CheckedAnchor& checked);
 
 // The node that the user's file names for this chain. REQUIRES: it names one.
-ledger::EvmClient chain_node_of(const CliContext& tool, const TrustedChain& chain);
+ledger::EvmClient chain_node_of(const CheckContext& tool, const TrustedChain& chain);
 
 struct BlockFinality {
     AnchorStatus standing = AnchorStatus::open;
@@ -52,7 +52,7 @@ struct BlockFinality {
 // node in the trust file. `open` if that is not known yet, `invalid` if the chain has another block
 // with that number.
 BlockFinality finality_of(
-    const CliContext& tool, const TrustedChain& chain, std::uint64_t block, const Hash& hash
+    const CheckContext& tool, const TrustedChain& chain, std::uint64_t block, const Hash& hash
 );
 
 struct NamedAnchor {
@@ -90,7 +90,7 @@ void save_anchor(const std::filesystem::path& folder, const ledger::Anchor& anch
 // The newest checkpoint that a witness has cosigned for the log of that origin. The witness itself
 // is asked, so the members cannot hide it.
 NamedAnchor newest_of_witness(
-    const CliContext& tool, const QueriedWitness& witness, const std::string& origin
+    const CheckContext& tool, const QueriedWitness& witness, const std::string& origin
 );
 
 // Stamped bytes and the answer of the time stamp authority, as two files for `openssl ts -verify`.

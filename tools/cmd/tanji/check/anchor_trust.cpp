@@ -24,7 +24,7 @@ constexpr std::size_t trust_bytes_max = 1024UZ * 1024;
 constexpr std::int64_t require_max = 100;
 constexpr std::int64_t integer_max = std::numeric_limits<std::int64_t>::max();
 
-// Reads the tables of the file. The first error is thrown as a CliError.
+// Reads the tables of the file. The first error is thrown as a Failure.
 class TrustReader {
 public:
     explicit TrustReader(fs::path file) : file_(std::move(file)) {}
@@ -246,16 +246,10 @@ AnchorTrust find_anchor_trust(const std::string& file) {
     } catch (const toml::parse_error& error) {
         const auto [line, column] = error.source().begin;
         const Message what = tr("{}, line {}: {}", path.string(), line, error.description());
-        fail(Exit::usage, with_cause(what, find_mistyped(text, line, column)));
-    } catch (const CliError& error) {
+        fail(Cause::usage, with_cause(what, find_mistyped(text, line, column)));
+    } catch (const Failure& error) {
         fail(error.cause, with_cause(error.translatable(), find_invisible(text)), error.code);
     }
-}
-
-void add_anchors_options(Subcommand& command, std::string& file) {
-    command.option(
-        "--anchors", &file, "file that names the outsiders you trust; default: anchors.toml"
-    );
 }
 
 }  // namespace tanji::tools

@@ -7,7 +7,6 @@
 
 #include "ledger/log/note.h"
 #include "tools/cmd/tanji/seal/seal.h"
-#include "tools/cmd/terminal/subcommand.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -60,8 +59,5 @@ struct AnchorTrust {
 // trusted if that does not exist. Relative names of other files begin at its folder. Unknown keys
 // and wrong types are errors that name the line.
 AnchorTrust find_anchor_trust(const std::string& file);
-
-// Adds --anchors, the file that names trusted outsiders.
-void add_anchors_options(Subcommand& command, std::string& file);
 
 }  // namespace tanji::tools

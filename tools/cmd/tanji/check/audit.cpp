@@ -1,4 +1,14 @@
-#include "tools/cmd/tanji/check/audit.h"
+// `tanji audit`: verifies the whole public transparency log, from a node, a mirror or a saved copy.
+//
+// It reads the checkpoint, tiles and entry bundles (C2SP tlog-tiles), recomputes the RFC 6962
+// Merkle tree, verifies the leaves' signatures and replays them in order
+// (ledger/verify/audit/replay.h). The root must be that of a checkpoint cosigned by the quorum that
+// follows from genesis. The monthly totals that members signed must be those of the log.
+// audit_history.h then looks for forks and truncation. With a token, audit_records.h and
+// audit_custody.h also check private data, and audit_statement.h writes the statement of a year.
+//
+// Bundles are fetched and verified in parallel (prefetcher.h); the tree and the replay are
+// sequential. What grows with records, sales and accounts spills to a file (audit_scratch.h).
 
 #include "ledger/base/ids.h"
 #include "ledger/base/json.h"
@@ -21,6 +31,7 @@
 #include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/check/follow.h"
 #include "tools/cmd/tanji/check/log_tree.h"
+#include "tools/cmd/tanji/check/prefetcher.h"
 #include "tools/cmd/tanji/check/seal_check.h"
 #include "tools/cmd/tanji/month/settled.h"
 #include "tools/cmd/tanji/trust/trust.h"
@@ -638,7 +649,7 @@ void Audit::walk() {
         }
         take(n, bundle);
         if (records_) {
-            records_->take(bundle.leaves, *replay_, progress);
+            records_->take(bundle.leaves, *replay_, [&](std::uint64_t done) { progress.at(done); });
         }
         if (custody_) {
             custody_->take(bundle.leaves, *replay_);

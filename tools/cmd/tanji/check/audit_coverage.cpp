@@ -152,17 +152,17 @@ Json Coverage::gaps_json() const {
     });
 }
 
-void warn_of_scratch_space(const CliContext& tool, const AuditOptions& options, TreeSize size) {
+void warn_of_scratch_space(const CheckContext& tool, const AuditOptions& options, TreeSize size) {
     constexpr std::uint64_t megabyte = 1'000'000;
     const std::filesystem::path folder = audit_scratch_folder();
     const std::uint64_t available = room_for_file(folder);
     const std::uint64_t for_log = size * audit_bytes_per_leaf;
     const std::uint64_t room = (available - std::min(available, for_log)) / audit_bytes_per_record;
     std::map<LeafIndex, OpenBatch> batches;
-    if (!tool.token_file.empty() && size * ledger::batch_records_max > room) {
+    if (!tool.client.token_file.empty() && size * ledger::batch_records_max > room) {
         // The audit itself reports a bad token or node.
         ignore_errors([&] {
-            Remote remote(tool);
+            Remote remote(tool.client);
             batches = open_batches(remote, options);
         });
     }

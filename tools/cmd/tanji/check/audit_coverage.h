@@ -7,8 +7,9 @@
 #include "ledger/log/batch.h"
 #include "ledger/log/leaf.h"
 #include "ledger/verify/audit/replay.h"
-#include "tools/cmd/tanji/check/check.h"
+#include "tools/cmd/tanji/check/audit_options.h"
 #include "tools/lib/base/json_builder.h"
+#include "tools/lib/client/check_context.h"
 
 #include <cstdint>
 #include <map>
@@ -79,6 +80,6 @@ private:
 
 // Warns if the scratch file for a log of this size will probably not fit into its folder, and names
 // the --from that would. `tool` has the node with the records.
-void warn_of_scratch_space(const CliContext& tool, const AuditOptions& options, TreeSize size);
+void warn_of_scratch_space(const CheckContext& tool, const AuditOptions& options, TreeSize size);
 
 }  // namespace tanji::tools

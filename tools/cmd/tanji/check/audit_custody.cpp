@@ -8,7 +8,7 @@
 #include "ledger/state/store/schema.h"
 #include "ledger/verify/audit/replay_leaf.h"
 #include "ledger/verify/receipt/receipt.h"
-#include "tools/cmd/tanji/check/audit.h"
+#include "tools/cmd/tanji/check/prefetcher.h"
 
 #include <algorithm>
 #include <array>
@@ -86,11 +86,11 @@ Outflow outflow_of(const Leaf& leaf, const JsonValue& body, Amount given_up) {
 
 }  // namespace
 
-CustodyAudit::CustodyAudit(const CliContext& tool, unsigned jobs, ledger::Scratch& scratch)
+CustodyAudit::CustodyAudit(const CheckContext& tool, unsigned jobs, ledger::Scratch& scratch)
     : scratch_(scratch),
       days_(std::in_place, *earlier_days_) {
     for (unsigned i = 0; i < jobs; ++i) {
-        remotes_.emplace_back(tool);
+        remotes_.emplace_back(tool.client);
     }
 }
 

@@ -11,8 +11,7 @@
 #include "ledger/state/store/overlay.h"
 #include "ledger/state/store/store.h"
 #include "ledger/verify/audit/replay.h"
-#include "tools/cmd/tanji/check/check.h"
-#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/check_context.h"
 #include "tools/lib/client/remote.h"
 
 #include <cstdint>
@@ -28,7 +27,7 @@ namespace tanji::tools {
 class CustodyAudit {
 public:
     // Reads from the node that `tool` names.
-    CustodyAudit(const CliContext& tool, unsigned jobs, ledger::Scratch& scratch);
+    CustodyAudit(const CheckContext& tool, unsigned jobs, ledger::Scratch& scratch);
 
     // Asks the node which blocks it has deleted, for example after an erasure. Call it before
     // take().

@@ -3,7 +3,6 @@
 #include "ledger/log/evidence.h"
 #include "ledger/log/note.h"
 #include "tools/cmd/tanji/check/anchor_check.h"
-#include "tools/cmd/tanji/check/verify_evidence.h"
 #include "tools/cmd/tanji/check/wording.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/remote.h"
@@ -44,15 +43,15 @@ void take_notes(const ledger::Evidence& evidence, const std::string& name, NodeE
 
 // Reads GET /v1/evidence of a node. Nothing for a mirror or a saved copy, which have none, and only
 // what the node chooses to show: a dishonest one withholds it.
-NodeEvidence evidence_of(const CliContext& tool, const std::string& source) {
+NodeEvidence evidence_of(const CheckContext& tool, const std::string& source) {
     NodeEvidence found;
     const std::size_t host = source.find("://");
     const std::size_t path = source.find('/', host + 3);
     if (host == std::string::npos || (path != std::string::npos && path + 1 < source.size())) {
         return found;  // a folder, or a mirror in one
     }
-    CliContext asked = tool;
-    asked.node = source.substr(0, path);
+    ClientOptions asked = tool.client;
+    asked.nodes = source.substr(0, path);
     asked.token_file.clear();
     Remote remote(asked);
     const auto answer = remote.try_json("/v1/evidence");
@@ -124,7 +123,7 @@ AuditHistory AuditHistory::open(const AuditOptions& options) {
 }
 
 void AuditHistory::gather(
-    const CliContext& tool,
+    const CheckContext& tool,
     const ledger::Genesis& genesis,
     const ledger::Checkpoint& checkpoint,
     AuditSource& source
@@ -146,7 +145,7 @@ void AuditHistory::gather(
     }
 }
 
-SavedFiles AuditHistory::query_witnesses(const CliContext& tool, const std::string& origin) {
+SavedFiles AuditHistory::query_witnesses(const CheckContext& tool, const std::string& origin) {
     SavedFiles answers;
     for (const QueriedWitness& witness : trust_.queried_witnesses) {
         auto newest = try_call([&] { return newest_of_witness(tool, witness, origin); });
@@ -160,7 +159,7 @@ SavedFiles AuditHistory::query_witnesses(const CliContext& tool, const std::stri
     return answers;
 }
 
-void AuditHistory::compare(const CliContext& tool, LogTree& log, const ledger::Pinned& pinned) {
+void AuditHistory::compare(const CheckContext& tool, LogTree& log, const ledger::Pinned& pinned) {
     // All of them are asked: each names something else that helps to find out what happened.
     Caught<void> same = try_call([&] { return past_.compare(tool, trust_, log, roots_, pinned); });
     const auto also = [&](Caught<void> next) {
@@ -192,7 +191,7 @@ void AuditHistory::compare_contracts(LogTree& log, const ledger::Pinned& pinned)
 }
 
 // The members may have left a contract for another one, which the user's file does not name.
-void AuditHistory::search_successors(const CliContext& tool) {
+void AuditHistory::search_successors(const CheckContext& tool) {
     const auto named = contracts();
     for (const ContractCheck& contract : contracts_) {
         const auto& next = contract.successor();
@@ -218,7 +217,7 @@ void AuditHistory::search_successors(const CliContext& tool) {
 
 // A folder may be an old copy, but a server has to show what was anchored a while ago. That is
 // judged by the auditor's clock, because the members can set theirs back.
-void AuditHistory::check_ledger_end(const CliContext& tool, const LogTree& log) {
+void AuditHistory::check_ledger_end(const CheckContext& tool, const LogTree& log) {
     const TimeMs due = begun_ - TimeMs{clock_tolerance_s} * tanji::ms_per_s;
     TreeSize known = past_.longer_before(due);
     for (const ComparedContract& contract : contracts()) {
@@ -236,7 +235,7 @@ void AuditHistory::check_ledger_end(const CliContext& tool, const LogTree& log) 
 
 void AuditHistory::verdict() const {
     if (is_behind_) {
-        fail(Exit::unavailable, "the log adds up, but its end is missing");
+        fail(Cause::unavailable, "the log adds up, but its end is missing");
     }
     std::uint64_t lost = 0;
     for (const ComparedContract& contract : contracts()) {
@@ -244,7 +243,7 @@ void AuditHistory::verdict() const {
     }
     if (lost > options_->accept_lost) {
         fail(
-            Exit::lost,
+            Cause::lost,
             "a successor has dropped {0} anchored leaves. If the members have explained that, "
             "audit with --accept-lost {0}",
             lost
@@ -252,13 +251,13 @@ void AuditHistory::verdict() const {
     }
     if (!is_complete()) {
         fail(
-            Exit::unavailable,
+            Cause::unavailable,
             "the log adds up, but not everybody could be asked whether it is the only history"
         );
     }
     if (const CheckedAnchor* invalid = find_unbacked(newest_anchors_)) {
         fail(
-            Exit::unavailable,
+            Cause::unavailable,
             "the log adds up, but it has no valid anchor of this kind: {}",
             invalid->message
         );
@@ -266,7 +265,7 @@ void AuditHistory::verdict() const {
 }
 
 // What an earlier audit or the node itself knows of a contract that could not be compared now.
-void AuditHistory::check_contradictions(const CliContext& tool, LogTree& log) {
+void AuditHistory::check_contradictions(const CheckContext& tool, LogTree& log) {
     if (const auto other = find_other_root(ledger_, log)) {
         not_proven(
             "{}: another history: {} holds another root for the first {} leaves, as an earlier "
@@ -322,19 +321,19 @@ bool AuditHistory::is_complete() const {
 }
 
 void AuditHistory::compare_other(
-    const CliContext& tool, LogTree& log, const ledger::Pinned& pinned
+    const CheckContext& tool, LogTree& log, const ledger::Pinned& pinned
 ) {
     auto other = LogTree::open(AuditSource::of(tool, options_->compare), options_->compare);
     check_signatures(other, pinned);
     other_size_ = other.size();
     auto same = try_call([&] { return check_same_history(log, other, pinned); });
-    if (!same && same.error().cause == Exit::fork) {
-        same.error().cause = Exit::unproven;  // as for every other audit that fails
+    if (!same && same.error().cause == Cause::fork) {
+        same.error().cause = Cause::unproven;  // as for every other audit that fails
     }
     unwrap(same);
 }
 
-void AuditHistory::save(const CliContext& tool, const LogTree& log) const {
+void AuditHistory::save(const CheckContext& tool, const LogTree& log) const {
     if (auto saved = try_call([&] { return past_.save(tool, trust(), log); }); !saved) {
         tool.log_info(saved.error().message
         );  // a valid log stays valid if nothing can be remembered

@@ -10,11 +10,11 @@
 #include "ledger/log/checkpoint.h"
 #include "ledger/log/policy.h"
 #include "tools/cmd/tanji/check/anchor_trust.h"
+#include "tools/cmd/tanji/check/audit_options.h"
 #include "tools/cmd/tanji/check/audit_past.h"
-#include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/check/contract_check.h"
 #include "tools/cmd/tanji/check/log_tree.h"
-#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/check_context.h"
 
 #include <filesystem>
 #include <optional>
@@ -64,7 +64,7 @@ public:
     // Reads the anchors, and asks the outsiders that the user's file names. Call it before the
     // leaves are read. REQUIRES: `tool` and `genesis` outlive this object.
     void gather(
-        const CliContext& tool,
+        const CheckContext& tool,
         const ledger::Genesis& genesis,
         const ledger::Checkpoint& checkpoint,
         AuditSource& source
@@ -73,9 +73,9 @@ public:
 
     // Fails as unproven if the log is another history, and names every source that shows it. `log`
     // has to be the audited one.
-    void compare(const CliContext& tool, LogTree& log, const ledger::Pinned& pinned);
+    void compare(const CheckContext& tool, LogTree& log, const ledger::Pinned& pinned);
     // Saves this audit for the next one. REQUIRES: compare() passed.
-    void save(const CliContext& tool, const LogTree& log) const;
+    void save(const CheckContext& tool, const LogTree& log) const;
 
     const AuditCopy& copy() const { return copy_; }
     const PastCheckpoints& past() const { return past_; }
@@ -97,12 +97,12 @@ public:
     const std::string& other_name() const { return options_->compare; }
 
 private:
-    SavedFiles query_witnesses(const CliContext& tool, const std::string& origin);
+    SavedFiles query_witnesses(const CheckContext& tool, const std::string& origin);
     void compare_contracts(LogTree& log, const ledger::Pinned& pinned);
-    void search_successors(const CliContext& tool);
-    void check_ledger_end(const CliContext& tool, const LogTree& log);
-    void compare_other(const CliContext& tool, LogTree& log, const ledger::Pinned& pinned);
-    void check_contradictions(const CliContext& tool, LogTree& log);
+    void search_successors(const CheckContext& tool);
+    void check_ledger_end(const CheckContext& tool, const LogTree& log);
+    void compare_other(const CheckContext& tool, LogTree& log, const ledger::Pinned& pinned);
+    void check_contradictions(const CheckContext& tool, LogTree& log);
 
     const AuditOptions* options_ = nullptr;
     AnchorTrust trust_;

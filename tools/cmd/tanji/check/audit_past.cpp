@@ -1,7 +1,6 @@
 #include "tools/cmd/tanji/check/audit_past.h"
 
 #include "ledger/base/crypto.h"
-#include "tools/cmd/tanji/check/verify_evidence.h"
 #include "tools/lib/base/files.h"
 
 #include <algorithm>
@@ -185,7 +184,7 @@ TreeSize PastCheckpoints::longer_before(TimeMs time) const {
 }
 
 void PastCheckpoints::compare(
-    const CliContext& tool,
+    const CheckContext& tool,
     const AnchorTrust& trust,
     LogTree& log,
     const HistoricRoots& roots,
@@ -252,7 +251,7 @@ void PastCheckpoints::compare(
 
 // The trace that the log contradicts, in words.
 std::string PastCheckpoints::difference(
-    const CliContext& tool, const AnchorTrust& trust, const Trace& trace
+    const CheckContext& tool, const AnchorTrust& trust, const Trace& trace
 ) const {
     return trace.anchor ? fmt::format(
                               "the first anchor that does not fit is {}, of {} leaves ({})",
@@ -271,7 +270,7 @@ std::string PastCheckpoints::difference(
 
 // An invented anchor with a late time would keep the true ones from being remembered.
 std::vector<const Anchor*> PastCheckpoints::newest_fitting(
-    const CliContext& tool, const AnchorTrust& trust
+    const CheckContext& tool, const AnchorTrust& trust
 ) const {
     const TimeMs latest = now_ms() + remembered_every;
     std::map<std::pair<ledger::AnchorKind, std::string>, const Anchor*> newest;
@@ -290,8 +289,9 @@ std::vector<const Anchor*> PastCheckpoints::newest_fitting(
     return {anchors.begin(), anchors.end()};
 }
 
-std::vector<CheckedAnchor> PastCheckpoints::newest(const CliContext& tool, const AnchorTrust& trust)
-    const {
+std::vector<CheckedAnchor> PastCheckpoints::newest(
+    const CheckContext& tool, const AnchorTrust& trust
+) const {
     std::map<std::pair<ledger::AnchorKind, std::string>, std::vector<const Anchor*>> by_outsider;
     for (const Trace& trace : traces_) {
         if (trace.anchor && trace.fits) {
@@ -316,7 +316,7 @@ std::vector<CheckedAnchor> PastCheckpoints::newest(const CliContext& tool, const
     return checked;
 }
 
-void PastCheckpoints::save(const CliContext& tool, const AnchorTrust& trust, const LogTree& log)
+void PastCheckpoints::save(const CheckContext& tool, const AnchorTrust& trust, const LogTree& log)
     const {
     if (before_ && log.size() < before_->size) {
         return;

@@ -14,7 +14,7 @@
 #include "tools/cmd/tanji/check/anchor_check.h"
 #include "tools/cmd/tanji/check/anchor_trust.h"
 #include "tools/cmd/tanji/check/log_tree.h"
-#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/check_context.h"
 
 #include <cstddef>
 #include <filesystem>
@@ -64,7 +64,7 @@ public:
     // first anchor that does not fit, and saves evidence. `log` is the audited one, and `roots` has
     // its roots.
     void compare(
-        const CliContext& tool,
+        const CheckContext& tool,
         const AnchorTrust& trust,
         LogTree& log,
         const HistoricRoots& roots,
@@ -75,7 +75,7 @@ public:
 
     // After compare(): the number of anchors that fit, and the newest of them by each outsider.
     std::size_t fitting() const { return fitting_; }
-    std::vector<CheckedAnchor> newest(const CliContext& tool, const AnchorTrust& trust) const;
+    std::vector<CheckedAnchor> newest(const CheckContext& tool, const AnchorTrust& trust) const;
     // After compare(): the largest checkpoint beyond the end of the log that was cosigned before
     // `time`, by its leaves. 0 if there is none.
     TreeSize longer_before(TimeMs time) const;
@@ -83,7 +83,7 @@ public:
     const std::optional<ledger::Checkpoint>& before() const { return before_; }
 
     // Remembers this audit, unless the last one saw a longer log. REQUIRES: compare() passed.
-    void save(const CliContext& tool, const AnchorTrust& trust, const LogTree& log) const;
+    void save(const CheckContext& tool, const AnchorTrust& trust, const LogTree& log) const;
 
 private:
     // An earlier signed checkpoint.
@@ -102,9 +102,9 @@ private:
     void add(NamedNote named);
     std::filesystem::path remembered() const { return folder_ / "anchors"; }
     std::vector<const ledger::Anchor*> newest_fitting(
-        const CliContext& tool, const AnchorTrust& trust
+        const CheckContext& tool, const AnchorTrust& trust
     ) const;
-    std::string difference(const CliContext& tool, const AnchorTrust& trust, const Trace& trace)
+    std::string difference(const CheckContext& tool, const AnchorTrust& trust, const Trace& trace)
         const;
 
     Hash ledger_;

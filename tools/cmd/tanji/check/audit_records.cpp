@@ -5,7 +5,7 @@
 #include "ledger/base/json.h"
 #include "ledger/log/batch.h"
 #include "ledger/verify/audit/replay_leaf.h"
-#include "tools/cmd/tanji/check/audit.h"
+#include "tools/cmd/tanji/check/prefetcher.h"
 
 #include <algorithm>
 
@@ -17,10 +17,10 @@ using ledger::BatchHeader;
 
 namespace {
 
-CliContext asking_node(const CliContext& tool, const AuditOptions& options) {
-    CliContext asking = tool;
+CheckContext asking_node(const CheckContext& tool, const AuditOptions& options) {
+    CheckContext asking = tool;
     if (options.source.contains("://")) {
-        asking.node = options.source;
+        asking.client.nodes = options.source;
     }
     return asking;
 }
@@ -36,10 +36,10 @@ void failed_at(LeafIndex index, std::string_view type, const CommandId& id, cons
     const std::string location = fmt::format("leaf {} ({} {})", index, type, id.hex());
     if (error.code == ErrorCode::authentication_required ||
         error.code == ErrorCode::token_invalid) {
-        fail(Exit::refused, "the node does not accept the token: {}", error.detail);
+        fail(Cause::refused, "the node does not accept the token: {}", error.detail);
     }
     if (std::ranges::count(unanswered, error.code) > 0) {
-        fail(Exit::unavailable, "{}: {}", location, error.detail);
+        fail(Cause::unavailable, "{}: {}", location, error.detail);
     }
     if (error.code == ErrorCode::pruned || error.code == ErrorCode::not_found) {
         not_proven(
@@ -73,7 +73,7 @@ std::vector<std::string> lines_of_reply(std::string_view text) {
     return lines;
 }
 
-std::unexpected<Error> error_from(const CliError& failed) {
+std::unexpected<Error> error_from(const Failure& failed) {
     const auto code = error_code_of(failed.code).value_or(ErrorCode::outcome_unknown);
     return refuse(code, "{}", failed.message);
 }
@@ -94,7 +94,7 @@ Result<std::vector<std::string>> RecordsAudit::Reader::allocations(const Command
 }
 
 RecordsAudit::RecordsAudit(
-    const CliContext& tool,
+    const CheckContext& tool,
     unsigned jobs,
     TimeMs pruned_until,
     const AuditOptions& options,
@@ -237,7 +237,7 @@ void RecordsAudit::fail_step(const Step& step, const Error& error) {
         if (again ? again->erased > before->second.erased
                   : gap_of_refusal(again.error()).has_value()) {
             fail(
-                Exit::unavailable,
+                Cause::unavailable,
                 "records of batch {} were closed, erased or pruned during the audit: run it again",
                 id.hex()
             );
@@ -247,7 +247,7 @@ void RecordsAudit::fail_step(const Step& step, const Error& error) {
 }
 
 void RecordsAudit::take(
-    std::span<const Leaf> leaves, const ledger::Replay& replay, Progress& progress
+    std::span<const Leaf> leaves, const ledger::Replay& replay, const OnProgress& progress
 ) {
     const auto steps = steps_of(leaves, replay);
     Prefetcher<Read> ahead(
@@ -258,7 +258,7 @@ void RecordsAudit::take(
     for (const Step& step : steps) {
         take_step(step, ahead.next());
         taken_ += step.header && !step.grant ? step.header->count : 0;
-        progress.at(step.index + taken_);
+        progress(step.index + taken_);
     }
 }
 
@@ -305,8 +305,8 @@ const ledger::FactorSet& AuditDocuments::factors(const std::string& ref) const {
     return factor_sets_.at(ref);
 }
 
-NodeBatches::NodeBatches(const CliContext& tool, const AuditDocuments& documents)
-    : remote_(tool),
+NodeBatches::NodeBatches(const CheckContext& tool, const AuditDocuments& documents)
+    : remote_(tool.client),
       documents_(documents) {}
 
 Result<std::string> NodeBatches::get(

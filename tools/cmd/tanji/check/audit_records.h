@@ -12,8 +12,8 @@
 #include "ledger/verify/audit/replay.h"
 #include "ledger/verify/audit/replay_records.h"
 #include "tools/cmd/tanji/check/audit_coverage.h"
-#include "tools/cmd/tanji/check/check.h"
-#include "tools/cmd/terminal/cli_context.h"
+#include "tools/cmd/tanji/check/audit_options.h"
+#include "tools/lib/client/check_context.h"
 #include "tools/lib/client/remote.h"
 
 #include <array>
@@ -53,7 +53,7 @@ private:
 class NodeBatches : public ledger::BatchReader {
 public:
     // Keeps the reference.
-    NodeBatches(const CliContext& tool, const AuditDocuments& documents);
+    NodeBatches(const CheckContext& tool, const AuditDocuments& documents);
 
     Result<ledger::RecomputedBatch> records(
         const CommandId& batch, const ledger::BatchHeader& header
@@ -83,7 +83,7 @@ public:
     // up to `pruned_until`, and notes in `covered` what it did with each. Keeps the last three
     // references.
     RecordsAudit(
-        const CliContext& tool,
+        const CheckContext& tool,
         unsigned jobs,
         TimeMs pruned_until,
         const AuditOptions& options,
@@ -93,7 +93,9 @@ public:
 
     // Takes the next leaves of the log. REQUIRES: `replay` and note_batch() have taken them.
     void take(
-        std::span<const ledger::Leaf> leaves, const ledger::Replay& replay, Progress& progress
+        std::span<const ledger::Leaf> leaves,
+        const ledger::Replay& replay,
+        const OnProgress& progress
     );
     // Fails for a pruned batch that nodes still have to keep. REQUIRES: all leaves are taken.
     void finish(const ledger::Replay& replay);

@@ -3,6 +3,7 @@
 #include "ledger/base/json_fields.h"
 #include "ledger/base/rules.h"
 #include "ledger/verify/audit/replay_governance.h"
+#include "tools/cmd/tanji/check/findings.h"
 #include "tools/cmd/tanji/check/wording.h"
 #include "tools/lib/base/format.h"
 

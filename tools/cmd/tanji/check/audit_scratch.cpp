@@ -20,7 +20,7 @@ namespace {
 
 class UnlinkedPageFile : public ledger::ScratchFile {
 public:
-    UnlinkedPageFile(const CliContext& tool, std::filesystem::path folder)
+    UnlinkedPageFile(const CheckContext& tool, std::filesystem::path folder)
         : tool_(tool),
           folder_(std::move(folder)) {}
     ~UnlinkedPageFile() override {
@@ -102,7 +102,7 @@ private:
         );
     }
 
-    const CliContext& tool_;
+    CheckContext tool_;
     std::filesystem::path folder_;
     int descriptor_ = -1;
     Block block_;
@@ -128,7 +128,7 @@ std::uint64_t room_for_file(const std::filesystem::path& folder) {
 }
 
 std::shared_ptr<ledger::Scratch> make_audit_scratch(
-    const CliContext& tool, const std::filesystem::path& folder
+    const CheckContext& tool, const std::filesystem::path& folder
 ) {
     constexpr std::size_t cached_pages = 4'096;  // 16 MiB; the kernel caches more if it has room
     return std::make_shared<ledger::Scratch>(

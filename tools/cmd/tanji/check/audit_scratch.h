@@ -6,7 +6,7 @@
 #pragma once
 
 #include "ledger/verify/audit/scratch.h"
-#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/check_context.h"
 
 #include <cstdint>
 #include <filesystem>
@@ -22,7 +22,7 @@ std::uint64_t room_for_file(const std::filesystem::path& folder);
 
 // Keeps the reference, to warn of a folder in memory.
 std::shared_ptr<ledger::Scratch> make_audit_scratch(
-    const CliContext& tool, const std::filesystem::path& folder
+    const CheckContext& tool, const std::filesystem::path& folder
 );
 
 }  // namespace tanji::tools

@@ -83,7 +83,7 @@ void WithheldAudit::check_orders(LogTree& audited, AuditSource source) {
         }
         const ledger::BundledEntry& entry = log.at(about);
         if (entry.order_index != 0) {
-            fail(Exit::unavailable, "leaf {} was withheld during the audit: try again", about);
+            fail(Cause::unavailable, "leaf {} was withheld during the audit: try again", about);
         }
         order->fits = ledger::masked_as_ordered(order->terms, entry.text).has_value();
     }

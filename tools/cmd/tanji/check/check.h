@@ -1,17 +1,22 @@
 // Options and entry points of the subcommands that verify a ledger without trusting a node: `trust`
 // pins it (trust.h), `receipt` downloads inclusion proofs (receipt.h), `verify` checks them offline
-// (verify.h), `audit` replays the whole transparency log (audit.h), and `watch` monitors nodes for
-// forks (watch.h).
+// (verify.h), `audit` replays the whole transparency log (audit.cpp), and `watch` monitors nodes
+// for forks (watch.h).
 
 #pragma once
 
+#include "tools/cmd/tanji/check/audit_options.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/cmd/terminal/subcommand.h"
 
 #include <cstdint>
 #include <string>
 #include <vector>
 
 namespace tanji::tools {
+
+// Adds --anchors, the file that names trusted outsiders.
+void add_anchors_options(Subcommand& command, std::string& file);
 
 struct TrustOptions {
     std::string file = {};
@@ -46,24 +51,6 @@ struct VerifyOptions {
 };
 void verify_files(CliContext& tool, const VerifyOptions& options);
 
-struct AuditOptions {
-    std::string debts = {};  // a programme whose debts are checked too, with the key of its owner
-    std::string source;      // a node's URL, or the folder of an earlier --save
-    std::string save;
-    std::uint64_t from = 0;         // signatures of earlier leaves are not checked
-    unsigned jobs = 0;              // 0: one per core
-    std::string anchors = {};       // the file that names trusted outsiders; empty: the user's own
-    std::string anchors_from = {};  // folder with anchors that the auditor kept
-    std::string compare = {};       // another node or copy that must be consistent with it
-    std::uint64_t accept_lost = 0;  // anchored leaves that a successor may have dropped
-    std::string statement = {};     // a year
-
-    // With --statement, --from also skips the records of earlier batches and of other years.
-    bool skips(std::uint64_t submitted, const std::string& credit_class) const {
-        return !statement.empty() && from > 0 &&
-               (submitted < from || !credit_class.ends_with(statement));
-    }
-};
 void audit(CliContext& tool, const AuditOptions& options);
 
 struct WatchOptions {

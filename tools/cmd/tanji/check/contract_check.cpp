@@ -1,7 +1,6 @@
 #include "tools/cmd/tanji/check/contract_check.h"
 
 #include "ledger/anchor/chain_contradiction.h"
-#include "tools/cmd/tanji/check/verify_evidence.h"
 #include "tools/cmd/tanji/check/wording.h"
 #include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/base/files.h"
@@ -74,7 +73,7 @@ std::string save_proof(
 }  // namespace
 
 ContractCheck::ContractCheck(
-    const CliContext& tool,
+    const CheckContext& tool,
     const TrustedChain& trusted,
     const ledger::Genesis& genesis,
     TreeSize size

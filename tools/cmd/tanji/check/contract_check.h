@@ -12,7 +12,7 @@
 #include "tools/cmd/tanji/check/audit_past.h"
 #include "tools/cmd/tanji/check/contract_reader.h"
 #include "tools/cmd/tanji/check/log_tree.h"
-#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/check_context.h"
 
 #include <functional>
 #include <string>
@@ -42,7 +42,7 @@ public:
     // Asks the chain. If that fails, compared() will say why. `size`: leaves of the log. REQUIRES:
     // the arguments outlive this object.
     ContractCheck(
-        const CliContext& tool,
+        const CheckContext& tool,
         const TrustedChain& trusted,
         const ledger::Genesis& genesis,
         TreeSize size
@@ -76,7 +76,7 @@ private:
     void add_fitting(const ContractHistory& contract, TreeSize size);
     void add_unknown(const ledger::ContractLocation& place, std::string why);
 
-    const CliContext& tool_;
+    CheckContext tool_;
     const ledger::Genesis& genesis_;
     ContractReader reader_;
     std::vector<ContractHistory> contracts_;

@@ -97,7 +97,7 @@ std::optional<ContractCache> read_first_line(std::istream& file) {
 }  // namespace
 
 ContractReader::ContractReader(
-    const CliContext& tool,
+    const CheckContext& tool,
     const TrustedChain& trusted,
     const ledger::Genesis& genesis,
     TreeSize size
@@ -244,7 +244,7 @@ Result<ContractReader::Anchors> ContractReader::anchors_after(
         );
     }
     AnchorSteps steps(node_, contract.place.contract, newest_);
-    Progress progress(tool_, "chain", "anchors", wanted);
+    const OnProgress progress = tool_.begin_job("chain", "anchors", wanted);
     std::uint64_t done = 0;
     return ledger::anchors_since(
         head,
@@ -252,7 +252,7 @@ Result<ContractReader::Anchors> ContractReader::anchors_after(
         start.running,
         [&](std::uint64_t block) {
             auto found = steps.in(block);
-            progress.at(done += found ? found->size() : 0);
+            progress(done += found ? found->size() : 0);
             return found;
         },
         std::numeric_limits<std::uint32_t>::max()

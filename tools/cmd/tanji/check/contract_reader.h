@@ -10,7 +10,7 @@
 #include "ledger/anchor/evm_client.h"
 #include "ledger/governance/genesis.h"
 #include "tools/cmd/tanji/check/anchor_trust.h"
-#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/check_context.h"
 
 #include <cstdint>
 #include <filesystem>
@@ -55,7 +55,7 @@ class ContractReader {
 public:
     // `size`: leaves of the audited log. REQUIRES: the arguments outlive this object.
     ContractReader(
-        const CliContext& tool,
+        const CheckContext& tool,
         const TrustedChain& trusted,
         const ledger::Genesis& genesis,
         TreeSize size
@@ -94,7 +94,7 @@ private:
     Result<Anchors> newest_anchors(const ContractHistory& contract, std::uint32_t before);
     void skip_open(ContractHistory& contract) const;
 
-    const CliContext& tool_;
+    CheckContext tool_;
     const TrustedChain& trusted_;
     const ledger::Genesis& genesis_;
     TreeSize size_;

@@ -10,10 +10,10 @@
 
 namespace tanji::tools {
 
-FollowOptions follow_options(const CliContext& tool, const Trust& trust) {
+FollowOptions follow_options(const CheckContext& tool, const Trust& trust) {
     FollowOptions options;
     if (trust.root == TrustRoot::unpinned) {
-        options.warn_unpinned = [&tool](const Message& doubt) {
+        options.warn_unpinned = [tool](const Message& doubt) {
             tool.log_info(tr("warning: {}", doubt));
         };
     }
@@ -21,12 +21,12 @@ FollowOptions follow_options(const CliContext& tool, const Trust& trust) {
 }
 
 // Certificates that cannot be read are like missing ones: the rule then refuses or warns.
-std::string read_handover_lines(const CliContext& tool, const std::string& source) {
+std::string read_handover_lines(const CheckContext& tool, const std::string& source) {
     const auto file = try_call([&] { return AuditSource::of(tool, source).get(handovers_file); });
     std::string lines = file.value_or("");
     if (!file && source.contains("://")) {
         ignore_errors([&] {
-            Remote node({.nodes = source, .timeout_s = tool.timeout_s});
+            Remote node({.nodes = source, .timeout_s = tool.client.timeout_s});
             for (const ledger::HandoverProof& each :
                  fetch_handovers(with_limits(getter_of(node)))) {
                 lines += ledger::to_text(each) + "\n";
@@ -47,7 +47,7 @@ std::vector<ledger::HandoverProof> parse_handover_lines(std::string_view lines) 
 }
 
 void accept_replayed(
-    const CliContext& tool,
+    const CheckContext& tool,
     const Trust& trust,
     const ledger::MembershipHistory& replayed,
     std::string_view note,
@@ -63,7 +63,7 @@ void accept_replayed(
 }
 
 void check_retained(
-    const CliContext& tool,
+    const CheckContext& tool,
     const std::string& file,
     const Trust& trust,
     const std::vector<Shown>& shown
@@ -76,7 +76,7 @@ void check_retained(
     for (const Shown& one : shown) {
         if (one.receipt.leaf_index >= plan.cut.size) {
             fail(
-                Exit::lost,
+                Cause::lost,
                 "{}: proven then, but lost: the alliance began again before it, with leaf {} ({}). "
                 "Its ledger is now {}: send the command again there",
                 file,
@@ -89,7 +89,7 @@ void check_retained(
 }
 
 std::string founding_file(
-    const CliContext& tool, const std::string& genesis_in_leaf, const std::string& origin
+    const CheckContext& tool, const std::string& genesis_in_leaf, const std::string& origin
 ) {
     const auto trust = try_call([&] { return find_trust(tool, Hash{}, origin); });
     const bool is_successor = trust && trust->genesis && trust->pinned.origin == origin &&
@@ -98,14 +98,14 @@ std::string founding_file(
     return is_successor ? trust->genesis->file : genesis_in_leaf;
 }
 
-void check_only_successor(const CliContext& tool, const Trust& trust) {
+void check_only_successor(const CheckContext& tool, const Trust& trust) {
     const ledger::Genesis* one = trust.genesis ? &*trust.genesis : nullptr;
     for (; one != nullptr && one->succession != nullptr; one = &one->succession->before) {
         const Hash& before = one->succession->before.ledger;
         const auto other = try_call([&] { return known_successor(tool, before); });
         if (other && *other && (*other)->ledger != one->ledger) {
             fail(
-                Exit::fork,
+                Cause::fork,
                 "ledger {} has two successors: {} from {}, and {}, which is pinned. Only one "
                 "counts: ask the governors which",
                 before.hex(),
@@ -127,19 +127,6 @@ bool has_lost_leaves(const Trust& trust, const ledger::Checkpoint& checkpoint) {
         }
     }
     return false;
-}
-
-void print_succession(const CliContext& tool, const ledger::Genesis& successor) {
-    const ledger::SuccessorPlan& plan = successor.succession->plan;
-    tool.log_info(fmt::format(
-        "ledger {} has ended with {} leaves and goes on as {} ({}), because: {}. What came later "
-        "in it is lost",
-        plan.cut.ledger.hex(),
-        plan.cut.size,
-        plan.origin,
-        successor.ledger.hex(),
-        plan.reason
-    ));
 }
 
 }  // namespace tanji::tools

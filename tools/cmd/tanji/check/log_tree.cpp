@@ -1,6 +1,6 @@
 #include "tools/cmd/tanji/check/log_tree.h"
 
-#include "tools/cmd/tanji/check/verify_evidence.h"
+#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/base/files.h"
 
 #include <algorithm>
@@ -67,7 +67,7 @@ const std::vector<Hash>* LogTree::load(int level, std::uint64_t n) {
     tiles_.erase(it);
     if (!failed_) {
         failed_ =
-            bytes ? CliError{Exit::unproven, fmt::format("{}: {} is not a tile", name_, file), {}}
+            bytes ? Failure{Cause::unproven, fmt::format("{}: {} is not a tile", name_, file), {}}
                   : std::move(bytes.error());
     }
     return nullptr;
@@ -137,7 +137,7 @@ void LogTree::prove_orders(std::span<const ledger::BundledEntry> entries) {
     for (const ledger::BundledEntry& entry : entries) {
         const LeafIndex order = entry.order_index;
         if (order >= size()) {
-            fail(Exit::unavailable, "the order in leaf {} is not certified yet: try again", order);
+            fail(Cause::unavailable, "the order in leaf {} is not certified yet: try again", order);
         }
         if (order != 0 && !has_leaf(order, entry.order)) {
             not_proven("{} masks an entry by an order that leaf {} does not have", name_, order);
@@ -191,7 +191,7 @@ void check_same_history(LogTree& one, LogTree& other, const ledger::Pinned& pinn
         return;
     }
     fail(
-        Exit::fork,
+        Cause::fork,
         "{} and {} tell different histories: leaf {} is the first that differs; {}",
         one.name(),
         other.name(),
@@ -200,15 +200,31 @@ void check_same_history(LogTree& one, LogTree& other, const ledger::Pinned& pinn
     );
 }
 
-AuditSource AuditSource::of(const CliContext& tool, const std::string& source) {
+std::string save_evidence(const ledger::CheckpointFork& fork, const ledger::Pinned& pinned) {
+    const auto guilty = ledger::convict(fork, note_keys(pinned));
+    if (!guilty) {
+        return fmt::format("no key of the members is convicted: {}", guilty.error().detail);
+    }
+    const auto path = state_folder() / "evidence" / file_name(fork);
+    const auto written = try_call([&] { return save_file(path, to_text(fork)); });
+    return written ? fmt::format(
+                         "{} convicts {} keys that signed both histories: anybody can check it "
+                         "with tanji verify evidence",
+                         path.string(),
+                         guilty->size()
+                     )
+                   : written.error().message;
+}
+
+AuditSource AuditSource::of(const CheckContext& tool, const std::string& source) {
     return source.contains("://") ? of_node(tool, source) : of_folder(source);
 }
 
-AuditSource AuditSource::of_node(const CliContext& tool, const std::string& url) {
-    CliContext asked = tool;
+AuditSource AuditSource::of_node(const CheckContext& tool, const std::string& url) {
+    ClientOptions asked = tool.client;
     // A mirror may be in a subfolder of its host.
     const std::size_t path = std::min(url.find('/', url.find("://") + 3), url.size());
-    asked.node = url.substr(0, path);
+    asked.nodes = url.substr(0, path);
     asked.token_file.clear();  // only public data is read
     AuditSource source;
     source.remote_ = std::make_unique<Remote>(asked);
@@ -228,10 +244,10 @@ AuditSource AuditSource::of_folder(const std::filesystem::path& folder) {
     return source;
 }
 
-void AuditSource::read_originals(const CliContext& tool) {
-    if (remote_ != nullptr && !tool.token_file.empty()) {
-        CliContext asked = tool;
-        asked.node = remote_->url();
+void AuditSource::read_originals(const CheckContext& tool) {
+    if (remote_ != nullptr && !tool.client.token_file.empty()) {
+        ClientOptions asked = tool.client;
+        asked.nodes = remote_->url();
         with_token_ = std::make_unique<Remote>(asked);
     }
 }
@@ -245,7 +261,7 @@ std::string AuditSource::get(std::string_view name) {
         }
         if (!text && text.error().code == "pruned") {
             fail(
-                Exit::not_found,
+                Cause::not_found,
                 tr("{} is behind the history horizon, and {} has no valid archive file for it: use "
                    "a node with an archive, or a mirror",
                    name,
@@ -269,8 +285,8 @@ std::string fetch(
     AuditSource& source, const std::string& name, const std::filesystem::path& folder
 ) {
     auto bytes = try_call([&] { return source.get(name); });
-    if (!bytes && bytes.error().cause != Exit::unavailable && bytes.error().code != "pruned") {
-        fail(Exit::unproven, "{} is missing: {}", name, bytes.error().message);
+    if (!bytes && bytes.error().cause != Cause::unavailable && bytes.error().code != "pruned") {
+        fail(Cause::unproven, "{} is missing: {}", name, bytes.error().message);
     }
     if (!bytes) {
         throw bytes.error();
@@ -309,11 +325,11 @@ BundleFile read_bundle_file(const ReadLogFile& read, std::uint64_t n, TreeSize s
     const auto try_read = [&] { return try_call([&] { return read(file.name()); }); };
     auto bytes = try_read();
     for (const int level : {ledger::long_entries_level, ledger::masked_entries_level}) {
-        if (bytes || bytes.error().cause == Exit::unavailable) {
+        if (bytes || bytes.error().cause == Cause::unavailable) {
             break;
         }
         file.tile.level = level;
-        if (auto other = try_read(); other || other.error().cause == Exit::unavailable) {
+        if (auto other = try_read(); other || other.error().cause == Cause::unavailable) {
             bytes = std::move(other);
         }
     }

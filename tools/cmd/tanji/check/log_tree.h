@@ -11,7 +11,7 @@
 #include "ledger/log/mask.h"
 #include "ledger/log/merkle.h"
 #include "ledger/log/policy.h"
-#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/check_context.h"
 #include "tools/lib/client/memberships.h"
 #include "tools/lib/client/remote.h"
 
@@ -33,15 +33,15 @@ namespace tanji::tools {
 class AuditSource {
 public:
     // A URL is a node or a mirror, anything else a folder.
-    static AuditSource of(const CliContext& tool, const std::string& source);
-    static AuditSource of_node(const CliContext& tool, const std::string& url);
+    static AuditSource of(const CheckContext& tool, const std::string& source);
+    static AuditSource of_node(const CheckContext& tool, const std::string& url);
     static AuditSource of_folder(const std::filesystem::path& folder);
 
     // Reads a file by its name in the log: `checkpoint`, `tile/0/000`, `tile/entries/000.p/17`.
     std::string get(std::string_view name);
     // From now on, asks a node again with the tool's token for a bundle that it withholds. What it
     // then returns must not be published.
-    void read_originals(const CliContext& tool);
+    void read_originals(const CheckContext& tool);
 
 private:
     std::unique_ptr<Remote> remote_;
@@ -126,7 +126,7 @@ private:
     std::string note_;
     ledger::Checkpoint checkpoint_;
     std::map<std::pair<int, std::uint64_t>, std::vector<Hash>> tiles_;
-    std::optional<CliError> failed_;  // the first tile that could not be read
+    std::optional<Failure> failed_;  // the first tile that could not be read
 };
 
 // Compares a signed checkpoint with a log that is at least as long. Empty if the log continues it.
@@ -145,8 +145,12 @@ std::optional<LogDivergence> compare_logs(LogTree& one, LogTree& other);
 // quorum.
 ledger::NoteVerdict check_signatures(const LogTree& log, const ledger::Pinned& pinned);
 
-// Fails with Exit::fork if neither log continues the other. Names the first leaf that differs, and
+// Fails with Cause::fork if neither log continues the other. Names the first leaf that differs, and
 // saves evidence. REQUIRES: the signatures of both were checked.
 void check_same_history(LogTree& one, LogTree& other, const ledger::Pinned& pinned);
+
+// Saves the proof that a log has two histories in the user's state folder, unless it convicts no
+// key. Returns a message that says where it is, or why there is none.
+std::string save_evidence(const ledger::CheckpointFork& fork, const ledger::Pinned& pinned);
 
 }  // namespace tanji::tools

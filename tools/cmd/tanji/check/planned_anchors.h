@@ -5,6 +5,7 @@
 #pragma once
 
 #include "tools/cmd/tanji/check/anchor_check.h"
+#include "tools/cmd/terminal/cli_context.h"
 
 namespace tanji::tools {
 

@@ -1,7 +1,6 @@
-// Turns verified receipts into what `tanji verify` prints: a tick for each step, and a statement of
-// what is proven, as text or JSON. Its facts come from the leaves, the disclosed parts of the
-// receipts, the trusted keys, and documents whose digests the leaf names. The verification itself
-// is in verify.h, and the phrasing in wording.h.
+// Turns verified receipts into a statement of what is proven. Its facts come from the leaves, the
+// disclosed parts of the receipts, the trusted keys, and documents whose digests the leaf names.
+// The phrasing is in wording.h.
 
 #pragma once
 
@@ -10,11 +9,8 @@
 #include "ledger/log/batch.h"
 #include "ledger/verify/receipt/receipt.h"
 #include "ledger/verify/receipt/verification.h"
-#include "tools/cmd/tanji/check/anchor_check.h"
-#include "tools/cmd/tanji/check/seal_check.h"
 #include "tools/cmd/tanji/check/wording.h"
 #include "tools/cmd/tanji/trust/trust.h"
-#include "tools/cmd/terminal/cli_context.h"
 
 #include <span>
 #include <string>
@@ -63,30 +59,5 @@ std::string day_of(const Trust& trust, TimeS time);
 // What the body of a command about members, keys or terms says, for its message. Nothing for other
 // types.
 Facts decision_facts(std::string_view type, const JsonValue& body, int utc_offset_minutes);
-
-// A verified revocation.
-struct TakenBack {
-    std::string day;
-    std::string reason;
-};
-
-// Everything that a file proves.
-struct Verified {
-    std::vector<Shown> shown;  // at least one
-    Proven proven;
-    std::vector<TakenBack> revocations;
-    std::vector<std::string> unproven;  // fields of a certificate that the receipt does not prove
-    std::vector<CheckedAnchor> anchors = {};
-    CheckedSeals seals = {};
-    std::string opened_name = {};  // of a person, behind the commitment in a certificate
-};
-
-// Prints one tick for each successful step of every receipt. With --json it prints one object per
-// receipt, and the last one says what is proven if `is_good`: the file is as certified as required.
-void print_ticks(
-    const CliContext& tool, const std::string& file, const Verified& verified, bool is_good
-);
-// Prints the summary: what is proven, and what the file cannot know.
-void print_end(const CliContext& tool, const std::string& file, const Verified& verified);
 
 }  // namespace tanji::tools

@@ -37,9 +37,9 @@ CheckedSeal check_seal(const Seal& seal, const ledger::Pinned& pinned, const Anc
 Json sealed_path(AuditSource& mirror, const ledger::Receipt& receipt, const AnchorTrust& trust) {
     const auto note = try_call([&] { return mirror.get(newest_seal_file); });
     const LeafIndex index = receipt.leaf_index;
-    const bool has_none = !note && note.error().cause == Exit::not_found;
+    const bool has_none = !note && note.error().cause == Cause::not_found;
     if (has_none || index >= seal_in(unwrap(note)).checkpoint.size) {
-        fail(Exit::uncertified, "no seal covers leaf {} yet: try again later", index);
+        fail(Cause::uncertified, "no seal covers leaf {} yet: try again later", index);
     }
     const Seal seal = seal_in(*note);
     check_seal(seal, {.origin = {}, .ledger = receipt.ledger, .policies = {}}, trust);
@@ -65,18 +65,6 @@ std::optional<Hash> sealed_root(const JsonValue& element, ByteView leaf, TreeSiz
 
 }  // namespace
 
-void print_seals(const CliContext& tool, const CheckedSeals& seals) {
-    for (const auto& [name, seal] : seals) {
-        Message line = tr("sealed by {} with SM2 and SM3, among {} leaves", name, seal.size);
-        if (seal.standing == AnchorStatus::untrusted) {
-            line = tr("the seal of {} was not checked: list its key in anchors.toml", name);
-        } else if (seal.standing == AnchorStatus::open) {
-            line = tr("this source has no seal of {}: audit its mirror too", name);
-        }
-        print_finding(tool, seal.standing, tool.text(line));
-    }
-}
-
 void write_seals(JsonWriter& out, const CheckedSeals& seals) {
     const Json list = json_array(seals, [](const auto& one) {
         const auto [standing, size] = one.second;
@@ -88,15 +76,17 @@ void write_seals(JsonWriter& out, const CheckedSeals& seals) {
     }
 }
 
-std::string with_seals(const CliContext& tool, const AnchorTrust& trust, const std::string& text) {
-    const JsonValue whole = unwrap(Exit::unavailable, parse_tolerant_json(text));
+std::string with_seals(
+    const CheckContext& tool, const AnchorTrust& trust, const std::string& text
+) {
+    const JsonValue whole = unwrap(Cause::unavailable, parse_tolerant_json(text));
     std::vector<Json> seals;
     for (const SealSigner& signer : trust.seal_signers) {
         for (const JsonValue* each : {&whole, whole.find("attestation")}) {
             if (each != nullptr && !signer.url.empty()) {
                 auto mirror = AuditSource::of_node(tool, signer.url);
                 const auto receipt = ledger::read_receipt(to_canonical_text(*each));
-                seals.push_back(sealed_path(mirror, unwrap(Exit::unavailable, receipt), trust));
+                seals.push_back(sealed_path(mirror, unwrap(Cause::unavailable, receipt), trust));
             }
         }
     }

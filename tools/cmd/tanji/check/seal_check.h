@@ -8,6 +8,7 @@
 #include "tools/cmd/tanji/check/anchor_trust.h"
 #include "tools/cmd/tanji/check/log_tree.h"
 #include "tools/cmd/tanji/seal/sm3_tree.h"
+#include "tools/lib/client/check_context.h"
 
 namespace tanji::tools {
 
@@ -18,13 +19,12 @@ struct CheckedSeal {
 };
 using CheckedSeals = std::map<std::string, CheckedSeal>;  // by signer
 
-void print_seals(const CliContext& tool, const CheckedSeals& seals);
 // Writes the member "seals", unless there are none.
 void write_seals(JsonWriter& out, const CheckedSeals& seals);
 
 // The JSON receipt with the seals of its leaf and of its attestation's. Fails as uncertified if a
 // signer has not sealed them yet.
-std::string with_seals(const CliContext& tool, const AnchorTrust& trust, const std::string& text);
+std::string with_seals(const CheckContext& tool, const AnchorTrust& trust, const std::string& text);
 
 // Checks the member "seals" of a file with these verified leaves. Each signer must cover them all.
 CheckedSeals check_seals(

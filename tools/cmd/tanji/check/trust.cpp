@@ -4,6 +4,7 @@
 
 #include "ledger/governance/successor.h"
 #include "tools/cmd/tanji/check/check.h"
+#include "tools/cmd/tanji/check/findings.h"
 #include "tools/cmd/tanji/check/follow.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"

@@ -8,7 +8,9 @@
 #include "ledger/verify/receipt/receipt.h"
 #include "ledger/verify/receipt/retirement_certificate.h"
 #include "ledger/verify/receipt/verification.h"
+#include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/check/dossier_check.h"
+#include "tools/cmd/tanji/check/findings.h"
 #include "tools/cmd/tanji/check/follow.h"
 #include "tools/cmd/tanji/check/log_tree.h"
 #include "tools/cmd/tanji/check/proven.h"
@@ -539,6 +541,12 @@ void verify_files(CliContext& tool, const VerifyOptions& options) {
         }
     }
     unwrap(worst);
+}
+
+void add_anchors_options(Subcommand& command, std::string& file) {
+    command.option(
+        "--anchors", &file, "file that names the outsiders you trust; default: anchors.toml"
+    );
 }
 
 void register_verify(Group& top) {

@@ -58,22 +58,6 @@ Result<bool> is_on_chain(
 
 }  // namespace
 
-std::string save_evidence(const ledger::CheckpointFork& fork, const ledger::Pinned& pinned) {
-    const auto guilty = ledger::convict(fork, note_keys(pinned));
-    if (!guilty) {
-        return fmt::format("no key of the members is convicted: {}", guilty.error().detail);
-    }
-    const auto path = state_folder() / "evidence" / file_name(fork);
-    const auto written = try_call([&] { return save_file(path, to_text(fork)); });
-    return written ? fmt::format(
-                         "{} convicts {} keys that signed both histories: anybody can check it "
-                         "with tanji verify evidence",
-                         path.string(),
-                         guilty->size()
-                     )
-                   : written.error().message;
-}
-
 void verify_evidence(CliContext& tool, const std::string& file, const std::string& bytes) {
     const auto evidence = ledger::read_evidence(bytes);
     if (!evidence) {

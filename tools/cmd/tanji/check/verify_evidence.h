@@ -22,10 +22,6 @@ namespace tanji::tools {
 // Exit::unproven if it proves nothing, or if only an audit of the log could decide.
 void verify_evidence(CliContext& tool, const std::string& file, const std::string& bytes);
 
-// Saves the proof that a log has two histories in the user's state folder, unless it convicts no
-// key. Returns a message that says where it is, or why there is none.
-std::string save_evidence(const ledger::CheckpointFork& fork, const ledger::Pinned& pinned);
-
 // Verifies a file that says: the members signed another history than a contract on a chain holds.
 // Fails as unproven if it is not so, and as unavailable if the chain could not be asked.
 void verify_contradiction(

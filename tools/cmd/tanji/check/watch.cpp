@@ -9,7 +9,6 @@
 #include "tools/cmd/tanji/check/audit_past.h"
 #include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/check/follow.h"
-#include "tools/cmd/tanji/check/verify_evidence.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/node_text.h"

@@ -41,11 +41,11 @@ StatedBatch stated_batch(const JsonValue& batch) {
 }  // namespace
 
 std::optional<StatedBatches> read_stated_batches(
-    const CliContext& tool, const std::string& year, TreeSize size
+    const CheckContext& tool, const std::string& year, TreeSize size
 ) {
-    Remote remote(tool);
+    Remote remote(tool.client);
     if (const auto rules = fetch_ledger_info(remote).rules; older_rules::has_exact_sums(rules)) {
-        fail(Exit::refused, "a statement needs rules 4, but the ledger has rules {}", rules);
+        fail(Cause::refused, "a statement needs rules 4, but the ledger has rules {}", rules);
     }
     const GetJson get = [&](const std::string& target) {
         return remote.get_json(target, {{"Tanji-Purpose", "audit"}});
@@ -64,11 +64,11 @@ std::optional<StatedBatches> read_stated_batches(
         batches[*id] = stated_batch(batch);
     });
     if (batches.empty()) {
-        fail(Exit::not_found, "the ledger has no activities of {}", year);
+        fail(Cause::not_found, "the ledger has no activities of {}", year);
     }
     if (std::ranges::none_of(batches, [](const auto& each) { return each.second.is_exact; })) {
         fail(
-            Exit::refused,
+            Cause::refused,
             "this token gets no exact totals of {}: that needs an active registrar or verifier",
             year
         );
@@ -100,7 +100,8 @@ void YearAudit::take(const ledger::Leaf& leaf, const ledger::Replay& replay) {
     } else if (leaf.type == "activity.attest") {
         take_verdict(leaf, replay);
     } else if (leaf.type == "activity.revoke" && batches_.contains(leaf.effects.batch->id)) {
-        const auto revoke = unwrap(Exit::unproven, ledger::read_body<ledger::ActivityRevoke>(leaf));
+        const auto revoke =
+            unwrap(Cause::unproven, ledger::read_body<ledger::ActivityRevoke>(leaf));
         if (revoke.records) {
             add_finding({"revoked", revoke.reason}, count_in_ranges(*revoke.records));
         } else {
@@ -151,7 +152,7 @@ void YearAudit::take_submission(const ledger::Leaf& leaf, const ledger::Replay& 
 }
 
 void YearAudit::take_verdict(const ledger::Leaf& leaf, const ledger::Replay& replay) {
-    const auto attest = unwrap(Exit::unproven, ledger::read_body<ledger::ActivityAttest>(leaf));
+    const auto attest = unwrap(Cause::unproven, ledger::read_body<ledger::ActivityAttest>(leaf));
     const ledger::Replay::Batch& known = replay.batches().at(attest.batch);
     const ledger::Signed signing(replay.alliance(), leaf);
     const auto verifier =
@@ -171,7 +172,7 @@ void YearAudit::take_verdict(const ledger::Leaf& leaf, const ledger::Replay& rep
     }
     if (leaf.effects.batch->issue) {
         fail(
-            Exit::refused,
+            Cause::refused,
             "a statement needs rules 4, but batch {} was issued before them",
             attest.batch.hex()
         );

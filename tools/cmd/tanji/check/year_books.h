@@ -10,6 +10,7 @@
 #include "ledger/carbon/activities/figures.h"
 #include "tools/cmd/tanji/check/audit_coverage.h"
 #include "tools/cmd/tanji/check/audit_records.h"
+#include "tools/lib/client/check_context.h"
 
 #include <array>
 #include <cstdint>
@@ -43,7 +44,7 @@ using StatedBatches = std::map<CommandId, StatedBatch>;
 // The year's batches as they were in the log of this size. Nothing if a later leaf has revoked or
 // corrected one, because a node has only the present totals. Fails if the token gets none.
 std::optional<StatedBatches> read_stated_batches(
-    const CliContext& tool, const std::string& year, TreeSize size
+    const CheckContext& tool, const std::string& year, TreeSize size
 );
 
 // What confirms an amount, the weakest first.

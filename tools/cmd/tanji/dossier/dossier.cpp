@@ -10,6 +10,7 @@
 #include "tools/cmd/tanji/check/anchor_check.h"
 #include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/check/dossier_check.h"
+#include "tools/cmd/tanji/check/findings.h"
 #include "tools/cmd/tanji/check/follow.h"
 #include "tools/cmd/tanji/check/receipt.h"
 #include "tools/cmd/tanji/check/verify.h"

@@ -10,6 +10,7 @@
 #include "ledger/verify/audit/replay.h"
 #include "ledger/verify/audit/signers.h"
 #include "tools/cmd/tanji/check/anchor_trust.h"
+#include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/check/follow.h"
 #include "tools/cmd/tanji/check/log_tree.h"
 #include "tools/cmd/tanji/mirror/new_orders.h"

@@ -66,7 +66,7 @@ std::vector<Trust> trust_of_dossier(
         const auto changes =
             follow_leaves(read_alliance_leaves(text), *trust.genesis, trust.pinned, options);
         return with_changes(std::move(trust), changes);
-    } catch (CliError& error) {
+    } catch (Failure& error) {
         error.message = folder.string() + ": " + error.message;
         throw;
     }

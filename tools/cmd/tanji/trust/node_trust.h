@@ -5,6 +5,7 @@
 #pragma once
 
 #include "tools/cmd/tanji/trust/trust.h"
+#include "tools/cmd/terminal/cli_context.h"
 #include "tools/lib/client/receipt_verifier.h"
 
 #include <optional>

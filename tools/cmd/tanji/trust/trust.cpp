@@ -31,7 +31,7 @@ std::filesystem::path policies_file(const Hash& ledger) {
 void check_library() {
     if (!passes_self_test()) {
         fail(
-            Exit::unproven,
+            Cause::unproven,
             "{}, so nothing can be proven with it. Install another release of it",
             verifies_otherwise
         );
@@ -69,7 +69,7 @@ Trust trust_file(const std::string& file, const Hash& hint) {
     auto read = ledger::read_policy_file(text);
     if (!read) {
         const Message why = with_subject(file, Message(read.error().detail));
-        fail(Exit::usage, with_cause(why, find_invisible(text)));
+        fail(Cause::usage, with_cause(why, find_invisible(text)));
     }
     Trust trust;
     trust.pinned.origin = read->policies.front().policy.logs().front().name;
@@ -128,7 +128,7 @@ std::string Trust::doubt(TreeSize size) const {
 }
 
 Trust trust_genesis(std::string_view file, std::string source) {
-    auto genesis = unwrap(Exit::usage, ledger::read_genesis(file));
+    auto genesis = unwrap(Cause::usage, ledger::read_genesis(file));
     Trust trust;
     trust.pinned = pinned_by(genesis);
     for (const ledger::KeyRow& row : genesis.keys) {
@@ -178,7 +178,7 @@ std::optional<Trust> trust_of_machine() {
         return trust_genesis(*file, fmt::format("genesis from {}", machine_genesis));
     });
     if (!trust) {
-        fail(Exit::usage, with_subject(machine_genesis, trust.error().translatable()));
+        fail(Cause::usage, with_subject(machine_genesis, trust.error().translatable()));
     }
     trust->root = TrustRoot::machine;
     return std::move(*trust);
@@ -201,7 +201,7 @@ std::vector<Trust> with_earlier(std::vector<Trust> known) {
 
 // The ledgers in the file of --policy, or the pinned ones. `hint` is the ledger of a policy that
 // names none.
-std::vector<Trust> trusted_ledgers(const CliContext& tool, const Hash& hint = {}) {
+std::vector<Trust> trusted_ledgers(const CheckContext& tool, const Hash& hint = {}) {
     if (tool.policy_file.empty()) {
         return with_earlier(pinned_ledgers());
     }
@@ -215,7 +215,7 @@ std::vector<Trust> trusted_ledgers(const CliContext& tool, const Hash& hint = {}
 
 }  // namespace
 
-std::optional<ledger::Genesis> known_successor(const CliContext& tool, const Hash& ledger) {
+std::optional<ledger::Genesis> known_successor(const CheckContext& tool, const Hash& ledger) {
     auto known = with_earlier(pinned_ledgers());
     if (!tool.policy_file.empty()) {
         std::ranges::move(trusted_ledgers(tool), std::back_inserter(known));
@@ -241,7 +241,7 @@ std::vector<ledger::NoteKey> note_keys(const ledger::Pinned& pinned) {
 }
 
 Trust find_trust(
-    const CliContext& tool, const Hash& ledger, const std::string& origin, std::string_view note
+    const CheckContext& tool, const Hash& ledger, const std::string& origin, std::string_view note
 ) {
     if (tool.policy_file.empty()) {
         return find_pinned(ledger, origin, note);
@@ -275,7 +275,7 @@ Trust find_pinned(const Hash& ledger, const std::string& origin, std::string_vie
     );
 }
 
-Trust find_trust_of_key(const CliContext& tool, std::uint32_t log_key_id) {
+Trust find_trust_of_key(const CheckContext& tool, std::uint32_t log_key_id) {
     auto known = trusted_ledgers(tool);
     for (Trust& trust : known) {
         const auto keys = note_keys(trust.pinned);
@@ -284,7 +284,7 @@ Trust find_trust_of_key(const CliContext& tool, std::uint32_t log_key_id) {
         }
     }
     fail(
-        tool.policy_file.empty() ? Exit::usage : Exit::unproven,
+        tool.policy_file.empty() ? Cause::usage : Cause::unproven,
         "no trusted policy has the key {:08x}, which signed this certificate: give the genesis "
         "file of its ledger to --policy or tanji trust add. If nodes were replaced, run tanji "
         "trust update",
@@ -350,7 +350,7 @@ Trust without_pin(Trust trust) {
     refuse_unconfirmed_successor(trust);
     if (has_real_pin()) {
         fail(
-            Exit::unproven,
+            Cause::unproven,
             "its ledger is not pinned, and anyone can found one under any name. Get the genesis "
             "file from a member, and pin it with tanji trust add"
         );
@@ -387,7 +387,7 @@ std::size_t pin_policies(const ledger::MembershipHistory& membership_history, Tr
     }
     if (is_whole ? !proven.starts_with(so_far) : so_far != proven) {
         fail(
-            Exit::unproven,
+            Cause::unproven,
             "this log of {} leaves proves other policies than those pinned in {}: the log has "
             "another history, or the file was changed",
             size,

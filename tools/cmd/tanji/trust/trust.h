@@ -11,7 +11,7 @@
 #include "ledger/governance/membership.h"
 #include "ledger/log/leaf.h"
 #include "ledger/log/policy.h"
-#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/check_context.h"
 #include "tools/lib/client/memberships.h"
 
 #include <cstdint>
@@ -56,7 +56,7 @@ Trust trust_genesis(std::string_view file, std::string source);
 
 // The successor that took over from this ledger, if the user knows its file: from --policy or a
 // pin. Nothing if there is none.
-std::optional<ledger::Genesis> known_successor(const CliContext& tool, const Hash& ledger);
+std::optional<ledger::Genesis> known_successor(const CheckContext& tool, const Hash& ledger);
 
 // All log and cosign keys of these policies.
 std::vector<ledger::NoteKey> note_keys(const ledger::Pinned& pinned);
@@ -68,7 +68,7 @@ std::vector<ledger::NoteKey> note_keys(const ledger::Pinned& pinned);
 // is used for the given ledger. Several ledgers can have the same origin, such as one for tests and
 // one for production. Then the one whose keys signed `note` is meant.
 Trust find_trust(
-    const CliContext& tool,
+    const CheckContext& tool,
     const Hash& ledger,
     const std::string& origin,
     std::string_view note = {}
@@ -76,7 +76,7 @@ Trust find_trust(
 // The same, but ignores --policy.
 Trust find_pinned(const Hash& ledger, const std::string& origin, std::string_view note = {});
 // The same for a checkpoint that names neither, but has a signature by this key of the log.
-Trust find_trust_of_key(const CliContext& tool, std::uint32_t log_key_id);
+Trust find_trust_of_key(const CheckContext& tool, std::uint32_t log_key_id);
 
 // Every pinned ledger, by id. Like all functions that look up trust, it fails as unproven if the
 // installed libsodium verifies signatures otherwise than the nodes.

@@ -1,14 +1,6 @@
-// `tanji audit`: verifies the whole public transparency log, from a node, a mirror or a saved copy.
-//
-// It reads the checkpoint, tiles and entry bundles (C2SP tlog-tiles), recomputes the RFC 6962
-// Merkle tree, verifies the leaves' signatures and replays them in order
-// (ledger/verify/audit/replay.h). The root must be that of a checkpoint cosigned by the quorum that
-// follows from genesis. The monthly totals that members signed must be those of the log.
-// audit_history.h then looks for forks and truncation. With a token, audit_records.h and
-// audit_custody.h also check private data, and audit_statement.h writes the statement of a year.
-//
-// Bundles are fetched and verified in parallel by the Prefetcher below; the tree and the replay are
-// sequential. What grows with records, sales and accounts spills to a file (audit_scratch.h).
+// Runs numbered tasks on several threads, and returns their results in order. The caller is one of
+// the threads. At most eight more tasks than threads run ahead of it (backpressure), so memory
+// stays bounded.
 
 #pragma once
 
@@ -24,9 +16,6 @@
 
 namespace tanji::tools {
 
-// Runs numbered tasks on several threads, and returns their results in order. The caller is one of
-// the threads. At most eight more tasks than threads run ahead of it (backpressure), so memory
-// stays bounded.
 template <typename Value>
 class Prefetcher {
 public:
@@ -44,7 +33,7 @@ public:
     // Waits for the tasks that were begun.
     ~Prefetcher() {
         {
-            const std::lock_guard lock(mutex_);
+            const std::scoped_lock lock(mutex_);
             stopping_ = true;
         }
         changed_.notify_all();
