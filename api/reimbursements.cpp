@@ -51,7 +51,9 @@ ReimbursedMonth reimburse_month(const PointsBySponsor& carried, PointsBySponsor 
     }
     ReimbursedMonth month;
     for (const auto& [debtor, debt] : debts) {
-        pay_claims(month, debtor, pay_claims(month, debtor, debt, claims), older_claims);
+        // This month's creditors are paid before older shortfalls.
+        const Int128 left_for_older = pay_claims(month, debtor, debt, claims);
+        pay_claims(month, debtor, left_for_older, older_claims);
     }
     month.shortfalls = std::move(older_claims);
     for (const auto& [sponsor, claim] : claims) {

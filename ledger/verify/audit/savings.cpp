@@ -101,6 +101,9 @@ Savings::Savings(const Genesis& genesis, Earlier earlier)
     : genesis_(genesis),
       earlier_(std::move(earlier)) {}
 
+// Lets the signer skip parsing. Substrings suffice because leaves are canonical JSON. A false
+// positive costs one parse. A false negative drops grams from a signed sum, so each effect that
+// add() reads needs a mark here.
 bool Savings::may_change(std::string_view leaf) {
     constexpr std::array<std::string_view, 4> marks = {
         R"("figures":[)", R"("from":"issued")", R"("obligation":{)", R"("type":"activity.revoke")"
