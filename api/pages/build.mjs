@@ -114,7 +114,7 @@ function preloaderOf(metafile) {
 const oneFirstChunk = {
   name: 'one-first-chunk',
   setup: ({ onLoad }) =>
-    onLoad({ filter: /pages.src.(pages_read|pages_later|pages.wallet|wallet.screens|parts.xlsx|proof.ed25519|polyfills.libraries)\.ts$/ }, ({ path }) => ({
+    onLoad({ filter: /pages.src.(pages_read|pages_later|pages.wallet|wallet.screens|parts.xlsx|proof.ed25519|polyfills.libraries)\.ts$|jschardet.*\.js$/ }, ({ path }) => ({
       contents: `${readFileSync(path, 'utf8')}import ${JSON.stringify(join(here, 'src/app.ts'))};`,
       loader: 'ts',
     })),
@@ -212,7 +212,8 @@ function marked(name, text) {
 }
 
 const { files, inputs } = await buildPages();
-const worker = await buildWorker(files.map(([name]) => name).filter((name) => name !== 'index.html'));
+// A phone does not keep the detector of encodings, which is large and which no wallet needs.
+const worker = await buildWorker(files.map(([name]) => name).filter((name) => name !== 'index.html' && !name.includes('jschardet')));
 const operatorPage = await buildOperatorPage(nameOf(files, 'style', '.css'));
 const { text: saved } = await buildWhole('src/main.ts', ['src/style.css', 'src/staff.css'], 'http: https:', { SAVED: 'true', EARLY: '[]' });
 const importPage = await buildWhole('src/import/main.ts', ['src/import.css'], "'self'", { SAVED: 'false', EARLY: '[]' });

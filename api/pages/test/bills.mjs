@@ -197,7 +197,7 @@ for (const content of [broken, broken.replaceAll('\n', '\r'), broken.replaceAll(
 }
 // A row has the number of its first line, and a quote that never closes costs no other row.
 const rows = [];
-for await (const { line, cells } of rowsOf(new Blob(['a,b\n"c\nd",e\n\n"f,g\nh,i']), () => true)) rows.push([line, ...cells]);
+for await (const { line, cells } of rowsOf(new Blob(['a,b\n"c\nd",e\n\n"f,g\nh,i']), 'utf-8', () => true)) rows.push([line, ...cells]);
 assert.deepEqual(rows, [[1, 'a', 'b'], [2, 'c\nd', 'e'], [5, '"f', 'g'], [6, 'h', 'i']]);
 
 const book = join(folder, 'bills.xlsx');
@@ -205,7 +205,7 @@ const sheet = (name, heading, amount, state) => ({ name, state, rows: [['月份'
 writeSheets(book, [sheet('旧表', '用电量(度)', '900.0', 'hidden'), sheet('用电', '用电量(度)', '1000.0'), sheet('用气', '天然气(m³)', '80.0')]);
 assert.deepEqual((await proposed(readFileSync(book))).map(({ said }) => said), ['power 1000', 'gas 80']);
 const source = await readSource(new File([readFileSync(book)], 'bills.xlsx'), { 7: { line: 2, file: 'bills.xlsx' } }, [7]);
-assert.deepEqual(source, { heading: ['月份', '用电量(度)'], rows: { 7: ['2025-01-31', '1000'] } });
+assert.deepEqual(source, { heading: ['月份', '用电量(度)'], rows: { 7: ['2025-01-31', '1000'] }, encoding: undefined });
 
 // Voided bills start unticked, and a status that may mean that gets a warning.
 const reissued = (heading, valid, voided) => `月份|${heading}|用电量(度)\n1月|${valid}|1000\n2月|${voided}|900\n2月|${valid}|950`;

@@ -3,7 +3,7 @@
 //
 //     node test/tables.mjs FOLDER
 import assert from 'node:assert/strict';
-import { Blob } from 'node:buffer';
+import { Blob, Buffer } from 'node:buffer';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
@@ -36,6 +36,17 @@ for (const name of readdirSync(shared).filter((each) => each.endsWith('.rows')))
   if (expected.startsWith('!')) await assert.rejects(shown, RegExp(expected.slice(1, -1)), name);
   else assert.equal(await shown, expected, name);
 }
+
+for (const { bytes, ascii_rows: asciiRows, text, encoding } of JSON.parse(read('encodings.json')).cases) {
+  const opened = sheetsOf(new Blob([`card,from\n${'880011,Futian\n'.repeat(asciiRows)}880012,`, Buffer.from(bytes, 'hex'), '\n']));
+  if (!encoding) await assert.rejects(opened, /encoding of the file is unclear/, text);
+  for (const sheet of encoding ? await opened : []) {
+    const rows = await Array.fromAsync(sheet.rows((line) => line === asciiRows + 2));
+    assert.deepEqual([sheet.encoding, rows[0].cells[1]], [encoding.toLowerCase(), text]);
+  }
+}
+// UTF-8 with a cut character is no Western text.
+await assert.rejects(sheetsOf(new Blob(['card,from\n1,罗湖\n2,', Buffer.of(0xe7, 0xbd), '\n'])), /unclear/);
 
 const cellCases = JSON.parse(read('cells.json'));
 for (const [cell, text] of cellCases.unwrapped) assert.equal(unwrapped(cell), text, cell);

@@ -15,6 +15,7 @@ import verification from '../../../../packs/declarations/verification.json';
 import wanted from '../../../../packs/declarations/wanted.json';
 import withheld from '../../../../packs/declarations/withheld.json';
 import type { DeclarationKind as Kind } from '../../../js/src/contract.js';
+import { encodingOf } from '../parts/encoding.js';
 import { recallJson, remember } from '../memory.js';
 import { nodeAddress, readAll } from '../node.js';
 import type { Body, Declaration, Figure } from '../parts/declarations.js';
@@ -151,15 +152,11 @@ function parseExactly(text: string): unknown {
   return parsed;
 }
 
-/** UTF-8 or UTF-16, with or without a byte-order mark. JSON begins with an ASCII character. */
-async function decode(file: Blob): Promise<string> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const [first, second] = bytes;
-  const isLittle = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
-  const isBig = (first === 0xfe && second === 0xff) || first === 0;
-  if (isLittle || isBig) return new TextDecoder(isLittle ? 'utf-16le' : 'utf-16be').decode(bytes);
-  return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-}
+/** UTF-8 or UTF-16, with or without a byte-order mark. */
+const decode = async (file: Blob): Promise<string> =>
+  new TextDecoder(await encodingOf(file, 'utf-8'), { fatal: true }).decode(
+    await file.arrayBuffer(),
+  );
 
 /** RFC 6901, where the segment `*` matches every member or element. */
 function select(root: unknown, pointer: string): unknown[] {

@@ -1,23 +1,8 @@
 // Reads tables that people have as files, line by line, because they can be larger than the memory.
 import Papa from 'papaparse';
 import { count, say } from '../text.js';
+import { encodingOf } from './encoding.js';
 import { type Sheet, type TableRow, countIn, linesOf, workbookSheets } from './workbook.js';
-
-/** UTF-16, UTF-8, or the usual encoding of Chinese spreadsheets. */
-function encodingOf(start: Uint8Array): string {
-  const lineEnd = start.findIndex(
-    (byte, at) => (byte === 10 || byte === 13) && start[at ^ 1] === 0,
-  );
-  if (start[0] === 0xfe && start[1] === 0xff) return 'utf-16be';
-  if (start[0] === 0xff && start[1] === 0xfe) return 'utf-16le';
-  if (lineEnd >= 0) return lineEnd % 2 ? 'utf-16be' : 'utf-16le';
-  try {
-    new TextDecoder('utf-8', { fatal: true }).decode(start, { stream: true });
-    return 'utf-8';
-  } catch {
-    return 'gb18030';
-  }
-}
 
 const formulaGuard = /^'?=\s*"([^"]*)"$|^=(?:T|TRIM|CONCAT|CONCATENATE)\("([^"]*)"\)$/i;
 /** Quotes of any kind before or after a cell. */
@@ -68,17 +53,19 @@ function separatorOf(start: string): string {
   return scores.reduce((best, each) => (each.rows > best.rows ? each : best)).delimiter;
 }
 
+const startOf = async (file: Blob, encoding: string): Promise<string> =>
+  new TextDecoder(encoding).decode(await file.slice(0, 1 << 16).arrayBuffer());
+
 /** A quote that is still open after so many lines is text. */
 const quotedLinesMax = 50;
 
 /** The wanted rows of a text table. A row has the number of its first line, as in `tanji import`. */
 export async function* rowsOf(
   file: Blob,
+  encoding: string,
   isWanted: (line: number, text: string) => boolean,
 ): AsyncGenerator<TableRow> {
-  const bytes = new Uint8Array(await file.slice(0, 1 << 16).arrayBuffer());
-  const encoding = encodingOf(bytes);
-  const start = new TextDecoder(encoding).decode(bytes);
+  const start = await startOf(file, encoding);
   const delimiter = separatorOf(start);
   const parser = new Papa.Parser({ delimiter, newline: '\n' });
   const isTabbed = delimiter === '\t';
@@ -108,8 +95,9 @@ export async function* rowsOf(
   yield* release(held);
 }
 
-/** Many systems export HTML or XML under the name `.xls`. */
-function refuseOtherFormats(start: Uint8Array, encoding: string): void {
+/** Refuses other formats, because many systems export HTML or XML under the name `.xls`. */
+async function textEncodingOf(file: Blob): Promise<string> {
+  const start = new Uint8Array(await file.slice(0, 4).arrayBuffer());
   if ([0xd0, 0xcf, 0x11, 0xe0].every((byte, at) => start[at] === byte))
     throw new Error(
       say(
@@ -117,13 +105,15 @@ function refuseOtherFormats(start: Uint8Array, encoding: string): void {
         'This is a workbook of the old format .xls, or one with a password; save it as .xlsx.',
       ),
     );
-  if (/^\s*<[!?a-z]/i.test(new TextDecoder(encoding).decode(start)))
+  const encoding = await encodingOf(file);
+  if (/^\s*<[!?a-z]/i.test(await startOf(file, encoding)))
     throw new Error(
       say(
         '这是网页或 XML 文件。请用 Excel 或 WPS 打开，另存为 .xlsx 文件。',
         'This is a web page or XML; open it in a spreadsheet and save it as .xlsx.',
       ),
     );
+  return encoding;
 }
 
 /** Line numbers, with consecutive ones joined: `3, 7–9`. */
@@ -144,14 +134,13 @@ export const hiddenRowsText = (rows: number): string =>
 /** The visible sheets of a workbook. A text table is one sheet without a name. */
 export async function sheetsOf(file: Blob, unpackedMax = Infinity): Promise<Sheet[]> {
   if ((await file.slice(0, 4).text()) === 'PK\x03\x04') return workbookSheets(file, unpackedMax);
-  const start = new Uint8Array(await file.slice(0, 1 << 16).arrayBuffer());
-  const encoding = encodingOf(start);
-  refuseOtherFormats(start, encoding);
+  const encoding = await textEncodingOf(file);
   return [
     {
       name: '',
+      encoding,
       estimateRows: (max) => countIn(file.stream(), /[\r\n][^\r\n]/, max, encoding),
-      rows: (isWanted) => rowsOf(file, isWanted),
+      rows: (isWanted) => rowsOf(file, encoding, isWanted),
     },
   ];
 }

@@ -1,5 +1,6 @@
 // The visible sheets of an XLSX workbook. They are read in pieces, because they can be larger than the memory.
 import { say } from '../text.js';
+import { textsOf } from './encoding.js';
 import { type Archive, damaged, openArchive } from './zip.js';
 
 export interface TableRow {
@@ -15,22 +16,14 @@ export interface TableRow {
 
 export interface Sheet {
   name: string;
+  /** Of a text table. */
+  encoding?: string;
   /** Quick, because it parses nothing. It may miss rows, and it stops above `max`. */
   estimateRows: (max: number) => Promise<number>;
   rows: (isWanted: (line: number, text: string) => boolean) => AsyncGenerator<TableRow>;
 }
 
 const lineMax = 1_000_000;
-
-async function* textsOf(
-  bytes: ReadableStream<Uint8Array<ArrayBuffer>>,
-  encoding: string,
-): AsyncGenerator<string> {
-  const [reader, decoder] = [bytes.getReader(), new TextDecoder(encoding)];
-  for (let piece = await reader.read(); !piece.done; piece = await reader.read())
-    yield decoder.decode(piece.value, { stream: true });
-  yield decoder.decode();
-}
 
 /** The text of a stream, cut at each `end`. */
 export async function* linesOf(

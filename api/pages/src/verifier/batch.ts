@@ -302,7 +302,10 @@ function Desk({ verifier, review, signed }: Desk): View {
   const wanted = indexesIn(looked);
   const table = kept.findLast(({ name }) => isTableOf(name, notes.rows));
   useEffect(() => {
-    if (table) void readSource(table, notes.rows, wanted).then((source) => change({ source }));
+    if (!table) return;
+    void readSource(table, notes.rows, wanted)
+      .catch(({ message }: Error) => ({ heading: [], rows: {}, fault: message }))
+      .then((source) => change({ source }));
   }, [table, notes.rows, wanted.join()]);
   const work: Work = { review, notes, change, isOpen: isOpen && !handed && !notes.signed };
   const verdict = html`<section>

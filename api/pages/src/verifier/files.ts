@@ -1,6 +1,7 @@
 // What the provider has handed over: the list that `tanji import` wrote, the table that was imported, and
 // evidence. The files stay in this browser. They are recognised by their content.
 import type { Record } from '../../../js/src/contract.js';
+import { encodingOf } from '../parts/encoding.js';
 import { rowsOf } from '../parts/table_file.js';
 
 /** A row of `rows.csv`: which line of the table gave this record. */
@@ -42,7 +43,8 @@ export async function readRowList(
 ): Promise<{ [record: number]: ListedRow } | null> {
   const found: { [record: number]: ListedRow } = {};
   const isWanted = (line: number, text: string): boolean => line === 1 || text.includes(batch);
-  for await (const { line: number, cells } of rowsOf(file, isWanted)) {
+  const encoding = await encodingOf(file, 'gb18030'); // if a spreadsheet has saved it again
+  for await (const { line: number, cells } of rowsOf(file, encoding, isWanted)) {
     if (number === 1) {
       if (heading.some((name, i) => cells[i]?.replace('\uFEFF', '') !== name)) return null;
       continue;

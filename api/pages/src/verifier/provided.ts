@@ -25,11 +25,14 @@ function Known({ review, notes }: Providing): View {
   const fitting = notes.files.filter(({ digest }) => evidence.has(digest)).length;
   const others = notes.files.filter(({ digest }) => !evidence.has(digest));
   const isTable = ({ name }: Digested): boolean => isTableOf(name, notes.rows);
+  const { encoding, fault } = notes.source;
   return html`<ul class="files">
     <${ListedRows} review=${review} notes=${notes} />
     ${others.filter(isTable).map(
       ({ name }) => html`<li>
         <${Mark} is="told" /> ${name}: ${say('导入的原始表格', 'the table that was imported')}
+        ${encoding && ` · ${encoding.toUpperCase()}`}
+        ${fault && ` · ${fault}`}
       </li>`,
     )}
     ${fitting > 0 && html`<li data-file="checked">

@@ -8,6 +8,10 @@ const headingMax = 20; // titles may stand above it
 export interface Source {
   heading: string[];
   rows: { [record: number]: string[] };
+  /** Of a text table. */
+  encoding?: string;
+  /** Why the table cannot be read. */
+  fault?: string;
 }
 
 const filled = (cells: string[]): number => cells.filter(Boolean).length;
@@ -26,7 +30,8 @@ export async function readSource(
   const byLine = new Map(its.map((record) => [listed[record]?.line ?? 0, record]));
   let best: TableRow[] = [];
   const hits = (rows: TableRow[]): number => rows.filter(({ line }) => byLine.has(line)).length;
-  for (const sheet of await sheetsOf(file)) {
+  const sheets = await sheetsOf(file);
+  for (const sheet of sheets) {
     const rows: TableRow[] = [];
     for await (const row of sheet.rows((line) => line <= headingMax || byLine.has(line)))
       rows.push(row);
@@ -39,5 +44,6 @@ export async function readSource(
   const wide = best
     .filter(({ line, cells }) => !byLine.has(line) && cells.length === width)
     .map(({ cells }) => cells);
-  return { heading: wide.find((cells) => filled(cells) === width) ?? wide[0] ?? [], rows };
+  const heading = wide.find((cells) => filled(cells) === width) ?? wide[0] ?? [];
+  return { heading, rows, encoding: sheets[0]?.encoding };
 }
