@@ -330,9 +330,9 @@ foreach(program tanjid tanjid-demo)
     target_link_libraries(${program} PRIVATE $<$<CONFIG:Release>:PkgConfig::jemalloc>)
 endforeach()
 
-# Files that people edit. The node reads those too, so it uses only the C library.
+# Turns bytes into text, for the node too.
 tanji_library(characters node/characters)
-target_link_libraries(characters PUBLIC proof)
+target_link_libraries(characters PUBLIC proof PRIVATE PkgConfig::icu_uc PkgConfig::uchardet)
 
 # Settings that releases wrote, and that no longer choose anything.
 tanji_library(retired node/retired)
@@ -343,7 +343,7 @@ tanji_library(permissions node/permissions)
 
 # Translated messages, also about such files.
 tanji_library(text tools/lib/text)
-target_link_libraries(text PUBLIC proof PRIVATE characters)
+target_link_libraries(text PUBLIC proof characters)
 # The strings of a PO file are those of C++, so its entries become initialisers.
 target_include_directories(text PRIVATE ${PROJECT_BINARY_DIR}/embedded)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS tools/lib/text/zh.po)
@@ -358,8 +358,7 @@ file(CONFIGURE OUTPUT embedded/zh.inc CONTENT "@entries@}\n" @ONLY)
 tanji_library(table tools/lib/table)
 target_link_libraries(table
     PUBLIC text tools_base
-    PRIVATE Boost::json PkgConfig::icu PkgConfig::uchardet PkgConfig::pugixml PkgConfig::zip
-            PkgConfig::zlib)
+    PRIVATE Boost::json PkgConfig::icu PkgConfig::pugixml PkgConfig::zip PkgConfig::zlib)
 
 tanji_embed(table tools/lib/table/words.txt column_words)
 

@@ -1,13 +1,13 @@
 #include "node/characters/characters.h"
 
+#include "node/characters/encoding.h"
+
 #include <algorithm>
 #include <array>
 #include <bit>
 #include <functional>
 #include <ranges>
 #include <utility>
-
-#include <iconv.h>
 
 namespace tanji::characters {
 namespace {
@@ -66,109 +66,30 @@ bool is_full_width(const Character& character) {
     return is_among(character, "，。、：；＝＃．－＿／【】［］｛｝");
 }
 
-struct Conversion {
-    std::string text;  // up to the first invalid byte
-    bool is_complete = false;
-};
-
-Conversion convert_to_utf8(std::string bytes, const std::string& encoding) {
-    iconv_t converter = iconv_open("UTF-8", encoding.c_str());
-    if (reinterpret_cast<std::intptr_t>(converter) == -1) {
-        return {};
-    }
-    std::string text(2 * bytes.size(), '\0');  // two bytes become at most four
-    char* from = bytes.data();
-    char* to = text.data();
-    std::size_t unread = bytes.size();
-    std::size_t room = text.size();
-    iconv(converter, &from, &unread, &to, &room);
-    iconv_close(converter);
-    text.resize(text.size() - room);
-    text.erase(0, text.starts_with(utf8_mark) ? utf8_mark.size() : 0);
-    return {.text = std::move(text), .is_complete = unread == 0};
-}
-
-bool starts_with_utf8_hanzi(std::string_view bytes) {
-    const auto is_in = [&](std::size_t at, unsigned low, unsigned high) {
-        const unsigned byte = at < bytes.size() ? static_cast<unsigned char>(bytes[at]) : 0U;
-        return byte >= low && byte <= high;
+// GBK is the only encoding beside Unicode that these files may have. So it is taken wherever it
+// fits, and needs no question. Random bytes of a secret can fit too, but have control characters.
+bool is_allowed(const Encoding& encoding, std::string_view bytes) {
+    const auto is_control = [](char c) {
+        return c >= 0 && c < ' ' && !std::string_view("\t\r\n").contains(c);
     };
-    return is_in(0, 0xE4, 0xE9) && is_in(1, 0x80, 0xBF) && is_in(2, 0x80, 0xBF);
-}
-
-// Big5, Western encodings and damaged UTF-8 are often valid GBK too. But in real GBK most
-// characters belong to GB 2312, whose bytes are above 0xA0. It hardly ever has controls, two
-// Chinese characters in UTF-8, or the rows of kana and private use, where Big5 has its most
-// frequent characters.
-bool is_probably_gbk(std::string_view bytes) {
-    std::size_t common = 0;
-    std::size_t rare = 0;
-    std::size_t foreign = 0;
-    for (std::size_t at = 0; at + 1 < bytes.size(); ++at) {
-        const auto lead = static_cast<unsigned char>(bytes[at]);
-        if (lead < 0x80) {
-            foreign += lead < 0x20 && !std::string_view("\t\r\n").contains(bytes[at]) ? 1U : 0U;
-            continue;
-        }
-        const bool is_utf8 = starts_with_utf8_hanzi(bytes.substr(at)) &&
-                             starts_with_utf8_hanzi(bytes.substr(at + 3));
-        const auto trail = static_cast<unsigned char>(bytes[++at]);
-        if (is_utf8 || (lead >= 0xA4 && lead <= 0xAF && (trail > 0xA0 || lead < 0xAA))) {
-            ++foreign;
-        } else if (lead > 0xA0 && trail > 0xA0) {
-            common += lead == 0xA1 ? 2U : 1U;  // one punctuation mark is evidence enough
-        } else {
-            ++rare;
-        }
-    }
-    return common > rare && common >= 8 * foreign + 2;
+    return !encoding.is_detected ||
+           (encoding.name == "GB18030" && std::ranges::none_of(bytes, is_control));
 }
 
 }  // namespace
 
-std::string_view wide_encoding(std::string_view begin) {
-    if (begin.starts_with(std::string_view("\xFF\xFE\0\0", 4))) {
-        return "UTF-32LE";
-    }
-    if (begin.starts_with("\xFF\xFE")) {
-        return "UTF-16LE";
-    }
-    if (begin.starts_with("\xFE\xFF")) {
-        return "UTF-16BE";
-    }
-    std::array<std::size_t, 2> zeros{};
-    const std::string_view front = begin.substr(0, 4'096);
-    for (std::size_t i = 0; i < front.size(); ++i) {
-        zeros[i % 2] += front[i] == '\0' ? 1U : 0U;
-    }
-    const std::size_t many = front.size() / 5;
-    if (zeros[1] > many && zeros[0] * 8 < zeros[1]) {
-        return "UTF-16LE";
-    }
-    if (zeros[0] > many && zeros[1] * 8 < zeros[0]) {
-        return "UTF-16BE";
-    }
-    return {};
-}
-
 std::expected<std::string, Place> decode(std::string_view bytes) {
-    const std::string wide(wide_encoding(bytes));
-    Conversion read = convert_to_utf8(std::string(bytes), wide.empty() ? "UTF-8" : wide);
-    if (!read.is_complete && wide.empty() && !bytes.starts_with(utf8_mark) &&
-        is_probably_gbk(bytes)) {
-        read = convert_to_utf8(std::string(bytes), "GB18030");
+    const Encoding encoding = find_encoding(bytes);
+    std::string text = decoded(bytes, is_allowed(encoding, bytes) ? encoding.name : "UTF-8");
+    text.erase(0, text.starts_with(utf8_mark) ? utf8_mark.size() : 0);
+    if (!text.contains('\n')) {
+        std::ranges::replace(text, '\r', '\n');
     }
-    if (!read.text.contains('\n')) {
-        std::ranges::replace(read.text, '\r', '\n');
+    const auto is_damaged = [](const Character& each) { return each.bytes == damaged_character; };
+    if (const auto damaged = encoding.is_plain ? std::nullopt : find_character(text, is_damaged)) {
+        return std::unexpected(Place{.line = damaged->line, .column = damaged->column});
     }
-    if (read.is_complete) {
-        return std::move(read.text);
-    }
-    read.text += '?';  // in the place of the invalid byte
-    const auto last = find_character(read.text, [&](const Character& each) {
-        return each.bytes.data() + each.bytes.size() == read.text.data() + read.text.size();
-    });
-    return std::unexpected(Place{last->line, last->column});
+    return text;
 }
 
 std::string decode_lines(std::string_view bytes) {

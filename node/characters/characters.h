@@ -1,6 +1,6 @@
 // Decodes the small files that people edit, paste and mail, and finds the characters in them that
-// look right on a screen but are not. It converts with the C library, so a node needs neither ICU
-// nor uchardet. It writes no messages: those of the tools are translated, and a node's are not.
+// look right on a screen but are not. It writes no messages: those of the tools are translated,
+// and a node's are not.
 
 #pragma once
 
@@ -25,10 +25,6 @@ struct Character {
     std::size_t line = 1;
     std::size_t column = 1;
 };
-
-// The encoding of a file that begins with the byte-order mark of UTF-16 or UTF-32, or that has a
-// zero beside each ASCII character. Empty for other files.
-std::string_view wide_encoding(std::string_view begin);
 
 // UTF-8, UTF-16 or GB18030 (GBK) as UTF-8 without a byte-order mark. Line ends stay, except that CR
 // becomes LF in a text without LF. The error is the first byte that is not clearly one of these

@@ -34,6 +34,16 @@ TEST(EditedText, GbkMayHaveRareCharactersOrOnlyPunctuation) {
     EXPECT_EQ(text_or_error("# \xA1\xAD\n"), "# …\n");
 }
 
+// Its bytes are also Greek and Thai, but a stored map must give the tags that it always gave.
+TEST(EditedText, AShortValueInGbkKeepsItsMeaning) {
+    EXPECT_EQ(text_or_error("operator = \"\xB6\xD8\xBD\xEC\"\n"), "operator = \"敦届\"\n");
+    EXPECT_EQ(text_or_error("card = \"\xB6\xA9\xB5\xA5\xBA\xC5\"\n"), "card = \"订单号\"\n");
+}
+
+TEST(EditedText, ABinarySecretIsNoText) {
+    EXPECT_FALSE(decode_text("\x01\xB5\xD8\xCC\xFA"));
+}
+
 TEST(EditedText, OtherEncodingsAreNotMisreadAsGbk) {
     for (const std::string& bytes : {
              "#\nx=\xE9t\xE9s"s,                   // Windows-1252

@@ -1,5 +1,7 @@
 #include "tools/lib/table/table.h"
 
+#include "ledger/base/json.h"
+#include "ledger/base/text.h"
 #include "tests/support/folders.h"
 #include "tests/table/packed.h"
 #include "tools/lib/table/encoding.h"
@@ -10,7 +12,6 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
-#include <iconv.h>
 
 namespace tanji::table {
 namespace {
@@ -286,18 +287,19 @@ TEST(Table, DamagedCharactersDoNotChangeTheOthers) {
 }
 
 TEST(Table, GuessedEncodingIsReportedUnlessConfirmed) {
-    const std::string name = "\xB6\xD8\xBD\xEC\xB1\xD2\xBD\xB3";  // 敦届币匠 in GB18030
+    const std::string name = "\xD5\xC5\xC8\xFD";  // 张三 in GB18030
     const std::string text = "user,km\n" + name + ",2\n";
     const auto guessed = Table::of_text(text, {.columns = {{"user", "km"}}});
-    EXPECT_EQ(guessed->guessed_encoding(), "GB18030");
+    EXPECT_EQ(guessed->encoding(), "GB18030");
+    EXPECT_TRUE(guessed->is_encoding_guessed());
     const auto given = Table::of_text(text, {.columns = {{"user", "km"}}, .encoding = "GB18030"});
-    EXPECT_EQ(given->guessed_encoding(), "");
+    EXPECT_FALSE(given->is_encoding_guessed());
     auto rows = given->rows();
     Row row;
     ASSERT_TRUE(rows->next(row));
-    EXPECT_EQ(row.cells[0], "敦届币匠");
-    EXPECT_EQ(
-        Table::of_text("\xD3\xC3\xBB\xA7,km\n" + name + ",2\n", rides)->guessed_encoding(), ""
+    EXPECT_EQ(row.cells[0], "张三");
+    EXPECT_FALSE(
+        Table::of_text("\xD3\xC3\xBB\xA7,km\n" + name + ",2\n", rides)->is_encoding_guessed()
     );
     EXPECT_THAT(
         content(Table::of_text(text, {.columns = {{"user", "km"}}, .encoding = "GB"})),
@@ -305,41 +307,81 @@ TEST(Table, GuessedEncodingIsReportedUnlessConfirmed) {
     );
 }
 
-std::string in_encoding(std::string text, const char* encoding) {
-    std::string bytes(4 * text.size(), '\0');
-    char* from = text.data();
-    char* to = bytes.data();
-    std::size_t left = text.size();
-    std::size_t room = bytes.size();
-    const iconv_t writer = iconv_open(encoding, "UTF-8");
-    EXPECT_EQ(iconv(writer, &from, &left, &to, &room), 0U);
-    iconv_close(writer);
-    return bytes.substr(0, bytes.size() - room);
+// The last cell and the encoding, or the refusal.
+std::string last_cell(const std::string& bytes, const std::string& stated = {}) {
+    const auto table = Table::of_text(bytes, {.columns = {{"card", "from"}}, .encoding = stated});
+    if (!table) {
+        return table.error().english;
+    }
+    std::string cell;
+    const RowsPtr rows = table->rows();
+    for (Row row; rows->next(row);) {
+        cell = row.cells[table->column_index("from")];
+    }
+    return cell + " in " + lowercase(table->encoding());
 }
 
-std::string first_column(const std::string& text, const char* encoding) {
-    const auto table =
-        Table::of_text(in_encoding(text, encoding), {.columns = {}, .any_columns = true});
-    return table ? table->columns().front() : table.error().english;
+TEST(Table, ReadsEncodingsAsThePagesDo) {
+    std::string json;
+    std::getline(
+        std::ifstream(std::string(tests::data_folder) + "/table/shared/encodings.json"), json, '\0'
+    );
+    const JsonValue shared = parse_json(json).value();
+    for (const JsonValue& each : *shared.find("cases")->array()) {
+        std::string bytes = "card,from\n";
+        for (std::uint64_t i = 0; i < *each.find("ascii_rows")->integer(); ++i) {
+            bytes += "880011,Futian\n";
+        }
+        bytes += "880012," + from_hex(each.text_in("bytes")).value() + '\n';
+        const std::string text = each.text_in("text");
+        const std::string encoding = lowercase(each.text_in("encoding"));
+        EXPECT_THAT(
+            last_cell(bytes),
+            HasSubstr(
+                encoding.empty() ? "unclear: the file says " + text : text + " in " + encoding
+            )
+        );
+    }
 }
 
-TEST(Table, AShortHeaderInChineseIsReadAsItWasWritten) {
-    const std::string rides = ",km\nu1,2.4\nu2,3\n";
-    for (const char* const name : {"卡号", "用户", "订单号", "流水号", "骑行人", "证件号码"}) {
-        EXPECT_EQ(first_column(name + rides, "GB18030"), name);
+TEST(Table, OneRowInGbkIsReadRightlyOrRefused) {
+    // Every 31st of the everyday characters, beside a neighbour.
+    for (int code = 0; code < 39 * 94; code += 31) {
+        const auto lead = static_cast<char>(0xB0 + code / 94);
+        const auto trail = static_cast<char>(0xA1 + code % 94);
+        const std::string name = {lead, trail, '\xD5', '\xBE'};  // …站
+        const std::string bytes = "card,from\n1," + name + '\n';
+        const std::string right = characters::decoded(name, "GB18030") + " in ";
+        if (!characters::is_utf8(name)) {
+            EXPECT_THAT(
+                last_cell(bytes),
+                testing::AnyOf(right + "gb18030", HasSubstr("the file says " + right + "GB18030"))
+            );
+            EXPECT_EQ(last_cell(bytes, "GB18030"), right + "gb18030");
+        }
     }
-    EXPECT_EQ(first_column("使用者編號,騎乘時間,里程數" + rides, "Big5"), "使用者編號");
-    const std::string stations =
-        "여의나루역,1\n서울숲,2\n광화문광장,3\n강남역사거리,4\n홍대입구역,5\n시청앞광장,6\n";
-    EXPECT_EQ(first_column("회원번호" + rides + stations, "CP949"), "회원번호");
-    // A character that both encodings can have is a question.
-    EXPECT_THAT(first_column("甲" + rides, "GB18030"), HasSubstr("--encoding GB18030 or"));
-    // Far from the header there is more to learn from.
-    std::string table = "甲" + rides;
-    for (int i = 0; i < 60'000; ++i) {
-        table += "u1,2.4\n";
+}
+
+TEST(Table, AStatedEncodingWinsUnlessTheFileIsUnicode) {
+    EXPECT_EQ(last_cell("card,from\n1,\xD3\xC3\xBB\xA7\n", "windows-1252"), "ÓÃ»§ in windows-1252");
+    EXPECT_EQ(last_cell("card,from\n1,罗湖\n", "GB18030"), "罗湖 in utf-8");
+    EXPECT_EQ(last_cell(utf16(u"card,from\n1,罗湖\n", true), "GB18030"), "罗湖 in utf-16le");
+    const std::string cut = "card,from\n1,\xE7\xBD\n2,罗湖\n";
+    EXPECT_THAT(last_cell(cut), HasSubstr("in UTF-8, or"));
+    EXPECT_EQ(last_cell(cut, "UTF-8"), "罗湖 in utf-8");
+}
+
+TEST(Table, CharactersMayLieAcrossTheEndOfAChunk) {
+    std::string text = "card,from\n";
+    while (text.size() < 1'000'000) {
+        text += "1,深圳湾口岸站\n";
     }
-    EXPECT_EQ(first_column(table + "测试数据,1\n", "GB18030"), "甲");
+    EXPECT_TRUE(characters::find_encoding(text).is_plain);
+}
+
+TEST(Table, JsonNamesAnEncodingOtherThanUtf8) {
+    const auto table = Table::of_text("[{\"\xD3\xC3\xBB\xA7\":1,\"km\":2}]", rides);
+    EXPECT_EQ(table.value().found().english, "JSON, encoded in GB18030");
 }
 
 }  // namespace

@@ -378,7 +378,7 @@ TEST_F(TableMapTest, TheRowOfSumsIsLeftOut) {
 
 TEST_F(TableMapTest, ANameInADoubtfulEncodingIsAsked) {
     const std::string file = write(
-        "table.csv", "card,txn,day,in,out,km\n\xB6\xD8\xBD\xEC,77,2026-06-04,8:00,8:20,2.4\n"
+        "table.csv", "card,txn,day,in,out,km\n\xD5\xC5\xC8\xFD,77,2026-06-04,8:00,8:20,2.4\n"
     );
     const auto asked = read_mapped(file, *map(metro), options);
     ASSERT_FALSE(asked);
@@ -387,7 +387,7 @@ TEST_F(TableMapTest, ANameInADoubtfulEncodingIsAsked) {
     ASSERT_TRUE(reader) << reader.error().english;
     ReadRow row;
     ASSERT_TRUE((*reader)->next(row));
-    EXPECT_EQ(record(row).subject, "敦届");
+    EXPECT_EQ(record(row).subject, "张三");
 }
 
 TEST_F(TableMapTest, AnOperatorHasOneNameInAMapAndInAColumn) {

@@ -35,6 +35,7 @@ need_module(libsystemd-dev systemd libsystemd)
 need_module(libjemalloc-dev jemalloc jemalloc)
 need_module(libtomlplusplus-dev toml tomlplusplus)
 need_module(libicu-dev icu icu-uc icu-i18n)
+need_module(libicu-dev icu_uc icu-uc)  # all that a node needs of it
 need_module(libuchardet-dev uchardet uchardet)
 need_module(libpugixml-dev pugixml pugixml)
 need_module(libzip-dev zip libzip)

@@ -1,6 +1,7 @@
 #include "tools/lib/base/edited_files.h"
 
 #include "ledger/base/text.h"
+#include "node/characters/encoding.h"
 #include "tools/lib/base/files.h"
 
 #include <algorithm>
@@ -80,7 +81,7 @@ SecretFile parse_secret(const std::string& path, const std::string& bytes) {
     if (const auto value = from_hex(digits); value && !digits.empty()) {
         secret.readings.push_back(*value);
     }
-    const std::string_view wide = wide_encoding(bytes);
+    const std::string_view wide = characters::wide_encoding(bytes);
     const Message character = is_nearly_hex ? find_blank(line) : find_invisible(bytes);
     secret.flaw = !wide.empty()            ? tr("it is saved as {}", wide)
                   : digits.size() % 2 == 1 ? tr("it has an odd number of hexadecimal digits")

@@ -121,7 +121,7 @@ Names::Names(const table::Table& table, const TableMap& map)
       evidence_(place_of(table, map.evidence)),
       start_(place_of(table, first_of(map.start))),
       end_(place_of(table, first_of(map.end))),
-      guessed_encoding_(table.guessed_encoding()) {
+      guessed_encoding_(table.is_encoding_guessed() ? table.encoding() : "") {
     for (const KeyColumn& key : map.keys) {
         keys_.push_back(place_of(table, key.column));
     }

@@ -125,14 +125,14 @@ public:
     }
 
     void read_text(const OpenStream& bytes) {
-        Window window(bytes());
+        Window window(open_text(bytes, "").open());
         for (std::size_t size = row_bytes_max; !window.ended(); size *= 4) {
             window.want(std::min(size, certificate_text_max + 1));
             if (window.text().size() > certificate_text_max) {
                 stop("the file is larger than 100 MB: split it");
             }
         }
-        const std::string text = decoded(window.text(), find_encoding(*bytes()).name);
+        const std::string text(window.text());
         const std::string_view front = trimmed(std::string_view(text).substr(0, row_bytes_max));
         const Dialect dialect{
             .separator = std::ranges::max(

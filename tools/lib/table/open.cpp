@@ -394,10 +394,6 @@ std::string first_bytes_of(const OpenStream& open) {
     return std::string(window.text().substr(0, first_bytes));
 }
 
-OpenStream in_utf8(const OpenStream& bytes, const Encoding& encoding) {
-    return [bytes, encoding] { return to_utf8(bytes(), encoding); };
-}
-
 void try_csv(
     const OpenStream& text, const std::string& coding, const Wanted& wanted, TableFinder& finder
 ) {
@@ -453,16 +449,6 @@ void try_green_button(const OpenStream& text, TableFinder& finder) {
     });
 }
 
-// The front of a text, up to a whole character.
-std::string shortened(std::string text) {
-    constexpr std::size_t max = 60;
-    std::size_t end = std::min(text.size(), max);
-    while (end < text.size() && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80) {
-        --end;
-    }
-    return text.substr(0, end);
-}
-
 // A text in any encoding: JSON, CSV or Green Button.
 void try_text(const OpenStream& bytes, const Wanted& wanted, TableFinder& finder) {
     const std::string front = first_bytes_of(bytes);
@@ -490,39 +476,14 @@ void try_text(const OpenStream& bytes, const Wanted& wanted, TableFinder& finder
         front.find_first_of("\r\n") == std::string::npos) {
         read_error("the first line is longer than a megabyte; this is not a table");
     }
-    Encoding encoding = find_encoding(*bytes());
-    if (!wanted.encoding.empty() && !is_encoding(wanted.encoding)) {
-        read_error("{} is not a known encoding; one is GB18030", wanted.encoding);
-    }
-    if (encoding.guessed && !wanted.encoding.empty()) {
-        encoding = {.name = wanted.encoding, .plain = false};
-    }
-    if (!encoding.other.empty() && wanted.any_columns) {
-        // Nothing else in the file tells, and the names of its columns are still to be understood.
-        read_error(
-            "does the file say {} or {}? It does not tell how its characters are written: say "
-            "--encoding {} or --encoding {}",
-            shortened(decoded(encoding.example, encoding.name)),
-            shortened(decoded(encoding.example, encoding.other)),
-            encoding.name,
-            encoding.other
-        );
-    }
-    finder.guess_encoding(encoding.guessed ? encoding.name : "");
+    const TextFile text = open_text(bytes, wanted.encoding);
+    finder.use_encoding(text.encoding);
     if (is_json) {
-        try_json(in_utf8(bytes, encoding), wanted, finder);
-        return;
-    }
-    if (is_meter_feed) {
-        try_green_button(in_utf8(bytes, encoding), finder);
-        return;
-    }
-    try_csv(in_utf8(bytes, encoding), encoding.name, wanted, finder);
-    if (finder.count() == 0 && encoding.guessed) {
-        // A few characters are not enough to tell the encodings of Asia apart. The columns are.
-        encoding.name = "GB18030";
-        finder.guess_encoding(encoding.name);
-        try_csv(in_utf8(bytes, encoding), encoding.name, wanted, finder);
+        try_json(text.open, wanted, finder);
+    } else if (is_meter_feed) {
+        try_green_button(text.open, finder);
+    } else {
+        try_csv(text.open, text.encoding.name, wanted, finder);
     }
 }
 

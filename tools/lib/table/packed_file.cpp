@@ -132,11 +132,10 @@ void check_zip_end(const Input& input) {
 }  // namespace
 
 std::string decoded_file_name(const std::string& name) {
-    if (is_ascii(name) || decoded(name, "UTF-8") == name) {
-        return name;
-    }
-    const std::string chinese = decoded(name, "GB18030");
-    return chinese.contains(damaged_character) ? name : chinese;
+    // A name is too short for detection. Chinese Windows writes GBK.
+    const std::string text =
+        characters::decoded(name, characters::find_encoding(name, "GB18030").name);
+    return text.contains(damaged_character) ? name : text;
 }
 
 Input without_gzip(const Input& input) {

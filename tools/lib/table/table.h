@@ -45,7 +45,7 @@ struct Wanted {
     // taken. Letter case, blanks, `_` and `-` make no difference.
     std::vector<std::vector<std::string>> columns;
     char separator = '\0';      // tried first, if the user named one
-    std::string encoding = {};  // of a file that does not show it, if the user named one
+    std::string encoding = {};  // of a file that is not Unicode, if the user named one
     // Any row with several names is the header: for a table of which nothing is known yet.
     bool any_columns = false;
     // If set, it decides which row is the header, and `columns` only serve the error message.
@@ -76,9 +76,11 @@ public:
     // Which list of Wanted::columns the table has.
     std::size_t variant() const { return variant_; }
 
-    // The encoding, if it was guessed from some characters: another one could give other texts.
-    // Empty if the file shows it, or if a wanted column beyond ASCII was found with it.
-    const std::string& guessed_encoding() const { return guessed_encoding_; }
+    // Empty for a workbook.
+    const std::string& encoding() const { return encoding_; }
+    // Whether another encoding could give other texts. False if the file shows it, if it was
+    // stated, or if a wanted column beyond ASCII was found with it.
+    bool is_encoding_guessed() const { return is_encoding_guessed_; }
 
     // The index of a column. REQUIRES: the name is in the list that the table has.
     std::size_t column_index(std::string_view name) const;
@@ -102,7 +104,8 @@ private:
     std::optional<HourColumns> hours_;
     Message found_;
     char separator_ = '\0';
-    std::string guessed_encoding_;
+    bool is_encoding_guessed_ = false;
+    std::string encoding_;
     std::vector<std::string> columns_;
     std::vector<std::vector<std::string>> lists_;
     std::vector<std::string> same_cells_;  // of the last columns, from the lines above the header

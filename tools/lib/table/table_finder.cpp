@@ -210,6 +210,9 @@ bool TableFinder::try_header(const Layout& layout, const Header& header, const T
         table.cells_ = header.cells;
         table.found_ = layout.words + layout.details;
         table.separator_ = layout.separator;
+        if (encoding_ && encoding_->name != "UTF-8" && layout.separator == '\0') {
+            table.found_ += tr(", encoded in {}", encoding_->name);  // the words of CSV say it
+        }
         if (header.line > 1) {
             table.found_ += tr(", columns in line {}", header.line);
         }
@@ -222,7 +225,11 @@ bool TableFinder::try_header(const Layout& layout, const Header& header, const T
         table.variant_ = i;
         const bool is_shown =
             !wanted_.any_columns && !std::ranges::all_of(wanted_.columns[i], is_ascii);
-        table.guessed_encoding_ = is_shown ? "" : guessed_encoding_;
+        if (encoding_) {
+            table.encoding_ = encoding_->name;
+            table.is_encoding_guessed_ =
+                encoding_->is_detected && encoding_->name != "UTF-8" && !is_shown;
+        }
         tables_.push_back(std::move(table));
         return true;
     }

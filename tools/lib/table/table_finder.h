@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "node/characters/encoding.h"
 #include "tools/lib/table/table.h"
 
 #include <optional>
@@ -41,8 +42,8 @@ class TableFinder {
 public:
     explicit TableFinder(const Wanted& wanted) : wanted_(wanted) {}
 
-    // Says how the next layouts are decoded, if that is only a guess.
-    void guess_encoding(const std::string& name) { guessed_encoding_ = name; }
+    // Says how the next layouts are decoded.
+    void use_encoding(const characters::Encoding& encoding) { encoding_ = encoding; }
     // From now on, try_layout() also reads all rows, and returns true.
     void read_layouts_through() { reads_through_ = true; }
     // True if the layout has a row with the wanted columns.
@@ -74,7 +75,7 @@ private:
 
     const Wanted& wanted_;
     bool reads_through_ = false;
-    std::string guessed_encoding_;
+    std::optional<characters::Encoding> encoding_;
     std::vector<Table> tables_;
     Layout numbered_;  // the widest layout, with numbers as the names of its columns
     // the row with the most columns, for the refusal

@@ -19,10 +19,6 @@ Message character_clause(const std::optional<characters::Character>& found) {
 
 }  // namespace
 
-std::string_view wide_encoding(std::string_view begin) {
-    return characters::wide_encoding(begin);
-}
-
 std::expected<std::string, Message> decode_text(std::string_view bytes) {
     auto text = characters::decode(bytes);
     if (text) {

@@ -1,7 +1,6 @@
 // Reads the small files that people edit, paste and mail, such as settings, maps and invitations.
-// It decodes what editors save, and names characters that look right on a screen but are not. It
-// converts with the C library, so a node needs neither ICU nor uchardet. Its messages quote no
-// letter or digit of a file, which may hold secrets.
+// It decodes what editors save, and names characters that look right on a screen but are not. Its
+// messages quote no letter or digit of a file, which may hold secrets.
 
 #pragma once
 
@@ -13,10 +12,6 @@
 #include <string_view>
 
 namespace tanji {
-
-// The encoding of a file that begins with the byte-order mark of UTF-16 or UTF-32, or that has a
-// zero beside each ASCII character. Empty for other files.
-std::string_view wide_encoding(std::string_view begin);
 
 // UTF-8, UTF-16 or GB18030 (GBK) as UTF-8 without a byte-order mark. Line ends stay, except that CR
 // becomes LF in a text without LF. The error has the line and column of the first byte that is not

@@ -1,9 +1,9 @@
 #include "tools/cmd/tanji/declarations/review.h"
 
 #include "ledger/base/text.h"
+#include "node/characters/encoding.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
-#include "tools/lib/table/encoding.h"
 
 #include <algorithm>
 #include <fstream>
@@ -174,10 +174,8 @@ Hash declared_file_digest(const std::string& path) {
 }
 
 std::string saved_text_as_utf8(const std::string& bytes) {
-    const std::size_t zero = bytes.substr(0, 2).find('\0');
-    const bool is_little = bytes.starts_with("\xff\xfe") || zero == 1;
-    const bool is_wide = is_little || bytes.starts_with("\xfe\xff") || zero == 0;
-    std::string text = is_wide ? table::decoded(bytes, is_little ? "UTF-16LE" : "UTF-16BE") : bytes;
+    const std::string wide(characters::wide_encoding(bytes));
+    const std::string text = wide.empty() ? bytes : characters::decoded(bytes, wide);
     return text.starts_with("\xef\xbb\xbf") ? text.substr(3) : text;
 }
 

@@ -21,8 +21,7 @@ ledger::DeclarationKind load_declaration_kind(const std::string& path);
 ledger::DeclarationKinds fetch_declaration_kinds(Remote& remote);
 
 Hash declared_file_digest(const std::string& path);
-// Removes a byte-order mark, and converts UTF-16. Without a mark, UTF-16 is recognised only if its
-// first character is ASCII, as in JSON.
+// Removes a byte-order mark, and converts UTF-16. Other bytes stay, for the parser to refuse.
 std::string saved_text_as_utf8(const std::string& bytes);
 
 struct DeclaredContent {
