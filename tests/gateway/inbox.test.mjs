@@ -9,7 +9,7 @@ import { afterEach, describe, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { chat, city, fresh, metro, run, sha256 } from './city.mjs';
 import { longRideMs, ride } from './people.mjs';
-import { columns, csvOf, daysAgo, deliver, hears, inbox, localTime, newCard, riders, withKm } from './providing.mjs';
+import { columns, csvOf, daysAgo, deliver, hears, inbox, localTime, newCard, riders, useMap, withKm } from './providing.mjs';
 
 const files = ['*.csv', '*.gz', '*.zip'];
 const md5 = (text) => createHash('md5').update(text).digest('hex');
@@ -231,6 +231,20 @@ describe('inbox', () => {
     assert.deepEqual(await taken(), ['m-*********-********.csv live', 'w.zip/乘车.csv live', 'x乘车.csv live']);
     assert.deepEqual(left(), ['unreadable/a.tar.gz', 'unreadable/large.zip']);
     for (const cause of [/"large.zip" .* Deflate64/, /"a.tar.gz" .* without tar/]) await hears(cause);
+  });
+
+  test('one row in GBK is read rightly, or waits until the map states its encoding', async () => {
+    const { me, since } = await begin({ files });
+    const noted = (hex) => Buffer.from(csvOf([{ ...me.trip(10), note: Buffer.from(hex, 'hex').toString('latin1') }], [...columns, 'note']), 'latin1');
+    const encodings = async () => (await since('name, encoding')).map(({ name, encoding }) => `${name} ${encoding}`);
+    put({ 'clear.csv': noted('c9eedbdacde5bfdab0b6'), 'unclear.csv': noted('b6a9b5a5bac5') }); // 深圳湾口岸, 订单号
+    await read();
+    assert.deepEqual([await encodings(), left()], [['clear.csv GB18030'], ['unreadable/unclear.csv']]);
+    assert.equal((await metro.ok('/v1/deliveries')).data[0].encoding, 'GB18030');
+    await hears(/"unclear.csv" .* the encoding is unclear: .* such as GB18030, in the map/);
+    await useMap((map) => `encoding = "GBK"\n${map}`, { files });
+    await read();
+    assert.deepEqual([await encodings(), left()], [['clear.csv GB18030', 'unclear.csv GBK'], []]);
   });
 
   test('a file and an upload wait while the machine cannot unpack them, and a later correction stands', async () => {

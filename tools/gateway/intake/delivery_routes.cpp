@@ -437,6 +437,7 @@ Json delivery_json(Gateway& gateway, const DeliveryRow& delivery) {
         {"delivery", delivery.id},
         {"scene", gateway.state<RideSetup>().settings.name_of(delivery.scene)},
         {"name", or_null(delivery.name)},
+        {"encoding", or_null(delivery.encoding)},
         {"arrived", delivery.arrived},
         {"as_of", delivery.as_of / stamps_per_s},
         {"dated", delivery.is_dated},

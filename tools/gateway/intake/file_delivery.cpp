@@ -134,6 +134,7 @@ private:
             .map = gateway_.mac(
                 {"map", rules_.map_text, rules_.import.region, scene.quality, scene.operator_name}
             ),
+            .encoding = intake_.encoding(),
             .as_of = is_inherited_ ? before_inherited
                                    : exported.value_or(file_.kept_at.value_or(0)) * stamps_per_s,
             .is_dated = exported.has_value(),

@@ -46,6 +46,7 @@ public:
     FileIntake(Gateway& gateway, RideRulesPtr rules, const std::string& path);
 
     const tools::FileSummary& summary() const { return rows_.summary(); }
+    const std::string& encoding() const { return rows_.encoding(); }
     // False if the gateway is stopping.
     bool store(const DeliveryRow& delivery, bool is_repeated, facts::DeliveryId namesake);
     Totals& totals() { return totals_; }

@@ -63,6 +63,7 @@ std::vector<DeliveryRow> find_deliveries(
             .name_key = row.text("name_key"),
             .fingerprint = row.text("fingerprint"),
             .map = row.text("map"),
+            .encoding = row.text("encoding"),
             .arrived = row.integer("arrived"),
             .as_of = row.integer("as_of"),
             .is_dated = row.integer("is_dated") != 0,
@@ -104,7 +105,8 @@ void insert_delivery(Gateway& gateway, DeliveryRow& delivery) {
     delivery.arrived = now();
     gateway.db().run(
         "INSERT INTO deliveries (id, scene, name, name_key, fingerprint, map, arrived, as_of,"
-        " is_dated, written, state) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
+        " is_dated, written, state, encoding)"
+        " VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)",
         {delivery.id,
          delivery.scene,
          delivery.name,
@@ -115,7 +117,8 @@ void insert_delivery(Gateway& gateway, DeliveryRow& delivery) {
          delivery.as_of,
          delivery.is_dated,
          delivery.written,
-         delivery.state}
+         delivery.state,
+         delivery.encoding}
     );
 }
 

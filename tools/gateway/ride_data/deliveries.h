@@ -34,6 +34,7 @@ struct DeliveryRow {
     std::string name_key = {};     // a keyed hash of the whole name
     std::string fingerprint = {};  // a keyed hash of scene, rows and export time
     std::string map = {};          // a digest of the map and settings with which it was read
+    std::string encoding = {};     // of a text file
     TimeS arrived = 0;
     facts::Stamp as_of = 0;
     bool is_dated = false;

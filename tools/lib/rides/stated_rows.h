@@ -64,6 +64,8 @@ public:
     bool next(Read& read);
 
     const FileSummary& summary() const { return summary_; }
+    // Empty for a workbook.
+    const std::string& encoding() const { return table_.encoding(); }
     // The map, or its `otherwise`, whichever fits the file.
     const TableMap& map() const { return *map_; }
     // Whether the number of a ride contains its card, so that no other card can have that ride.

@@ -204,6 +204,9 @@ private:
     }
 
     void show_balance(const JsonValue& delivery) const {
+        if (const auto encoding = delivery.text_in("encoding"); !encoding.empty()) {
+            show(tr("the file was read as {}", encoding));
+        }
         show(
             tr("delivery {} of the scene {} is {}, with {} rows:",
                number_of(delivery, "delivery"),

@@ -266,6 +266,7 @@ export function FileDialog({
         ${say(`交付单 ${file.delivery}`, `Delivery ${file.delivery}`)} · ${time(
           file.arrived * 1000,
         )}
+        ${file.encoding && ` · ${file.encoding}`}
         ${by && say(` · 由 ${by} 处理`, ` · decided by ${by}`)}
       </small>
       ${notesOf(props).map((note) => html`<p class="note">${note}</p>`)}

@@ -14,6 +14,8 @@ export interface Delivery extends FileName {
   reason: string | null;
   /** Absent while an older instance answers. */
   doubts?: string[];
+  /** Of a text file. */
+  encoding?: string | null;
   replaces: number | null;
   first_day: string | null;
   last_day: string | null;
