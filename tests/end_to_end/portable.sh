@@ -40,7 +40,7 @@ done
 
 "${inside[@]}" tanji key new --out outside.key --signer 'env >environment' >signer.log 2>&1 || true
 grep -q ^PATH= system/tmp/environment || fail "the signer did not run"
-! grep -E '^(GCONV|LD_LIBRARY)_PATH' system/tmp/environment || fail "the host's programs would load the archive's libraries"
+! grep -E '^LD_LIBRARY_PATH' system/tmp/environment || fail "the host's programs would load the archive's libraries"
 
 "${inside[@]}" tanjid demo --city --check --nodes 1 --port "$(free_ports 40)" >demo.log 2>&1 || fail "the demo failed"
 tail -n 1 demo.log | grep -x 'demo: ok'

@@ -37,16 +37,6 @@ bundle_program() {
     cp "$templates/launcher" "$folder/bin/${1##*/}"
 }
 
-# glibc loads these at run time, for the encodings of node/characters.
-bundle_iconv_modules() {
-    local modules module
-    modules=$(system_library gconv)
-    for module in GB18030 UTF-16 UTF-32; do
-        cp "$modules/$module.so" "$folder/lib/tanji/gconv"
-        awk -v name=$module '$1 == "module" && $4 == name' "$modules/gconv-modules" "$modules"/gconv-modules.d/*
-    done >"$folder/lib/tanji/gconv/gconv-modules"
-}
-
 licence_of() {
     local pattern licence
     while IFS='=' read -r pattern licence; do
@@ -106,7 +96,7 @@ make_folder() {
     DESTDIR=$work cmake --install "$from" --prefix /opt/tanji --strip >/dev/null
     mv "$work/opt/tanji" "$folder"
     cd "$folder" || return
-    mkdir -p lib/tanji/gconv share/licences
+    mkdir -p lib/tanji share/licences
     mv bin/* libexec/tanji
     mv lib/tanji/gcc/* lib/tanji
     rm -r lib/tanji/gcc lib/tanjid  # the other package's copy
@@ -116,7 +106,6 @@ make_folder() {
     for stub in libdl.so.2 libpthread.so.0 librt.so.1 libutil.so.1; do cp "$(system_library $stub)" lib/tanji/$stub; done
     # Unlike `files` and `dns`, this is not part of libc. Some systems' nsswitch.conf reads /etc/passwd only through it.
     cp "$(system_library libnss_compat.so.2)" lib/tanji/libnss_compat.so.2
-    bundle_iconv_modules
     write_licences
     warn_of_outdated_libraries
     rm -r share/doc/tanjid share/lintian lib/sysusers.d
