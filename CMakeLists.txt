@@ -242,6 +242,7 @@ target_link_libraries(rocks_store PUBLIC ledger PRIVATE RocksDB::rocksdb)
 # The HTTP server without its routes, for the node and the gateway.
 tanji_library(http api/http api/server)
 target_link_libraries(http PUBLIC ledger anchor Boost::headers OpenSSL::SSL PRIVATE Boost::json Boost::url)
+target_link_libraries(http PRIVATE PkgConfig::icu_uc)
 
 tanji_library(api api api/routes)
 target_link_libraries(api PUBLIC http PRIVATE Boost::json Boost::url)

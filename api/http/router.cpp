@@ -8,6 +8,7 @@
 
 #include <boost/url/parse.hpp>
 #include <boost/url/url_view.hpp>
+#include <unicode/ustring.h>
 
 namespace tanji::api {
 namespace {
@@ -24,31 +25,10 @@ std::vector<std::string_view> split(std::string_view path) {
     return parts;
 }
 
-// Valid UTF-8 (RFC 3629): shortest forms only, no surrogates, nothing above U+10FFFF.
 bool is_utf8(std::string_view text) {
-    for (std::size_t i = 0; i < text.size();) {
-        const auto first = static_cast<unsigned char>(text[i++]);
-        if (first < 0x80) {
-            continue;
-        }
-        const int more = first >= 0xf0 ? 3 : first >= 0xe0 ? 2 : 1;
-        if (first < 0xc2 || first > 0xf4) {
-            return false;
-        }
-        std::uint32_t code = first & (0x3fU >> more);
-        for (int k = 0; k < more; ++k, ++i) {
-            const unsigned next = i < text.size() ? static_cast<unsigned char>(text[i]) : 0;
-            if ((next & 0xc0U) != 0x80U) {
-                return false;
-            }
-            code = code << 6 | (next & 0x3fU);
-        }
-        const std::uint32_t min = more == 3 ? 0x10000 : more == 2 ? 0x800 : 0x80;
-        if (code < min || code > 0x10ffff || (code >= 0xd800 && code < 0xe000)) {
-            return false;
-        }
-    }
-    return true;
+    UErrorCode error = U_ZERO_ERROR;
+    u_strFromUTF8(nullptr, 0, nullptr, text.data(), static_cast<std::int32_t>(text.size()), &error);
+    return error != U_INVALID_CHAR_FOUND;
 }
 
 bool is_text(std::string_view text) {
