@@ -146,7 +146,14 @@ class Imports:
         (folder / "imports/shorter.csv").write_text(shorter)
         self.send("imports/shorter.csv", "numbered", "--corrects", "imports/numbered.csv")
         assert (found := self.grams()) == [before[0] - 477, *before[1:]], f"{before} became {found}"
-        print("imported rides count once, also from another folder, and can be corrected")
+        (folder / "imports/last.csv").write_text("".join(shorter.splitlines(keepends=True)[::3]))
+        self.send("imports/last.csv", "numbered", refused="nothing was counted")
+        (folder / "imports/empty.csv").write_text("rider,ride,start,end,km\n")
+        self.send("imports/empty.csv", "numbered", "--corrects", "imports/shorter.csv", "--revoke-missing")
+        assert (found := self.grams()) == [before[0] - 953, before[1] - 953, before[2]], f"{before} became {found}"
+        self.send("imports/empty.csv", "numbered", "--corrects", "imports/last.csv", "--revoke-missing")
+        assert (found := self.grams()) == [each - 953 for each in before], f"{before} became {found}"
+        print("imported rides count once, also from another folder, and can be corrected, moved and withdrawn")
 
 
 class Tills:

@@ -7,6 +7,7 @@
 #include <array>
 #include <fstream>
 #include <optional>
+#include <ranges>
 
 namespace tanji::tools {
 
@@ -42,20 +43,6 @@ std::string strip_quotes(std::string_view quoted) {
         i += quoted[i] == '"' ? 1U : 0U;
     }
     return text;
-}
-
-std::string line_of(const ListedRow& row) {
-    return fmt::format(
-        "{},{},{},{},{},{},{},{}\n",
-        row.line,
-        row.batch.hex(),
-        row.record,
-        row.leaf,
-        row.tag.hex(),
-        row.account,
-        row.content,
-        in_quotes(row.file)
-    );
 }
 
 std::optional<ListedRow> row_of(std::string_view line) {
@@ -124,20 +111,43 @@ std::string content_of(const ledger::Record& record) {
     return text;
 }
 
+std::string amounts_in(std::string_view content) {
+    return std::string(content.substr(content.rfind(',') + 1));
+}
+
+std::string line_of(const ListedRow& row) {
+    return fmt::format(
+        "{},{},{},{},{},{},{},{}\n",
+        row.line,
+        row.batch.hex(),
+        row.record,
+        row.leaf,
+        row.tag.hex(),
+        row.account,
+        row.content,
+        in_quotes(row.file)
+    );
+}
+
+void append_lines(const fs::path& folder, std::string_view lines) {
+    const fs::path path = folder / list_name;
+    std::error_code error;
+    remove_half_line(path);
+    std::string text(fs::file_size(path, error) > 0 && !error ? "" : list_heading);
+    append(path, text.append(lines));
+}
+
 void append_rows(
     const fs::path& folder, const CommandId& batch, const std::vector<ListedRow>& rows
 ) {
     if (rows.empty()) {
         return;
     }
-    const fs::path path = folder / list_name;
-    std::error_code error;
-    remove_half_line(path);
-    std::string text(fs::file_size(path, error) > 0 && !error ? "" : list_heading);
+    std::string text;
     for (const ListedRow& row : rows) {
         text += line_of(row);
     }
-    append(path, text);
+    append_lines(folder, text);
     make_folder(state_folder());
     append(folders_file(), fmt::format("{} {}\n", batch.hex(), fs::absolute(folder).string()));
 }
@@ -168,17 +178,23 @@ void read_row_list(const fs::path& folder, const std::function<void(const Listed
     }
 }
 
-void drop_rows(
-    const fs::path& folder, const std::map<CommandId, std::set<std::uint32_t>>& records
-) {
+void drop_rows_if(const fs::path& folder, const std::function<bool(const ListedRow&)>& is_dropped) {
     std::string kept(list_heading);
     read_row_list(folder, [&](const ListedRow& row) {
-        const auto dropped = records.find(row.batch);
-        if (dropped == records.end() || !dropped->second.contains(row.record)) {
+        if (!is_dropped(row)) {
             kept += line_of(row);
         }
     });
     write_file(folder / list_name, kept);
+}
+
+void drop_rows(
+    const fs::path& folder, const std::map<CommandId, std::set<std::uint32_t>>& records
+) {
+    drop_rows_if(folder, [&](const ListedRow& row) {
+        const auto dropped = records.find(row.batch);
+        return dropped != records.end() && dropped->second.contains(row.record);
+    });
 }
 
 void continue_list(const fs::path& list, const fs::path& folder) {
@@ -206,16 +222,14 @@ std::vector<fs::path> folders_of_batch(const std::string& batch) {
 
 std::map<std::uint32_t, ListedRow> rows_of_batch(const std::string& batch) {
     std::map<std::uint32_t, ListedRow> found;
-    const std::vector<fs::path> folders = folders_of_batch(batch);
-    if (folders.empty()) {
-        return found;
-    }
     // A list that was moved or changed only means that no row can be shown.
-    read_intact_rows(folders.back(), [&](const ListedRow& row) {
-        if (row.batch.hex() == batch) {
-            found.emplace(row.record, row);
-        }
-    });
+    for (const fs::path& folder : std::views::reverse(folders_of_batch(batch))) {
+        read_intact_rows(folder, [&](const ListedRow& row) {
+            if (row.batch.hex() == batch) {
+                found.emplace(row.record, row);
+            }
+        });
+    }
     return found;
 }
 

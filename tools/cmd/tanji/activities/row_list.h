@@ -31,7 +31,12 @@ struct ListedRow {
 
 // Start, end, numbers and keys of a record in one text, to see whether it has changed.
 std::string content_of(const ledger::Record& record);
+// The numbers and keys in such a text.
+std::string amounts_in(std::string_view content);
 
+std::string line_of(const ListedRow& row);
+// Appends results of line_of(). Creates the list if it is missing.
+void append_lines(const std::filesystem::path& folder, std::string_view lines);
 // Appends the rows of a batch. Also remembers where the list of this batch is.
 void append_rows(
     const std::filesystem::path& folder, const CommandId& batch, const std::vector<ListedRow>& rows
@@ -45,6 +50,9 @@ std::uint64_t read_intact_rows(
 void read_row_list(
     const std::filesystem::path& folder, const std::function<void(const ListedRow&)>& take
 );
+void drop_rows_if(
+    const std::filesystem::path& folder, const std::function<bool(const ListedRow&)>& is_dropped
+);
 // Removes the records that the ledger no longer has, given as indexes by batch.
 void drop_rows(
     const std::filesystem::path& folder, const std::map<CommandId, std::set<std::uint32_t>>& records
@@ -55,7 +63,7 @@ void continue_list(const std::filesystem::path& list, const std::filesystem::pat
 // The folder with the list of an imported file. Also takes the folder of its batches.
 std::filesystem::path list_folder_of(const std::string& imported);
 
-// The folders whose lists have rows of a batch. The last one has all of them.
+// The folders whose lists have rows of a batch, or had them.
 std::vector<std::filesystem::path> folders_of_batch(const std::string& batch);
 // The rows of a batch that this machine has sent, by record. Empty if another machine sent it.
 std::map<std::uint32_t, ListedRow> rows_of_batch(const std::string& batch);

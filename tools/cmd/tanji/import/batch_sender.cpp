@@ -214,6 +214,9 @@ bool BatchSender::lacks_account(const UserId& account) {
 
 // Records that the ledger had before stay with the batch that brought them.
 void BatchSender::list_rows(const BatchDraft& draft, const Delivered& delivered) const {
+    if (delivered.code == "activity_conflict") {
+        std::ranges::for_each(draft.imported, on_conflict_);
+    }
     if (!delivered.applied()) {
         return;
     }
@@ -224,7 +227,9 @@ void BatchSender::list_rows(const BatchDraft& draft, const Delivered& delivered)
     for (std::uint32_t i = 0; i < draft.records.size(); ++i) {
         const ledger::Record& record = draft.records[i];
         const RowSource& source = sources_[draft.imported[i].row.file];
-        if (!before.contains(i)) {
+        if (before.contains(i)) {
+            on_conflict_(draft.imported[i]);
+        } else {
             rows.push_back({
                 .file = source.file,
                 .line = draft.imported[i].row.line,

@@ -69,6 +69,11 @@ public:
     // call returns before the first send().
     PreparedBatch prepare(const BatchDraft& draft);
 
+    // send() calls this for each record whose event the ledger has from another batch.
+    void on_conflict(std::function<void(const ImportedRecord&)> take) {
+        on_conflict_ = std::move(take);
+    }
+
     ImportReport& report() { return report_; }
     Revocations& revocations() { return revocations_; }
     // As far as earlier imports have found out.
@@ -108,6 +113,7 @@ private:
     ClosedAccounts closed_;
     std::optional<bool> ledger_has_closings_;
     std::optional<OpenedAccounts> accounts_;
+    std::function<void(const ImportedRecord&)> on_conflict_ = [](const ImportedRecord&) {};
 };
 
 // Says how many records of a batch the ledger has counted already, without sending the batch.

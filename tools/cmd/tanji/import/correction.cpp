@@ -2,6 +2,7 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
+#include "tools/cmd/tanji/import/shared_rows.h"
 #include "tools/cmd/tanji/remote/print.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
@@ -33,6 +34,15 @@ bool has_record(const BatchRecords& records, const CommandId& batch, std::uint32
 bool is_erased_line(const ErasedAccounts& erased, const ListedRow& row) {
     const auto account = UserId::from_hex(row.account);
     return account && erased.covers(*account, span_of(row).value_or(std::pair(0, 0)).first);
+}
+
+void warn_of_other_files(ImportWarnings& warnings, std::uint64_t count, const std::string& files) {
+    warnings.add(
+        "{} rides are no longer in this file, but still count because they are in {}. To revoke "
+        "them, correct that too",
+        count,
+        files
+    );
 }
 
 constexpr std::string_view note_name = "import-note.json";
@@ -227,6 +237,64 @@ void Correction::adopt(const fs::path& list, const ListedRow& row) {
     add_line(row, false, UINT32_MAX);
 }
 
+// A line without a row may be of an unrelated file that had this name, so it is left alone.
+void Correction::take_over(const fs::path& list, const ErasedAccounts& erased) {
+    taken_over_ = fs::absolute(list);
+    read_intact_rows(list, [&](const ListedRow& row) {
+        if (!is_erased_line(erased, row)) {
+            adopt(taken_over_, row);
+            exempt(row.batch, row.record, "");
+        }
+    });
+}
+
+// Whether that import was the corrected version again, under another name. Like a repeated delivery
+// at a gateway, it keeps no ride. REQUIRES: no line is adopted yet.
+bool Correction::is_copy(const fs::path& list) const {
+    if (was_corrected(list) || !has_only_shared_since(list, folder_ / history_name)) {
+        return false;
+    }
+    std::set<Tag> keys;
+    read_shared_rows(list, [&](const ListedRow& row) {
+        if (!row.account.empty()) {
+            keys.insert(key_of(row.tag, row.content));
+        }
+    });
+    return !keys.empty() && std::ranges::equal(keys, std::views::keys(old_));
+}
+
+void Correction::share_with(
+    const std::vector<EarlierImport>& others, bool has_gates, const ErasedAccounts& erased
+) {
+    has_gates_ = has_gates;
+    for (const EarlierImport& other : others) {
+        (is_copy(other.folder) ? copies_ : other_lists_).push_back(other.folder);
+    }
+    if (has_gates) {
+        return;
+    }
+    std::set<Day> days;
+    read_shared_rows(folder_, [&](const ListedRow& row) {
+        if (const auto span = span_of(row)) {
+            shared_before_[key_of(row.tag, row.content)] = content_digest(row.account, row.content);
+            days.insert(span->first / day_s);
+        }
+    });
+    for (const EarlierImport& other : others) {
+        const auto day = days.lower_bound(other.note.first / day_s + other.shift_days);
+        if (day == days.end() || *day > other.note.last / day_s + other.shift_days) {
+            continue;
+        }
+        read_intact_rows(other.folder, [&](const ListedRow& row) {
+            if (shared_before_.contains(key_of(row.tag, row.content)) &&
+                !is_erased_line(erased, row)) {
+                adopt(other.folder, row);
+                exempt(row.batch, row.record, row.file);
+            }
+        });
+    }
+}
+
 void Correction::add_line(const ListedRow& row, bool is_later, std::uint32_t file) {
     if (old_.size() >= records_max) {
         fail("more than {} records can only be corrected in parts", records_max);
@@ -279,6 +347,9 @@ void Correction::ask(const CliContext& tool, bool has_key) {
             continue;
         }
         gone_[old.batch].insert(old.record);
+        if (corrects_ && old.list == 0) {
+            gone_without_row_.insert(key);
+        }
         if (standing == Standing::revoked) {
             issued_before_.insert(key);
         }
@@ -340,6 +411,11 @@ std::map<Tag, Correction::OldRecord>::iterator Correction::find(const ImportedRe
     return old;
 }
 
+bool Correction::owns(const ImportedRecord& row) {
+    const auto old = find(row);
+    return old != old_.end() && old->second.list == 0;
+}
+
 void Correction::skip(const ImportedRecord& imported) {
     erased_.skip(imported);
     if (const auto old = find(imported); old != old_.end()) {
@@ -360,6 +436,12 @@ void Correction::skip_closed(const ImportedRecord& imported) {
     ++moved_;
 }
 
+// A shared row that this version leaves as it was must not undo a correction of the other file.
+bool Correction::is_outdated_row(const Tag& key, const OldRecord& old, const Hash& content) const {
+    const auto before = shared_before_.find(key);
+    return old.list != 0 && before != shared_before_.end() && before->second == content;
+}
+
 Earlier Correction::compare(const ImportedRecord& imported) {
     const ledger::Record& record = imported.record;
     const std::string content = content_of(record);
@@ -373,17 +455,24 @@ Earlier Correction::compare(const ImportedRecord& imported) {
         added_count_ += added_.insert(key) ? 1U : 0U;
         if (corrects_) {
             added_for_.try_emplace(record.account, tools::key_of(record));
+            gone_without_row_.erase(key);
+        }
+        if (matches_by_times_) {
+            added_starts_.emplace(record.account, record.start);
+            added_ends_.emplace(record.account, record.end);
         }
         return issued_before_.contains(key) ? Earlier::revoked : Earlier::unknown;
     }
     OldRecord& old = found->second;
     // If an event stands there twice, its first row counts.
+    const Hash digest = content_digest(record.account.hex(), content);
+    old.seen = old.seen || is_outdated_row(found->first, old, digest);
     if (!old.seen) {
         old.seen = true;
         moved_ -= old.moves_to ? 1U : 0U;  // an earlier row of a closed account does not count
         old.moves_to = old.account == record.account ? std::nullopt : std::optional(record.account);
         ++(old.moves_to ? moved_ : stayed_);
-        old.changed = old.content != content_digest(record.account.hex(), content);
+        old.changed = old.content != digest;
         old.is_erased =
             old.is_erased || (corrects_ && old.changed && ledger_.is_erased(old.batch, old.record));
         old.is_atomic = corrects_ && old.changed && (!by_interval_ || old.end == record.end) &&
@@ -425,18 +514,168 @@ void Correction::drop_exempt(ImportWarnings& warnings) {
         return found != exempt_.end();
     });
     for (const auto& [files, count] : counts) {
+        warn_of_other_files(warnings, count, files);
+    }
+}
+
+// The list that changes a record gets its line.
+void Correction::find_arriving() {
+    for (auto& [key, old] : old_) {
+        if (!has_gates_ && old.list != 0 && old.seen &&
+            (old.changed || lists_[old.list] == taken_over_)) {
+            arriving_[lists_[std::exchange(old.list, 0)]].insert(key);
+        }
+    }
+}
+
+// The file contradicts these records, so neither a rejected row nor another file keeps them.
+void Correction::displace_outdated() {
+    for (const auto& [key, old] : old_) {
+        const bool has_new_tag = added_starts_.contains({old.account, old.start}) ||
+                                 added_ends_.contains({old.account, old.end});
+        if (old.seen || (!has_new_tag && !void_days_.contains({old.account, old.start}))) {
+            continue;
+        }
+        displace(old.batch, {old.record});
+        if (has_new_tag && standing_of(old.batch) != Standing::open &&
+            owns_event(old.batch, old.record)) {
+            ++paid_twice_;
+        }
+    }
+}
+
+// Of one import's rows the newest counts, and of several imports one that agrees with the record.
+void Correction::find_heirs(ImportWarnings& warnings) {
+    const auto is_missing = [&](const OldRecord& old) {
+        return !old.seen && !old.moves_to && !old.is_later && !is_retained(old) &&
+               !has_record(displaced_, old.batch, old.record);
+    };
+    if (has_gates_ ||
+        (gone_without_row_.empty() && std::ranges::none_of(std::views::values(old_), is_missing))) {
+        return;
+    }
+    for (const fs::path& list : other_lists_) {
+        read_shared_rows(list, [&](const ListedRow& row) {
+            const Tag key = key_of(row.tag, row.content);
+            const auto old = old_.find(key);
+            if (old == old_.end() ? !gone_without_row_.contains(key) : !is_missing(old->second)) {
+                return;
+            }
+            if (Heir& heir = heirs_[key]; !heir.is_same || heir.list == list) {
+                const Hash content = content_digest(row.account, row.content);
+                heir = {list, row, old != old_.end() && old->second.content == content};
+            }
+        });
+    }
+    std::erase_if(old_, [&](const auto& each) { return heirs_.contains(each.first); });
+    announce(std::ranges::to<std::vector>(std::views::values(heirs_)), warnings);
+}
+
+// Removes the losses that have an heir. The days of a meter have one tag, so only their amounts
+// tell them apart.
+void Correction::find_erased_heirs(
+    std::vector<ErasedRides::Loss>& losses, ImportWarnings& warnings
+) {
+    std::set<Tag> tags;
+    for (const auto& [ride, has_row] : losses) {
+        if (!has_row && !retains_missing_) {
+            tags.insert(ride.tag);
+        }
+    }
+    if (tags.empty()) {
+        return;
+    }
+    std::multimap<Tag, Heir> candidates;
+    for (const fs::path& list : other_lists_) {
+        read_shared_rows(list, [&](const ListedRow& row) {
+            if (tags.contains(row.tag)) {
+                candidates.emplace(row.tag, Heir{list, row});
+            }
+        });
+    }
+    std::vector<Heir> heirs;
+    std::erase_if(losses, [&](const ErasedRides::Loss& loss) {
+        if (loss.has_row) {
+            return false;
+        }
+        const auto [first, last] = candidates.equal_range(loss.ride.tag);
+        const auto same = std::find_if(first, last, [&](const auto& each) {
+            const ListedRow& row = each.second.row;
+            return row.account.empty() && amounts_in(row.content) == loss.ride.amounts;
+        });
+        const auto heir = same != last || by_interval_ ? same : first;
+        if (heir == last) {
+            return false;
+        }
+        heirs.emplace_back(heir->second).is_same = heir == same;
+        erased_heirs_[heir->second.list].push_back(loss.ride);
+        candidates.erase(heir);
+        return true;
+    });
+    announce(heirs, warnings);
+}
+
+void Correction::announce(const std::vector<Heir>& heirs, ImportWarnings& warnings) {
+    std::map<std::pair<std::string, bool>, std::uint64_t> counts;
+    for (const Heir& heir : heirs) {
+        ++counts[{heir.row.file, heir.is_same}];
+    }
+    for (const auto& [group, count] : counts) {
+        const auto& [file, is_same] = group;
+        if (is_same) {
+            warn_of_other_files(warnings, count, file);
+            continue;
+        }
+        outdated_heirs_ += count;
         warnings.add(
-            "{} rides are no longer in this file, but still count because they are in {}. To "
-            "revoke them, correct that too",
+            "{} rows have moved to {}, but do not count as it states them yet. Import that file "
+            "again with --corrects {}",
             count,
-            files
+            file,
+            shell_quote(file)
         );
+    }
+}
+
+void Correction::hand_over() const {
+    std::ranges::for_each(copies_, clear_shared_rows);
+    for (const auto& [list, keys] : arriving_) {
+        std::vector<ListedRow> lines;
+        read_row_list(list, [&](const ListedRow& row) {
+            if (keys.contains(key_of(row.tag, row.content))) {
+                lines.push_back(row);
+            }
+        });
+        keep_as_shared(list, lines);
+        hand_over_lines(list, folder_, lines);
+    }
+    std::map<fs::path, std::vector<ListedRow>> leaving;
+    if (!heirs_.empty()) {
+        read_row_list(folder_, [&](ListedRow row) {
+            const auto heir = heirs_.find(key_of(row.tag, row.content));
+            if (heir != heirs_.end() && !has_record(superseded_, row.batch, row.record)) {
+                row.file = heir->second.row.file;
+                row.line = heir->second.row.line;
+                leaving[heir->second.list].push_back(std::move(row));
+            }
+        });
+    }
+    for (const auto& [list, lines] : leaving) {
+        hand_over_lines(folder_, list, lines);
+    }
+    for (const auto& [list, rides] : erased_heirs_) {
+        hand_over_erased(folder_, list, rides);
     }
 }
 
 void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
     retains_missing_ = retains_missing;
-    drop_exempt(warnings);
+    if (corrects_) {
+        displace_outdated();
+        drop_exempt(warnings);
+        find_arriving();
+        find_heirs(warnings);
+    }
     const auto name_rows = [&](const BatchRecords& records, const std::string& reason) {
         for (const fs::path& list : lists_) {
             warnings.name_rows(list, records, reason);
@@ -444,9 +683,6 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
     };
     for (auto& [key, old] : old_) {
         if (corrects_ && !old.seen) {
-            if (void_days_.contains({old.account, old.start})) {
-                displace(old.batch, {old.record});
-            }
             old.is_erased = ledger_.is_erased(old.batch, old.record);
             const auto added = added_for_.find(old.account);
             if (added != added_for_.end() && !old.moves_to) {
@@ -513,10 +749,18 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
 }
 
 // They join `old_` without an account, a time or a successor, so they are revoked at once.
-void Correction::settle_erased(const ImportRules& rules, ImportWarnings& warnings) {
+void Correction::settle_erased(
+    const ImportRules& rules, const ErasedAccounts& erased, ImportWarnings& warnings
+) {
+    std::vector<ErasedRides::Loss> losses = erased_.find_losses(rules);
+    find_erased_heirs(losses, warnings);
+    // Without times and accounts, any new row of such a person may be one of these rides.
+    const bool may_have_new_tags = std::ranges::any_of(
+        std::views::keys(added_for_), [&](const UserId& account) { return erased.has(account); }
+    );
     std::uint64_t revoked = 0;
     std::uint64_t retained = 0;
-    for (const auto& [ride, has_row] : erased_.find_losses(rules)) {
+    for (const auto& [ride, has_row] : losses) {
         const Hash position = sha256(fmt::format("{} {}", ride.batch.hex(), ride.record));
         OldRecord& old = old_[Tag::from(position.view()).value()];
         old.batch = ride.batch;
@@ -527,6 +771,7 @@ void Correction::settle_erased(const ImportRules& rules, ImportWarnings& warning
         old.seen = old.changed = has_row;
         revoked += is_revoked_at_once(old) ? 1U : 0U;
         retained += is_outdated(old) ? 0U : 1U;
+        paid_twice_ += may_have_new_tags && !has_row && !is_revoked_at_once(old) ? 1U : 0U;
     }
     if (revoked > 0) {
         warnings.add(
@@ -632,7 +877,7 @@ std::uint64_t Correction::changed() const {
 
 std::uint64_t Correction::left_out() const {
     return count_of(outdated(Standing::waiting)) + count_of(outdated(Standing::closed)) +
-           count_of(too_old()) + count_of(retained_missing());
+           count_of(too_old()) + count_of(retained_missing()) + outdated_heirs_;
 }
 
 void Correction::stop_if_all_queued() const {
@@ -657,6 +902,20 @@ void Correction::stop_if_stale() const {
             "overwrite them. If that is right, correct the newest file: --corrects {}",
             count_of(later),
             shell_quote(newest_file_)
+        );
+    }
+}
+
+void Correction::stop_if_paid_twice() const {
+    if (paid_twice_ > 0) {
+        fail(
+            Exit::refused,
+            tr("nothing was sent: {} records cannot be revoked now, so the new rows of their "
+               "people "
+               "would be paid twice. Wait for the verifier and repair rejected rows, or restore "
+               "the old numbers and times",
+               paid_twice_),
+            "batch_state"
         );
     }
 }
@@ -869,6 +1128,32 @@ std::vector<EarlierImport> earlier_imports(const fs::path& home) {
         imports.push_back(std::move(import));
     }
     return imports;
+}
+
+std::vector<EarlierImport> other_imports(
+    std::vector<EarlierImport> imports,
+    const std::string& provider,
+    const std::string& kind,
+    const fs::path& list,
+    const fs::path& folder
+) {
+    std::erase_if(imports, [&](const EarlierImport& import) {
+        std::error_code error;
+        const auto is = [&](const fs::path& other) {
+            return fs::equivalent(import.folder, other, error);
+        };
+        // A folder that continues another list belongs to a version of that file.
+        const bool is_continued = !is(list_folder_of(import.folder.string()));
+        return import.note.kind != kind ||
+               (!provider.empty() && import.note.provider != provider) || is(list) || is(folder) ||
+               is_continued;
+    });
+    return imports;
+}
+
+bool was_corrected(const fs::path& list) {
+    std::error_code error;
+    return fs::exists(list / history_name, error);
 }
 
 std::vector<std::string> earlier_operators(

@@ -5,7 +5,8 @@
 // the old record is revoked when the new one is about to be sent. An erased record is never sent
 // again, but can be revoked (erased_rides.h). Batches that the ledger does not let it correct are
 // left out, and the next run tries them again. It overwrites nothing that came after the file that
-// it corrects.
+// it corrects. A record whose row another file still has is handed over to that file's list
+// (shared_rows.h).
 
 #pragma once
 
@@ -44,6 +45,8 @@ enum class Earlier : std::uint8_t {
     left_out,  // different, but it cannot be corrected now
 };
 
+struct EarlierImport;
+
 // The difference between a file and an earlier import of it.
 class Correction {
 public:
@@ -64,7 +67,21 @@ public:
     // Also compares a line of another list, as of a gate ride across two files. REQUIRES: called
     // between open() and ask().
     void adopt(const std::filesystem::path& list, const ListedRow& row);
+    // The corrected file was first imported without --corrects, and `list` has the records that it
+    // added. Those that still have a row join the corrected list. REQUIRES: as for adopt().
+    void take_over(const std::filesystem::path& list, const ErasedAccounts& erased);
+    // Compares the shared rows with the records that these imports have for them, and hands missing
+    // records over to an import that has their rows. Of gate rides, GateHistory leaves only the
+    // erased ones to this. REQUIRES: as for adopt().
+    void share_with(
+        const std::vector<EarlierImport>& others, bool has_gates, const ErasedAccounts& erased
+    );
+    // A person has one such event at a time, so a new row with the start or end of a missing record
+    // of its account is that event under another tag. REQUIRES: called before compare().
+    void match_by_times() { matches_by_times_ = true; }
     bool has_event(const Tag& tag) const { return old_.contains(tag); }
+    // Whether the row's record is in the list of this import.
+    bool owns(const ImportedRecord& row);
     // If the record has no row, it is not missing. A warning names `files`, which have its rows.
     void exempt(const CommandId& batch, std::uint32_t record, const std::string& files) {
         exempt_[files][batch].insert(record);
@@ -116,7 +133,9 @@ public:
     void settle(bool retains_missing, ImportWarnings& warnings);
 
     // Adds the erased records that the file takes back. REQUIRES: after settle().
-    void settle_erased(const ImportRules& rules, ImportWarnings& warnings);
+    void settle_erased(
+        const ImportRules& rules, const ErasedAccounts& erased, ImportWarnings& warnings
+    );
 
     // Whether a row has an event that the ledger lacks, or has for another account.
     bool has_new_rows() const { return added_count_ > 0 || moved_ > 0; }
@@ -146,6 +165,8 @@ public:
     void stop_if_all_queued() const;
     // Ends the run if it would change what a later correction has sent.
     void stop_if_stale() const;
+    // Ends the run if it would pay a row although its old record has to stay.
+    void stop_if_paid_twice() const;
     // Records without a row whose account has a new row, as after a wrong date or number. Only
     // these can be paid twice.
     BatchRecords paid_again() const;
@@ -154,6 +175,9 @@ public:
     // How many records should be corrected and are left out.
     std::uint64_t left_out() const;
 
+    // Moves the lines that change their list. REQUIRES: after settle_erased(), before anything is
+    // sent.
+    void hand_over() const;
     // Revokes the records that are gone and have no replacement, and removes from the list what the
     // ledger has no more. REQUIRES: a correction has called settle().
     void revoke_missing() const;
@@ -179,6 +203,13 @@ private:
         std::optional<UserId> moves_to = {};
     };
 
+    // The row that another import has for a record.
+    struct Heir {
+        std::filesystem::path list;
+        ListedRow row;
+        bool is_same = false;  // as the record
+    };
+
     Tag key_of(const Tag& tag, std::string_view content) const;
     Standing standing_of(const CommandId& batch) const;
     std::map<Tag, OldRecord>::iterator find(const ImportedRecord& imported);
@@ -186,6 +217,13 @@ private:
     bool owns_event(const CommandId& batch, std::uint32_t record) const;
     void choose_lines();
     void drop_exempt(ImportWarnings& warnings);
+    bool is_copy(const std::filesystem::path& list) const;
+    bool is_outdated_row(const Tag& key, const OldRecord& old, const Hash& content) const;
+    void find_arriving();
+    void displace_outdated();
+    void find_heirs(ImportWarnings& warnings);
+    void find_erased_heirs(std::vector<ErasedRides::Loss>& losses, ImportWarnings& warnings);
+    void announce(const std::vector<Heir>& heirs, ImportWarnings& warnings);
     bool is_retained(const OldRecord& old) const;
     bool is_outdated(const OldRecord& old) const;
     BatchRecords outdated_with(bool is_atomic) const;
@@ -222,6 +260,22 @@ private:
     std::uint64_t added_count_ = 0;
     std::uint64_t moved_ = 0;  // records whose row names another account
     std::uint64_t stayed_ = 0;
+
+    bool matches_by_times_ = false;
+    std::set<std::pair<UserId, TimeS>> added_starts_;
+    std::set<std::pair<UserId, TimeS>> added_ends_;
+    std::uint64_t paid_twice_ = 0;  // records that stay, although a new row may be theirs
+
+    std::vector<std::filesystem::path> other_lists_;
+    std::vector<std::filesystem::path> copies_;
+    bool has_gates_ = false;
+    std::set<Tag> gone_without_row_;  // keys of `gone_`
+    std::map<Tag, Heir> heirs_;       // by key
+    std::map<std::filesystem::path, std::vector<ErasedRide>> erased_heirs_;
+    std::uint64_t outdated_heirs_ = 0;   // which have other values than their records
+    std::map<Tag, Hash> shared_before_;  // the content of the corrected version's shared rows
+    std::filesystem::path taken_over_;
+    std::map<std::filesystem::path, std::set<Tag>> arriving_;  // keys, by their old list
 };
 
 // What earlier imports on this machine have left: a folder each, with the list of what was sent
@@ -262,6 +316,16 @@ std::optional<std::pair<TimeS, TimeS>> span_of(const ListedRow& row);
 // Those that this machine remembers, the newest first, and others whose folders lie in `home`.
 // Reads the whole list of an import only if a release without notes has made it.
 std::vector<EarlierImport> earlier_imports(const std::filesystem::path& home);
+
+// The provider's other imports of this kind. `folder` has the batches of the correction of `list`.
+std::vector<EarlierImport> other_imports(
+    std::vector<EarlierImport> imports,
+    const std::string& provider,
+    const std::string& kind,
+    const std::filesystem::path& list,
+    const std::filesystem::path& folder
+);
+bool was_corrected(const std::filesystem::path& list);
 
 // Who ran such a service in earlier files, the newest answer first. Also reads the maps in `home`.
 std::vector<std::string> earlier_operators(

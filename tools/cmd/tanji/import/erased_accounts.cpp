@@ -5,6 +5,7 @@
 #include "tools/cmd/tanji/import/erased_rides.h"
 #include "tools/cmd/tanji/import/gate_history.h"
 #include "tools/cmd/tanji/import/queued_records.h"
+#include "tools/cmd/tanji/import/shared_rows.h"
 #include "tools/lib/base/files.h"
 
 #include <algorithm>
@@ -35,6 +36,11 @@ void save_digests(const fs::path& file, const std::map<std::string, TimeS>& dige
         text += fmt::format("{} {}\n", digest, until);
     }
     save_file(file, text, true);
+}
+
+// `tanji account forget` knows no ledger, so its digests hold for all.
+fs::path forgotten_digests_file() {
+    return state_folder() / "erased" / "forgotten";
 }
 
 std::shared_ptr<std::FILE> open_lock_file(const fs::path& file) {
@@ -295,6 +301,9 @@ void ErasedAccounts::catch_up(
         cursor.last.empty() ? "" : fmt::format("{} {}\n", facts.ledger.hex(), cursor.last);
     const auto [erased, finished_lists] = find_erased(ledger, folders, provider, last_erasure);
     until_ = read_digests(file);
+    for (const auto& [digest, time] : read_digests(forgotten_digests_file())) {
+        until_[digest] = std::max(until_[digest], time);
+    }
     for (const auto& [account, time] : erased) {
         TimeS& until = until_[sha256(account.view()).hex()];
         until = std::max(until, time);
@@ -312,6 +321,27 @@ void ErasedAccounts::catch_up(
         }
     }
     flock(fileno(lock_.get()), LOCK_SH);
+}
+
+void remember_forgotten(const UserId& account, const std::set<fs::path>& folders) {
+    TimeS until = 0;
+    for (const fs::path& folder : folders) {
+        read_rides_of(folder, [&](const ListedRow& row, UserId rider, TimeS start, TimeS end) {
+            if (rider == account) {
+                until = std::max(until, time_before_erasure(row.batch, std::max(start + 1, end)));
+            }
+        });
+    }
+    auto digests = read_digests(forgotten_digests_file());
+    if (TimeS& saved = digests[sha256(account.view()).hex()]; saved < until) {
+        saved = until;
+        save_digests(forgotten_digests_file(), digests);
+    }
+}
+
+void reset_followed_erasure(const fs::path& list) {
+    std::error_code error;
+    fs::remove(list / followed_erasure_name, error);
 }
 
 std::set<fs::path> folders_to_clean(const std::vector<std::string>& named) {
@@ -358,6 +388,7 @@ RemovedTraces remove_traces(
     forget_openings(erased);
     std::map<fs::path, BatchRecords> listed;
     for (const fs::path& folder : folders) {
+        forget_shared_rows(folder, erased, revocable);
         listed[folder] = clean_folder(folder, erased, removed);
     }
     for (const auto& [folder, records] : listed) {

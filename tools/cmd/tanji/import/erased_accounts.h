@@ -46,6 +46,12 @@ private:
     std::shared_ptr<std::FILE> lock_;
 };
 
+// Has later imports skip the listed rides of an account that is about to be removed by hand. Their
+// tags would not be enough, because a corrected time or number gives another one.
+void remember_forgotten(const UserId& account, const std::set<std::filesystem::path>& folders);
+// The list gets lines that have not followed the last erasure.
+void reset_followed_erasure(const std::filesystem::path& list);
+
 // The folders of all known imports and those that the user names. Corrections and dry runs are in
 // no list, so this also takes every `*.tanji` beside or inside one of them.
 std::set<std::filesystem::path> folders_to_clean(const std::vector<std::string>& named);

@@ -7,8 +7,6 @@
 #include <ranges>
 #include <sstream>
 
-#include <fmt/ranges.h>
-
 namespace tanji::tools {
 
 namespace fs = std::filesystem;
@@ -17,8 +15,25 @@ namespace {
 
 constexpr std::string_view erased_rides_name = "erased-records";
 
-std::string amounts_in(std::string_view content) {
-    return std::string(content.substr(content.rfind(',') + 1));
+std::set<std::string> read_erased_lines(const fs::path& folder) {
+    std::set<std::string> lines;
+    std::ifstream saved(folder / erased_rides_name);
+    for (std::string line; std::getline(saved, line);) {
+        lines.insert(line);
+    }
+    return lines;
+}
+
+void write_erased_lines(const fs::path& folder, const std::set<std::string>& lines) {
+    std::string text;
+    for (const std::string& line : lines) {
+        text += line + '\n';
+    }
+    write_file(folder / erased_rides_name, text, true);
+}
+
+std::string erased_line_of(const ErasedRide& ride) {
+    return fmt::format("{} {} {} {}", ride.batch.hex(), ride.record, ride.tag.hex(), ride.amounts);
 }
 
 // Both are valued alike, so that newer factors or a cap lower no ride.
@@ -49,22 +64,28 @@ bool is_worth_as_much(
 }  // namespace
 
 void save_erased_rides(const fs::path& folder, const std::vector<ListedRow>& rows) {
-    std::set<std::string> lines;
-    std::ifstream saved(folder / erased_rides_name);
-    for (std::string line; std::getline(saved, line);) {
-        lines.insert(line);
-    }
+    std::set<std::string> lines = read_erased_lines(folder);
     for (const ListedRow& row : rows) {
-        lines.insert(fmt::format(
-            "{} {} {} {}", row.batch.hex(), row.record, row.tag.hex(), amounts_in(row.content)
-        ));
+        lines.insert(erased_line_of({row.batch, row.record, row.tag, amounts_in(row.content)}));
     }
-    write_file(folder / erased_rides_name, fmt::format("{}\n", fmt::join(lines, "\n")), true);
+    write_erased_lines(folder, lines);
+}
+
+void hand_over_erased(
+    const fs::path& from, const fs::path& to, const std::vector<ErasedRide>& rides
+) {
+    std::set<std::string> staying = read_erased_lines(from);
+    std::set<std::string> arrived = read_erased_lines(to);
+    for (const ErasedRide& ride : rides) {
+        staying.erase(erased_line_of(ride));
+        arrived.insert(erased_line_of(ride));
+    }
+    write_erased_lines(to, arrived);
+    write_erased_lines(from, staying);
 }
 
 void ErasedRides::open(const fs::path& folder) {
-    std::ifstream saved(folder / erased_rides_name);
-    for (std::string line; std::getline(saved, line);) {
+    for (const std::string& line : read_erased_lines(folder)) {
         std::istringstream cells(line);
         std::string batch;
         std::string tag;

@@ -26,6 +26,12 @@ struct ErasedRide {
 
 // Repeating it adds nothing.
 void save_erased_rides(const std::filesystem::path& folder, const std::vector<ListedRow>& rows);
+// Moves these records from one list to another.
+void hand_over_erased(
+    const std::filesystem::path& from,
+    const std::filesystem::path& to,
+    const std::vector<ErasedRide>& rides
+);
 
 // Compares the erased records of a list with the rows of a corrected file.
 class ErasedRides {

@@ -206,6 +206,7 @@ void forget_account(CliContext& tool, const ForgetOptions& options) {
                          "earn nothing. Remove them?"))) {
         fail(Exit::usage, tr("nothing was removed: answer y, or add -y in a script"));
     }
+    remember_forgotten(*account, folders);
     const auto [rows, waiting, files] = remove_traces(
         {{*account, time_s_max}}, folders, waiting_folder(options.import), Revocable::no
     );

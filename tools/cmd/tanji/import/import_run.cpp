@@ -11,7 +11,9 @@
 #include "tools/cmd/tanji/import/record_pool.h"
 #include "tools/cmd/tanji/import/renamed_events.h"
 #include "tools/cmd/tanji/import/secrets.h"
+#include "tools/cmd/tanji/import/shared_rows.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/rides/plausibility.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -125,6 +127,7 @@ public:
         );
         ask_about_earlier_list();
         compare_names();
+        prepare_sharing();
         preview();
         // A whole import rejects them one by one, and may have queued records to send.
         if (is_preview_only && record_pool_ && records_ > 0 && record_pool_->late() == records_) {
@@ -147,6 +150,7 @@ public:
         if (is_correction() && !options_.dry_run) {
             stop_if_all_is_lost();
             earlier_->stop_if_all_queued();
+            earlier_->stop_if_paid_twice();
         }
         if (options_.dry_run) {
             conclude(records_, record_pool_ ? sender_->report().rejected() : rejected_);
@@ -190,6 +194,36 @@ private:
         if (gates_.has_rows() || has_gate_rows(list_)) {
             gates_.save(list_, note_);
         }
+        if (is_correction()) {
+            earlier_->hand_over();
+        }
+    }
+
+    // A plain import into a corrected list may be an outdated version, and so shares nothing.
+    void prepare_sharing() {
+        if (!options_.dry_run && (is_correction() || !was_corrected(list_))) {
+            shared_.emplace(folder_);
+            sender_->on_conflict(std::bind_front(&ImportRun::share, this));
+        }
+    }
+
+    // The ledger has this row's event, perhaps from another file.
+    void share(const ImportedRecord& row) {
+        const bool is_queued = row.row.file >= options_.files.size();
+        if (shared_ && !is_queued && !(earlier_ && earlier_->owns(row))) {
+            shared_->add(row, sender_->sources()[row.row.file].file);
+        }
+    }
+
+    void save_shared_rows() {
+        if (is_correction() && !retains_missing_) {
+            clear_shared_rows(list_);
+        }
+        if (shared_ && !shared_->empty()) {
+            save_import_note(list_, note_);
+            remember_import(list_);
+            shared_->append_to(list_);
+        }
     }
 
     void save_without_sending() {
@@ -201,6 +235,7 @@ private:
             earlier_->become_newest(options_, folder_);
             earlier_->revoke_missing();  // only updates the list
         }
+        save_shared_rows();
     }
 
     // Without its lists, a correction would move rides to other accounts and send those of cards
@@ -322,6 +357,24 @@ private:
         // There is no list if all of it waited, or was unpaired.
         if (!error || (!waited && !has_gate_rows(list_))) {
             earlier_->open(list_, setup_.erased);
+            if (is_correction()) {
+                open_other_lists();
+            }
+        }
+    }
+
+    void open_other_lists() {
+        const bool has_gates = setup_.map->gates.has_value();
+        const std::string& kind = setup_.methodology->kind;
+        const auto others = other_imports(
+            earlier_imports(home_of(options_)), setup_.header.provider, kind, list_, folder_
+        );
+        earlier_->share_with(others, has_gates, setup_.erased);
+        if (std::error_code error; !has_gates && !fs::equivalent(list_, folder_, error)) {
+            earlier_->take_over(folder_, setup_.erased);
+        }
+        if (!has_gates && is_one_at_a_time(kind)) {
+            earlier_->match_by_times();
         }
     }
 
@@ -394,6 +447,9 @@ private:
                 ++erased_;
                 warnings_->name_row(options_.files[record.row.file], record.row.line, "erased");
             }
+            if (is_erased && shared_) {
+                shared_->add_erased(record, sender_->sources()[record.row.file].file);
+            }
             if (is_listed && !is_erased && !sender_->is_closed(record.record.account)) {
                 const auto verdict =
                     gates_.has_rows() ? gates_.check(record, source) : GateHistory::Verdict{};
@@ -404,6 +460,7 @@ private:
                 ++valid_rows_;
                 if (verdict.is_duplicate && is_correction()) {
                     ++duplicates;
+                    share(record);
                 } else {
                     handler.take(record, source);
                 }
@@ -589,16 +646,18 @@ private:
         shown.add_duplicates(found_.remarks(), fs::path(found_.file).filename().string());
         if (earlier_) {
             // A gate row retains only rides of its own card.
-            earlier_->settle(
-                shown.rejected() > rejected_gate_rows_ && !options_.revoke_missing, *warnings_
-            );
-            earlier_->settle_erased(setup_.rules, *warnings_);
+            retains_missing_ = shown.rejected() > rejected_gate_rows_ && !options_.revoke_missing;
+            earlier_->settle(retains_missing_, *warnings_);
+            earlier_->settle_erased(setup_.rules, setup_.erased, *warnings_);
         }
         if (record_pool_) {
             record_pool_->plan(
                 rejects,
                 std::bind_front(&Preview::drop_record, &shown),
-                std::bind_front(&Preview::drop_known, &shown)
+                [&](const ImportedRecord& known) {
+                    shown.drop_known(known);
+                    share(known);
+                }
             );
         }
         shown.settle_sums();
@@ -622,6 +681,9 @@ private:
         sender_->report().count_row();
         if (stays(earlier)) {
             ++sender_->report().others().unchanged;
+            if (earlier == Earlier::same) {
+                share(record);
+            }
         } else if (record.repeated) {
             // The record pool would keep the row that ends first.
             sender_->report().count_repeated(1);
@@ -647,6 +709,7 @@ private:
             earlier_->revoke_missing();
         }
         record_pool_->send();
+        save_shared_rows();
         sender_->revocations().update_lists();
         if (is_correction()) {
             warn_of_closed_targets();
@@ -705,6 +768,7 @@ private:
     ImportMetadata note_;
     std::optional<BatchSender> sender_;
     std::optional<RecordPool> record_pool_;  // unless this is a preview without a node
+    std::optional<SharedRows> shared_;
     std::uint64_t records_ = 0;
     std::uint64_t rejected_ = 0;
     std::uint64_t valid_rows_ = 0;
@@ -715,6 +779,7 @@ private:
     std::uint64_t stuck_ = 0;               // records that could not move to a closed account
     std::uint64_t reused_ = 0;  // rows that differ from an earlier one with their number
     bool lacks_factor_ = false;
+    bool retains_missing_ = false;  // a rejected row may be that of a missing record
 };
 
 }  // namespace
