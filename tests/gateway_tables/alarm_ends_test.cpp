@@ -46,7 +46,7 @@ public:
     }
     void decide(DeliveryRow file, const std::string& state) {
         file.state = state;
-        update_delivery(db, file, false);
+        transact(update_delivery, file, false);
     }
 };
 

@@ -20,7 +20,7 @@ public:
     }
     Row message() { return db.one("SELECT * FROM messages").value(); }
     void answer_with_goodwill() {
-        EXPECT_TRUE(claim_case_for_answer(db, id));
+        EXPECT_TRUE(transact(claim_case_for_answer, id));
         db.run(
             "INSERT INTO messages (id, at, kind, case_id, author) VALUES ($1, 0, 'pending', $2, "
             "$3)",
@@ -32,7 +32,7 @@ public:
         db.run("DELETE FROM cases");
         id = open_case(db, complaint).id;
         if (state == CaseState::forwarded) {
-            set_case_holder(db, id, "metro");
+            transact(set_case_holder, id, "metro");
         } else if (state == CaseState::paying) {
             answer_with_goodwill();
         } else if (state == CaseState::closed) {
@@ -59,19 +59,21 @@ public:
 TEST_F(CaseTable, CasesMakeExactlyTheDeclaredTransitions) {
     const std::vector<Transition> transitions{
         {"repeat", [&] { open_case(db, complaint); }, {}},
-        {"lock", [&] { EXPECT_TRUE(lock_case(db, id)); }, {}},
-        {"forward", [&] { set_case_holder(db, id, "metro"); }, {{"open", "forwarded"}}},
-        {"fail to forward", [&] { set_case_holder(db, id, ""); }, {{"forwarded", "open"}}},
-        {"reply", [&] { release_forwarded_case(db, complaint.topic); }, {{"forwarded", "open"}}},
-        {"reply to another", [&] { release_forwarded_case(db, "citizen s"); }, {}},
+        {"lock", [&] { EXPECT_TRUE(transact(lock_case, id)); }, {}},
+        {"forward", [&] { transact(set_case_holder, id, "metro"); }, {{"open", "forwarded"}}},
+        {"fail to forward", [&] { transact(set_case_holder, id, ""); }, {{"forwarded", "open"}}},
+        {"reply",
+         [&] { transact(release_forwarded_case, complaint.topic); },
+         {{"forwarded", "open"}}},
+        {"reply to another", [&] { transact(release_forwarded_case, "citizen s"); }, {}},
         {"answer",
-         [&] { return claim_case_for_answer(db, id); },
+         [&] { return transact(claim_case_for_answer, id); },
          {{"open", "paying"}, {"forwarded", "paying"}}},
         {"pay",
-         [&] { settle_case_goodwill(db, id, "ann", true); },
+         [&] { transact(settle_case_goodwill, id, "ann", true); },
          {{"paying", "closed"}, {"forwarded", "open"}}},
         {"fail to pay",
-         [&] { settle_case_goodwill(db, id, "ann", false); },
+         [&] { transact(settle_case_goodwill, id, "ann", false); },
          {{"paying", "open"}, {"forwarded", "open"}}},
         {"close",
          [&] { close_case(db, id, "done", 0); },
@@ -80,7 +82,7 @@ TEST_F(CaseTable, CasesMakeExactlyTheDeclaredTransitions) {
     for (const auto& entry : case_states().entries) {
         const std::string before(entry.name);
         std::set<CaseState> reached;
-        db.transaction([&] {
+        db.transaction([&](Transaction&) {
             for (const auto& [name, run, changes] : transitions) {
                 start_in(entry.state);
                 run();
@@ -119,16 +121,16 @@ TEST_F(CaseTable, ATopicHasOneOpenCase) {
 }
 
 TEST_F(CaseTable, OnlyOneAnswerClaimsACase) {
-    EXPECT_TRUE(claim_case_for_answer(db, id));
-    EXPECT_FALSE(claim_case_for_answer(db, id));
+    EXPECT_TRUE(transact(claim_case_for_answer, id));
+    EXPECT_FALSE(transact(claim_case_for_answer, id));
 }
 
 TEST_F(CaseTable, AClosedCaseKeepsItsDecision) {
     replace_case_request(db, id, "decided");
     EXPECT_TRUE(close_case(db, id, "rejected", clerk));
     EXPECT_FALSE(close_case(db, id, "approved", 0));
-    EXPECT_FALSE(claim_case_for_answer(db, id));
-    EXPECT_EQ(release_forwarded_case(db, complaint.topic), 0);
+    EXPECT_FALSE(transact(claim_case_for_answer, id));
+    EXPECT_EQ(transact(release_forwarded_case, complaint.topic), 0);
     replace_case_request(db, id, "later");
     EXPECT_EQ(stored(id).text("outcome"), "rejected");
     EXPECT_EQ(stored(id).text("request"), "decided");
@@ -145,8 +147,8 @@ TEST_F(CaseTable, ClosingEndsOnlyTheRequestsAboutTheCase) {
 TEST_F(CaseTable, PaidGoodwillDeliversTheAnswerOnce) {
     answer_with_goodwill();
     const std::int64_t pending = message().integer("id");
-    settle_case_goodwill(db, id, "ann", true);
-    settle_case_goodwill(db, id, "ann", false);
+    transact(settle_case_goodwill, id, "ann", true);
+    transact(settle_case_goodwill, id, "ann", false);
     EXPECT_EQ(message().text("kind"), "answer");
     EXPECT_EQ(message().text("account"), "ann");
     EXPECT_GT(message().integer("id"), pending);
@@ -155,9 +157,9 @@ TEST_F(CaseTable, PaidGoodwillDeliversTheAnswerOnce) {
 }
 
 TEST_F(CaseTable, UnpaidGoodwillHidesTheAnswerAndReopensTheCase) {
-    set_case_holder(db, id, "metro");
+    transact(set_case_holder, id, "metro");
     answer_with_goodwill();
-    settle_case_goodwill(db, id, "ann", false);
+    transact(settle_case_goodwill, id, "ann", false);
     EXPECT_EQ(message().text("kind"), "unpaid");
     EXPECT_TRUE(message().is_null("account"));
     EXPECT_EQ(state_of_case(stored(id)), CaseState::open);
@@ -166,11 +168,11 @@ TEST_F(CaseTable, UnpaidGoodwillHidesTheAnswerAndReopensTheCase) {
 TEST_F(CaseTable, OnlyItsPeerErasesACaseWithItsMessages) {
     id = open_case(db, {.source = "peer", .kind = "other", .topic = "peer a r", .peer = "a"}).id;
     answer_with_goodwill();
-    delete_peer_case(db, "b", "r");
-    EXPECT_TRUE(lock_case(db, id));
-    delete_peer_case(db, "a", "r");
-    EXPECT_FALSE(lock_case(db, id));
-    EXPECT_FALSE(set_case_holder(db, id, "metro"));
+    transact(delete_peer_case, "b", "r");
+    EXPECT_TRUE(transact(lock_case, id));
+    transact(delete_peer_case, "a", "r");
+    EXPECT_FALSE(transact(lock_case, id));
+    EXPECT_FALSE(transact(set_case_holder, id, "metro"));
     EXPECT_TRUE(db.all("SELECT id FROM messages").empty());
 }
 

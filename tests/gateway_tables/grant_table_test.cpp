@@ -12,22 +12,21 @@ public:
     GrantTable() { db.upgrade("grants", grant_schema()); }
 
     Row stored() { return db.one("SELECT * FROM grants").value(); }
+    bool claim(const std::string& batch) {
+        return transact(claim_grants_for_batch, batch, std::vector<std::string>{"t"}, grant.points);
+    }
     // Sends it as a welcome, in the batch `b`.
     void send() {
         queue_grant(db, "t", grant);
         store_welcome(db, {"login"}, "t", grant.account);
-        db.transaction([&] { EXPECT_TRUE(claim_grants_for_batch(db, "b", {"t"}, grant.points)); });
+        EXPECT_TRUE(claim("b"));
         confirm_grant_batch(db, "b");
     }
     void issue(TimeS revocable_until) {
         decide_grant_batch(db, "b", {BatchState::issued, grant.points, now(), revocable_until});
         settle_sent_grants(db, "b", GrantState::issued);
     }
-    std::string_view revoke() {
-        std::string_view result;
-        db.transaction([&] { result = request_grant_revocation(db, "t"); });
-        return result;
-    }
+    std::string_view revoke() { return transact(request_grant_revocation, "t"); }
     bool is_welcomed() { return db.one("SELECT * FROM grant_welcomes").has_value(); }
 
     Grant grant{.id = "1", .account = "ann", .points = 50, .reason = "welcome", .api_key = "app"};
@@ -56,13 +55,11 @@ TEST_F(GrantTable, GrantsMakeExactlyTheDeclaredTransitions) {
         {"hold another key", [&] { hold_grants(db, "till"); }, {}},
         {"resume", [&] { resume_grants(db, "app"); }, {{"held", "waiting"}}},
         {"resume another key", [&] { resume_grants(db, "till"); }, {}},
-        {"claim",
-         [&] { return claim_grants_for_batch(db, random_id(), {"t"}, 50); },
-         {{"waiting", "sent"}}},
+        {"claim", [&] { claim(random_id()); }, {{"waiting", "sent"}}},
         {"unsettle",
-         [&] { unsettle_grant_batch(db, "b"); },
+         [&] { transact(unsettle_grant_batch, "b"); },
          {{"issued", "sent"}, {"revoked", "sent"}}},
-        {"discard", [&] { discard_grant_batch(db, "b"); }, {{"sent", "waiting"}}},
+        {"discard", [&] { transact(discard_grant_batch, "b"); }, {{"sent", "waiting"}}},
         {"issue", [&] { settle_sent_grants(db, "b", issued); }, {{"sent", "issued"}}},
         {"revoked",
          [&] { settle_unpaid_grant(db, "b", 0, revoked); },
@@ -108,7 +105,7 @@ TEST_F(GrantTable, ASettledGrantHasNoAccountOrReason) {
 TEST_F(GrantTable, ARevocationBeforeItsGrantBlocksTheTag) {
     EXPECT_EQ(revoke(), "not_found");
     EXPECT_EQ(stored().integer("points"), 0);
-    db.transaction([&] { EXPECT_FALSE(claim_grants_for_batch(db, "b", {"t"}, 50)); });
+    EXPECT_FALSE(claim("b"));
 }
 
 TEST_F(GrantTable, ARevocationStaysOpenUntilTheLedgerHasIt) {
@@ -124,14 +121,14 @@ TEST_F(GrantTable, ARevocationStaysOpenUntilTheLedgerHasIt) {
 
 TEST_F(GrantTable, ASecondBatchCannotTakeASentGrant) {
     send();
-    db.transaction([&] { EXPECT_FALSE(claim_grants_for_batch(db, "c", {"t"}, grant.points)); });
+    EXPECT_FALSE(claim("c"));
     EXPECT_EQ(stored().text("batch"), "b");
 }
 
 TEST_F(GrantTable, AGrantThatWasRevokedInAFailedBatchIsNotSentAgain) {
     send();
     revoke();
-    db.transaction([&] { discard_grant_batch(db, "b"); });
+    transact(discard_grant_batch, "b");
     EXPECT_EQ(state_in("grants"), "revoked");
     EXPECT_EQ(state_in("grant_batches"), "deleted");
 }

@@ -69,7 +69,7 @@ TEST_F(LinkTable, AProvidersLinksMakeExactlyTheDeclaredTransitions) {
     transitions.insert(
         transitions.end(),
         {{"end another", [&] { store_provider_ending(db, "another", "user"); }, {}},
-         {"prepare", [&] { prepare_provider_ending(db, "link", 50); }, {}},
+         {"prepare", [&] { transact(prepare_provider_ending, "link", 50, std::nullopt); }, {}},
          {"erase", [&] { store_card_erasure(db, card_link(), 300); }, {}},
          {"end old covers", [&] { end_old_covers(db, 300); }, {}}}
     );

@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <functional>
+#include <future>
 #include <map>
 #include <set>
 #include <string>
@@ -28,6 +29,13 @@ class TableTest : public testing::Test {
 public:
     ~TableTest() override { std::filesystem::remove_all(folder); }
 
+    // Calls a function that takes a transaction, and returns its result.
+    auto transact(auto function, const auto&... arguments) {
+        std::packaged_task call([&](Transaction& tx) { return function(tx, arguments...); });
+        db.transaction(std::ref(call));
+        return call.get_future().get();
+    }
+
     // REQUIRES: the table has at most one row.
     std::string state_in(const std::string& table) {
         const auto row = db.one(fmt::format("SELECT {} AS state FROM {}", state_sql, table));
@@ -46,9 +54,9 @@ public:
         for (const auto& entry : machine.entries) {
             const std::string before(entry.name);
             std::set<std::string> reached;
-            db.transaction([&] {
+            db.transaction([&](Transaction& tx) {
                 for (const auto& [name, run, changes] : transitions) {
-                    db.run("DELETE FROM " + table);
+                    tx.run("DELETE FROM " + table);
                     insert(before);
                     run();
                     const std::string after = state_in(table);

@@ -156,7 +156,9 @@ void read_campaign_list(Gateway& gateway, const Call& call, FieldReader& in, Cam
         }
         in.finish();
         const std::string author = std::to_string(call.staff.value().number);
-        db.transaction([&] { gateway.limit("lists:" + author, 1, lists_a_day); });
+        db.transaction([&](Transaction& tx) {
+            gateway.limit(tx, "lists:" + author, 1, lists_a_day);
+        });
         // The same request gets the same name, so a repeat opens no second case.
         plan.list = gateway.mac({"campaign list", to_canonical_text(call.body)});
     }
@@ -179,9 +181,13 @@ Json request_with_stored_list(const CampaignPlan& plan) {
 }
 
 // A restored backup can reopen the approval. `id` is derived from that approval, so a second run
-// gives the same tags, and pays nobody twice. REQUIRES: inside a transaction.
+// gives the same tags, and pays nobody twice.
 void pay_campaign_list(
-    Gateway& gateway, const GrantTerms& terms, const CampaignPlan& plan, const std::string& id
+    Gateway& gateway,
+    Transaction& tx,
+    const GrantTerms& terms,
+    const CampaignPlan& plan,
+    const std::string& id
 ) {
     Amount left = plan.budget;
     for (const std::string& account : plan.accounts) {
@@ -189,10 +195,10 @@ void pay_campaign_list(
         grant.recipient = plan.list.empty() ? "" : list_recipient(gateway, account, plan.name);
         const auto& skipped = plan.repeats.skipped;
         if (const auto repeat = skipped.find(account); repeat != skipped.end()) {
-            set_grant_recipient(gateway.db(), repeat->second, grant.recipient);
+            set_grant_recipient(tx, repeat->second, grant.recipient);
             continue;
         }
-        const std::string_view result = give_grant(gateway, terms, grant, left);
+        const std::string_view result = give_grant(gateway, tx, terms, grant, left);
         need(
             result == "accepted" || state_of_grant(gateway, account, id).has_value(),
             409,
@@ -200,7 +206,7 @@ void pay_campaign_list(
             tr("an account of the list cannot be paid: upload the list again")
         );
     }
-    delete_campaign_list(gateway.db(), plan.list);
+    delete_campaign_list(tx, plan.list);
 }
 
 // --- Prizes ---
@@ -220,12 +226,14 @@ void read_prizes(Gateway& gateway, FieldReader& in, CampaignPlan& plan) {
     }
 }
 
-// REQUIRES: inside a transaction that holds the lock of all grants.
-void pay_prizes(Gateway& gateway, const GrantTerms& terms, const CampaignPlan& plan) {
-    need_unpaid_prizes(gateway.db(), plan.month);
-    pay_campaign_list(gateway, terms, plan, prize_grant_id(plan.month));
+// REQUIRES: the lock of all grants.
+void pay_prizes(
+    Gateway& gateway, Transaction& tx, const GrantTerms& terms, const CampaignPlan& plan
+) {
+    need_unpaid_prizes(tx, plan.month);
+    pay_campaign_list(gateway, tx, terms, plan, prize_grant_id(plan.month));
     for (const std::string& account : plan.accounts) {
-        note_prize(gateway, plan.month, account);
+        note_prize(gateway, tx, plan.month, account);
     }
 }
 
@@ -306,17 +314,17 @@ Json request_campaign(Gateway& gateway, Call& call) {
         request.body = request_with_stored_list(plan);
     }
     std::int64_t id = 0;
-    db.transaction([&] {
-        db.lock("grants");
+    db.transaction([&](Transaction& tx) {
+        tx.lock("grants");
         const Day from = std::max(plan.first_day, today());
         need(
-            !campaign_between(db, plan.trigger, from, plan.last_day),
+            !campaign_between(tx, plan.trigger, from, plan.last_day),
             409,
             "campaign_overlaps",
             tr("another campaign of this kind runs on these days: stop it, or choose other days")
         );
-        need_approval(gateway, call, request);
-        id = store_campaign(gateway, plan);
+        need_approval(tx, call, request);
+        id = store_campaign(gateway, tx, plan);
         if (!plan.list.empty()) {
             need(
                 repeats_of_plan(gateway, plan) == plan.repeats,
@@ -325,12 +333,12 @@ Json request_campaign(Gateway& gateway, Call& call) {
                 tr("the result would differ from that preview: look at the new one")
             );
             audit_details(gateway, call, fmt::format("budget={}", plan.budget));
-            pay_campaign_list(gateway, *terms, plan, "campaign/list/" + call.idempotency_key);
+            pay_campaign_list(gateway, tx, *terms, plan, "campaign/list/" + call.idempotency_key);
         } else if (!plan.month.empty()) {
             audit_details(
                 gateway, call, fmt::format("month={} budget={}", plan.month, plan.budget)
             );
-            pay_prizes(gateway, *terms, plan);
+            pay_prizes(gateway, tx, *terms, plan);
         }
     });
     return show_campaign(db, id);

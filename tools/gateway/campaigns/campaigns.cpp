@@ -55,14 +55,17 @@ bool is_campaign_held(Gateway& gateway, const Row& campaign) {
            campaign.integer("id") <= restored_campaigns_mark.read_or_default(gateway.db());
 }
 
-// Pays unless no campaign runs on the day, or the grant is a repeat. REQUIRES: inside a
-// transaction.
+// Pays unless no campaign runs on the day, or the grant is a repeat.
 void pay_from_campaign(
-    Gateway& gateway, const GrantTerms& terms, std::string_view trigger, Day day, Grant grant
+    Gateway& gateway,
+    Transaction& tx,
+    const GrantTerms& terms,
+    std::string_view trigger,
+    Day day,
+    Grant grant
 ) {
-    Database& db = gateway.db();
-    db.lock("grants");
-    const auto campaign = campaign_between(db, trigger, day, day);
+    tx.lock("grants");
+    const auto campaign = campaign_between(tx, trigger, day, day);
     if (!campaign || is_campaign_held(gateway, *campaign)) {
         return;
     }
@@ -78,11 +81,11 @@ void pay_from_campaign(
            id)
     );
     Amount left = campaign->integer("budget") - campaign->integer("given") * grant.points;
-    if (give_grant(gateway, terms, grant, left) == "accepted") {
-        db.run("UPDATE campaigns SET given = given + 1 WHERE id = $1", {id});
+    if (give_grant(gateway, tx, terms, grant, left) == "accepted") {
+        tx.run("UPDATE campaigns SET given = given + 1 WHERE id = $1", {id});
     }
     if (left < grant.points) {
-        db.run("UPDATE campaigns SET ended = 'used_up' WHERE id = $1", {id});
+        tx.run("UPDATE campaigns SET ended = 'used_up' WHERE id = $1", {id});
         gateway.alarm(
             "campaign_used_up",
             std::to_string(id),
@@ -103,15 +106,15 @@ void pay_sign_up_bonuses(Gateway& gateway) {
         return;
     }
     const GrantTermsPtr terms = need_grant_terms(gateway);
-    db.transaction([&] {
+    db.transaction([&](Transaction& tx) {
         if (open_restore(gateway)) {  // the reconciliation has just opened one
             return;
         }
-        for (const Row& row : db.all(due, {bonuses_a_round})) {
+        for (const Row& row : tx.all(due, {bonuses_a_round})) {
             const std::string& account = row.text("account");
             const Grant grant = sign_up_grant(account);
-            pay_from_campaign(gateway, *terms, "sign-up", day_of(row.integer("added")), grant);
-            db.run(
+            pay_from_campaign(gateway, tx, *terms, "sign-up", day_of(row.integer("added")), grant);
+            tx.run(
                 "DELETE FROM campaign_accounts WHERE list = 'sign-up' AND account = $1", {account}
             );
         }
@@ -130,8 +133,8 @@ Json check_in_json(Gateway& gateway, const User& user, bool pays) {
     if (pays && campaign) {
         try {
             const GrantTermsPtr terms = need_grant_terms(gateway);
-            gateway.db().transaction([&] {
-                pay_from_campaign(gateway, *terms, "check-in", day, grant);
+            gateway.db().transaction([&](Transaction& tx) {
+                pay_from_campaign(gateway, tx, *terms, "check-in", day, grant);
             });
             end_alarm(gateway, "campaign_waits");
         } catch (const Problem& problem) {
@@ -171,17 +174,17 @@ Json answer_check_in(Gateway& gateway, bool pays, const Call& call) {
 }
 
 // Only its tag tells a campaign's grant from that of a program. It may have waited for some days.
-void charge_adopted_grant(Gateway& gateway, const AdoptedGrant& adopted) {
+void charge_adopted_grant(Gateway& gateway, Transaction& tx, const AdoptedGrant& adopted) {
     const Grant& grant = adopted.grant;
     const auto charge = [&](std::string_view trigger, Day day) {
-        gateway.db().run(
+        tx.run(
             "UPDATE campaigns SET given = given + 1 WHERE id = (SELECT MAX(id) FROM campaigns"
             " WHERE kind = $1 AND points = $2 AND first_day <= $3 AND ended IS NULL"
             " AND last_day >= $3)",
             {trigger, grant.points, day}
         );
     };
-    note_adopted_prize(gateway, adopted);
+    note_adopted_prize(gateway, tx, adopted);
     const Day sent = day_of(grant.time);
     if (adopted.tag == tag_of_grant(gateway, sign_up_grant(grant.account))) {
         charge("sign-up", sent);
@@ -252,9 +255,9 @@ void report_campaign_recovery(Gateway& gateway, RecoveryReport& report) {
 void add_campaign_recovery(Gateway& gateway) {
     gateway.state<GrantSetup>().charge_campaign =
         std::bind_front(charge_adopted_grant, std::ref(gateway));
-    const auto mark_restored = [&gateway](const LostPeriod&) {
-        const auto last = gateway.db().one("SELECT MAX(id) AS id FROM campaigns");
-        restored_campaigns_mark.write(gateway.db(), last.value().integer("id"));
+    const auto mark_restored = [](Transaction& tx, const LostPeriod&) {
+        const auto last = tx.one("SELECT MAX(id) AS id FROM campaigns");
+        restored_campaigns_mark.write(tx, last.value().integer("id"));
     };
     const RecoverySteps steps{
         .name = "campaigns",
@@ -302,11 +305,11 @@ Part campaigns_part() {
     };
 }
 
-std::int64_t store_campaign(Gateway& gateway, const CampaignPlan& plan) {
-    const std::int64_t id = next_number(gateway.db(), "campaigns");
+std::int64_t store_campaign(Gateway& gateway, Transaction& tx, const CampaignPlan& plan) {
+    const std::int64_t id = next_number(tx, "campaigns");
     const auto lost = open_restore(gateway);
     const TimeMs started = lost ? lost->from * ms_per_s : clock_ms();
-    gateway.db().run(
+    tx.run(
         "INSERT INTO campaigns (id, name, kind, points, budget, given, first_day, last_day, ended,"
         " outcomes, started) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
         {id,
@@ -325,18 +328,18 @@ std::int64_t store_campaign(Gateway& gateway, const CampaignPlan& plan) {
 }
 
 void stop_campaign(Database& db, std::int64_t id) {
-    db.transaction([&] {
-        db.lock("grants");
-        db.run("UPDATE campaigns SET ended = 'stopped' WHERE id = $1 AND ended IS NULL", {id});
+    db.transaction([&](Transaction& tx) {
+        tx.lock("grants");
+        tx.run("UPDATE campaigns SET ended = 'stopped' WHERE id = $1 AND ended IS NULL", {id});
     });
 }
 
 void store_campaign_list(Database& db, const CampaignPlan& plan) {
-    db.transaction([&] {
-        db.lock("campaign lists");
-        delete_campaign_list(db, plan.list);
+    db.transaction([&](Transaction& tx) {
+        tx.lock("campaign lists");
+        delete_campaign_list(tx, plan.list);
         for (const std::string& account : plan.accounts) {
-            db.run(
+            tx.run(
                 "INSERT INTO campaign_accounts (list, account, added) VALUES ($1, $2, $3)",
                 {plan.list, account, now()}
             );
@@ -357,16 +360,20 @@ std::optional<Row> campaign_between(Database& db, std::string_view trigger, Day 
 }
 
 void note_issued_rides(
-    Gateway& gateway, const std::vector<std::string>& accounts, TimeMs issued, Amount counted
+    Gateway& gateway,
+    Transaction& tx,
+    const std::vector<std::string>& accounts,
+    TimeMs issued,
+    Amount counted
 ) {
     if (!gateway.has("grants")) {
         return;
     }
     const TimeS time = issued / ms_per_s;
-    const auto campaign = campaign_between(gateway.db(), "sign-up", day_of(time), day_of(time));
+    const auto campaign = campaign_between(tx, "sign-up", day_of(time), day_of(time));
     if (campaign ? issued >= campaign->integer("started") : open_restore(gateway).has_value()) {
         run_in_bulk(
-            gateway.db(),
+            tx,
             "INSERT INTO campaign_accounts (list, account, added) SELECT 'sign-up', account, $1"
             " FROM users WHERE account IN ({}) AND kept_grams = 0"
             " AND (SELECT CAST(COALESCE(SUM(grams), 0) AS BIGINT) FROM earned"
@@ -381,8 +388,8 @@ Json todays_check_in(Gateway& gateway, const User& user) {
     return check_in_json(gateway, user, false);
 }
 
-void forget_in_campaigns(Gateway& gateway, const std::string& account) {
-    gateway.db().run("DELETE FROM campaign_accounts WHERE account = $1", {account});
+void forget_in_campaigns(Transaction& tx, const std::string& account) {
+    tx.run("DELETE FROM campaign_accounts WHERE account = $1", {account});
 }
 
 }  // namespace tanji::gateway

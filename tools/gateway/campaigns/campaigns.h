@@ -16,17 +16,21 @@
 namespace tanji::gateway {
 
 // If a sign-up campaign runs at `issued`, a job will pay its bonus to those of the users who have
-// no other grams. `counted` are the grams of each ride that a recount has added. REQUIRES: inside
-// the transaction that takes the notices of the issued rides, before it adds their grams.
+// no other grams. `counted` are the grams of each ride that a recount has added. REQUIRES: the
+// grams of these rides are not added yet.
 void note_issued_rides(
-    Gateway& gateway, const std::vector<std::string>& accounts, TimeMs issued, Amount counted
+    Gateway& gateway,
+    Transaction& tx,
+    const std::vector<std::string>& accounts,
+    TimeMs issued,
+    Amount counted
 );
 
 // The answer to GET /v1/me/check-in.
 Json todays_check_in(Gateway& gateway, const User& user);
 
-// Takes the account off all lists that wait. REQUIRES: inside a transaction.
-void forget_in_campaigns(Gateway& gateway, const std::string& account);
+// Takes the account off all lists that wait.
+void forget_in_campaigns(Transaction& tx, const std::string& account);
 
 // --- For this part ---
 
@@ -53,8 +57,8 @@ struct CampaignPlan {
 };
 
 // Starts an approved campaign, and returns its number. It pays for nothing that happened earlier,
-// except in the lost period of an open recovery. REQUIRES: inside a transaction.
-std::int64_t store_campaign(Gateway& gateway, const CampaignPlan& plan);
+// except in the lost period of an open recovery.
+std::int64_t store_campaign(Gateway& gateway, Transaction& tx, const CampaignPlan& plan);
 // A stopped campaign queues no more grants. Those that it has queued are still paid.
 void stop_campaign(Database& db, std::int64_t id);
 // Keeps the plan's accounts while its request waits for approval.

@@ -79,18 +79,20 @@ void need_unpaid_prizes(Database& db, const std::string& month) {
     );
 }
 
-void note_prize(Gateway& gateway, const std::string& month, const std::string& account) {
-    gateway.db().run(
+void note_prize(
+    Gateway& gateway, Transaction& tx, const std::string& month, const std::string& account
+) {
+    tx.run(
         "INSERT INTO prize_grants (month, tag) VALUES ($1, $2) ON CONFLICT DO NOTHING",
         {month, tag_of_prize(gateway, month, account)}
     );
 }
 
-void note_adopted_prize(Gateway& gateway, const AdoptedGrant& adopted) {
+void note_adopted_prize(Gateway& gateway, Transaction& tx, const AdoptedGrant& adopted) {
     for (const std::string& month : prize_months()) {
         if (adopted.tag == tag_of_prize(gateway, month, adopted.grant.account)) {
-            note_prize(gateway, month, adopted.grant.account);
-            set_grant_recipient(gateway.db(), adopted.tag, "");  // so that no list claims it
+            note_prize(gateway, tx, month, adopted.grant.account);
+            set_grant_recipient(tx, adopted.tag, "");  // so that no list claims it
         }
     }
 }

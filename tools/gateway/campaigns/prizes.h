@@ -30,10 +30,12 @@ std::set<std::string> prize_winners(
 std::string prize_grant_id(const std::string& month);
 // Throws 409 `prizes_paid`. A caller that then pays must hold the lock of all grants.
 void need_unpaid_prizes(Database& db, const std::string& month);
-// Records a grant as one of the month's prizes. REQUIRES: inside the transaction that stores it.
-void note_prize(Gateway& gateway, const std::string& month, const std::string& account);
+// Records a grant as one of the month's prizes.
+void note_prize(
+    Gateway& gateway, Transaction& tx, const std::string& month, const std::string& account
+);
 // The same for a grant that only the ledger had, if it is a prize.
-void note_adopted_prize(Gateway& gateway, const AdoptedGrant& adopted);
+void note_adopted_prize(Gateway& gateway, Transaction& tx, const AdoptedGrant& adopted);
 void delete_old_prizes(Database& db);
 
 }  // namespace tanji::gateway

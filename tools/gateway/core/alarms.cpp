@@ -56,18 +56,18 @@ bool has_open_incident(Database& db, std::string_view kind) {
 
 void end_incidents_before(Gateway& gateway, TimeS time) {
     Database& db = gateway.db();
-    db.transaction([&] {
-        db.lock("incidents");
-        for (const Row& row : db.all(
+    db.transaction([&](Transaction& tx) {
+        tx.lock("incidents");
+        for (const Row& row : tx.all(
                  "SELECT kind FROM alarm_causes GROUP BY kind"
                  " HAVING MAX(times) = 0 AND MAX(found) > 0 AND MAX(found) < $1",
                  {time}
              )) {
             const std::string& kind = row.text("kind");
             const auto mark = ended_incidents_mark.of(kind);
-            const std::int64_t number = mark.read_or_default(db) + 1;
-            mark.write(db, number);
-            db.run("UPDATE alarm_causes SET found = 0 WHERE kind = $1 AND times = 0", {kind});
+            const std::int64_t number = mark.read_or_default(tx) + 1;
+            mark.write(tx, number);
+            tx.run("UPDATE alarm_causes SET found = 0 WHERE kind = $1 AND times = 0", {kind});
             const Message text = alarm_end_text(kind);
             gateway.outbox().queue_chat(fmt::format("ended {} {}", kind, number), text);
             log(text.english);
@@ -76,10 +76,14 @@ void end_incidents_before(Gateway& gateway, TimeS time) {
 }
 
 bool note_alarm_cause(
-    Gateway& gateway, std::string_view kind, std::string_view subject, bool is_new_today
+    Gateway& gateway,
+    Transaction& tx,
+    std::string_view kind,
+    std::string_view subject,
+    bool is_new_today
 ) {
     const std::string cause = stored_cause(gateway, subject);
-    const auto row = gateway.db().one(
+    const auto row = tx.one(
         "INSERT INTO alarm_causes (kind, cause, found, times) VALUES ($1, $2, $3, 1) ON CONFLICT"
         " (kind, cause) DO UPDATE SET found = $3, times = alarm_causes.times + 1 RETURNING times",
         {kind, cause, now()}
@@ -88,7 +92,7 @@ bool note_alarm_cause(
         return false;
     }
     // The causes of a case that staff have closed must not keep the next one open.
-    gateway.db().run(
+    tx.run(
         "DELETE FROM alarm_causes WHERE kind = $1 AND cause <> $2 AND NOT EXISTS"
         " (SELECT id FROM cases WHERE topic = 'alarm ' || $1 AND closed IS NULL)",
         {kind, cause}

@@ -28,9 +28,13 @@ bool has_open_incident(Database& db, std::string_view kind);
 void end_incidents_before(Gateway& gateway, TimeS time);
 
 // Records that the cause exists. Returns whether a case must report it: if `is_new_today`, or if
-// it had ended. REQUIRES: inside a transaction.
+// it had ended.
 bool note_alarm_cause(
-    Gateway& gateway, std::string_view kind, std::string_view subject, bool is_new_today
+    Gateway& gateway,
+    Transaction& tx,
+    std::string_view kind,
+    std::string_view subject,
+    bool is_new_today
 );
 
 // Writes only if the cause exists, so a job may call it in every round.

@@ -9,7 +9,7 @@
 
 namespace tanji::gateway {
 
-// Like reconcile_if_due(). REQUIRES: outside the part's jobs, and outside a transaction.
+// Like reconcile_if_due(). REQUIRES: outside the part's jobs.
 inline void await_reconciled(Gateway& gateway, const std::string& part) try {
     need_reconciled(gateway, part);
 } catch (const ReconciliationDue&) {

@@ -450,7 +450,7 @@ struct Database::Pool {
                 result = connection.query(sql, values);
             });
         } else {
-            database.transaction([&] { result = query(database, sql, values); });
+            database.transaction([&](Transaction&) { result = query(database, sql, values); });
         }
         return result;
     }
@@ -515,6 +515,28 @@ const SqlValue& Row::at(std::string_view column) const {
         throw std::logic_error(fmt::format("the result has no column {}", column));
     }
     return values_[static_cast<std::size_t>(found - names_->begin())];
+}
+
+std::vector<Row> Transaction::all(std::string_view sql, const SqlValues& values) {
+    return db_.all(sql, values);
+}
+
+std::optional<Row> Transaction::one(std::string_view sql, const SqlValues& values) {
+    return db_.one(sql, values);
+}
+
+std::int64_t Transaction::run(std::string_view sql, const SqlValues& values) {
+    return db_.run(sql, values);
+}
+
+void Transaction::lock(std::string_view name) {
+    if (db_.is_postgresql()) {  // negative, unlike those of exclusively()
+        run("SELECT pg_advisory_xact_lock($1)", {-lock_number(name)});
+    }
+}
+
+bool is_in_transaction() {
+    return sql_transaction != nullptr;
 }
 
 Database::Database(std::string address) : pool_(std::make_unique<Pool>()) {
@@ -590,13 +612,15 @@ std::int64_t Database::run(std::string_view sql, const SqlValues& values) {
     return pool_->query(*this, sql, values).changed;
 }
 
-void Database::transaction(const std::function<void()>& work) {
-    if (sql_transaction != nullptr) {
-        work();
+void Database::transaction(const std::function<void(Transaction&)>& work) {
+    Transaction tx(*this);
+    const auto run_work = [&] { work(tx); };
+    if (is_in_transaction()) {
+        run_work();
     } else if (is_postgresql()) {
-        pool_->write_postgresql(work);
+        pool_->write_postgresql(run_work);
     } else {
-        pool_->write_sqlite(work);
+        pool_->write_sqlite(run_work);
     }
 }
 
@@ -605,19 +629,12 @@ void Database::watch(Commit commit, std::function<void()> on_connect) {
     pool_->on_connect = std::move(on_connect);
 }
 
-void Database::unwatched_transaction(const std::function<void()>& work) {
-    transaction([&] {
+void Database::unwatched_transaction(const std::function<void(Transaction&)>& work) {
+    transaction([&](Transaction& tx) {
         const bool had_changes = sql_transaction->has_changes;
-        work();
+        work(tx);
         sql_transaction->has_changes = had_changes;
     });
-}
-
-void Database::lock(std::string_view name) {
-    assert(sql_transaction != nullptr);
-    if (is_postgresql()) {  // negative, unlike those of exclusively()
-        run("SELECT pg_advisory_xact_lock($1)", {-lock_number(name)});
-    }
 }
 
 bool Database::exclusively(std::string_view name, bool waits, const std::function<void()>& work) {
@@ -645,8 +662,8 @@ std::string postgres_schema(std::string_view sql) {
 
 void Database::upgrade(std::string_view part, const std::vector<std::string_view>& steps) {
     for (bool is_current = false; !is_current;) {
-        transaction([&] {
-            lock("schema");
+        transaction([&](Transaction& tx) {
+            tx.lock("schema");
             run("CREATE TABLE IF NOT EXISTS schema_steps (part TEXT PRIMARY KEY, steps BIGINT NOT "
                 "NULL)");
             const auto row = one("SELECT steps FROM schema_steps WHERE part = $1", {part});

@@ -84,6 +84,38 @@ struct DatabaseError : std::runtime_error {
     bool is_transient;  // a deadlock, switchover or lost connection, before anything was committed
 };
 
+class Database;
+
+// An open transaction, which only Database can make. A function that needs one takes it, so the
+// compiler refuses a caller that has none.
+class Transaction {
+public:
+    Transaction(const Transaction&) = delete;
+    Transaction& operator=(const Transaction&) = delete;
+
+    // Like those of Database.
+    std::vector<Row> all(std::string_view sql, const SqlValues& values = {});
+    std::optional<Row> one(std::string_view sql, const SqlValues& values = {});
+    std::int64_t run(std::string_view sql, const SqlValues& values = {});
+    // Serialises the transactions that lock the same name.
+    void lock(std::string_view name);
+
+    // For functions that work with or without a transaction. They join this one.
+    operator Database&() const { return db_; }  // NOLINT(google-explicit-constructor)
+
+private:
+    friend class Database;
+
+    explicit Transaction(Database& db) : db_(db) {}
+    ~Transaction() = default;
+
+    Database& db_;
+};
+
+// Whether this thread has an open transaction. Code that calls the network asserts that it has
+// none: SQLite's only writer would wait for the reply, and a retry would repeat the call.
+bool is_in_transaction();
+
 class Database {
 public:
     // `address` is a postgresql:// URL or the path of an SQLite file. Connects on first use.
@@ -108,10 +140,8 @@ public:
     std::int64_t run(std::string_view sql, const SqlValues& values = {});
 
     // Commits what `work` writes, or rolls it back if it throws. After a transient error it calls
-    // `work` again, which therefore must not call the network. A nested call joins the outer one.
-    void transaction(const std::function<void()>& work);
-    // Serialises the transactions that lock the same name. REQUIRES: inside a transaction.
-    void lock(std::string_view name);
+    // `work` again. A nested call joins the outer one.
+    void transaction(const std::function<void(Transaction&)>& work);
 
     // Runs one more statement and commits, in one round trip. REQUIRES: texts are hexadecimal.
     using CommitWith = std::function<void(std::string_view sql, const SqlValues& values)>;
@@ -121,7 +151,7 @@ public:
     // first transaction of each new connection to PostgreSQL. REQUIRES: no other thread runs.
     void watch(Commit commit, std::function<void()> on_connect);
     // A transaction that does not count as a change, for rows whose loss does not matter.
-    void unwatched_transaction(const std::function<void()>& work);
+    void unwatched_transaction(const std::function<void(Transaction&)>& work);
 
     // Runs `work` while no other thread or process has the lock of this name. Without `waits`, it
     // returns false at once if one has.

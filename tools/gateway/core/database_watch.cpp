@@ -118,10 +118,10 @@ void detect_restore(Gateway& gateway) {
     if (!find_restore(gateway)) {
         return;
     }
-    gateway.db().transaction([&] {
-        gateway.db().lock("recovery");
+    gateway.db().transaction([&](Transaction& tx) {
+        tx.lock("recovery");
         if (const auto found = find_restore(gateway)) {  // unless another thread was faster
-            restored_copy_mark.clear(gateway.db());
+            restored_copy_mark.clear(tx);
             database_went_back(gateway, found->data_ends, found->text);
         }
     });

@@ -200,7 +200,9 @@ void Gateway::office_route(std::string_view line, StaffRoles roles, Handler hand
     core_->endpoints.back().is_office_only = true;
 }
 
-void Gateway::on_alarm(std::function<void(std::string_view kind, const Message& text)> take) {
+void Gateway::on_alarm(
+    std::function<void(Transaction&, std::string_view kind, const Message& text)> take
+) {
     core_->take_alarm = std::move(take);
 }
 
@@ -281,12 +283,11 @@ std::int64_t Gateway::count(std::string_view name, std::int64_t amount) {
     return row.value().integer("n");
 }
 
-std::map<std::string, std::int64_t> Gateway::take_unreported_counts() {
+std::map<std::string, std::int64_t> Gateway::take_unreported_counts(Transaction& tx) {
     std::map<std::string, std::int64_t> increases;
-    for (const Row& row :
-         db_->all("SELECT * FROM counters WHERE is_public = 1 AND n <> reported")) {
+    for (const Row& row : tx.all("SELECT * FROM counters WHERE is_public = 1 AND n <> reported")) {
         increases[row.text("name")] += row.integer("n") - row.integer("reported");
-        db_->run(
+        tx.run(
             "UPDATE counters SET reported = $3 WHERE day = $1 AND name = $2",
             {row.integer("day"), row.text("name"), row.integer("n")}
         );
@@ -302,7 +303,9 @@ void Gateway::delete_counters_before(Day day) {
     );
 }
 
-void Gateway::limit(std::string_view name, std::int64_t amount, std::int64_t max) {
+void Gateway::limit(
+    Transaction& /*tx*/, std::string_view name, std::int64_t amount, std::int64_t max
+) {
     const std::int64_t used = count(name, amount);
     if (used > max) {
         const std::string_view what = name.substr(0, name.find(':'));
@@ -316,24 +319,26 @@ void Gateway::limit(std::string_view name, std::int64_t amount, std::int64_t max
     warn_near_limit(*this, name, used, max);
 }
 
-void Gateway::charge(const Call& call, std::string_view what, std::int64_t amount) {
+void Gateway::charge(
+    Transaction& tx, const Call& call, std::string_view what, std::int64_t amount
+) {
     const auto& own = call.key->limits;
     const std::int64_t max = what == "points" && !own.contains(what)
                                  ? state<DefaultPointLimit>().points
                                  : own.at(std::string(what));
-    limit(fmt::format("{}:{}", what, call.key->name), amount, max);
+    limit(tx, fmt::format("{}:{}", what, call.key->name), amount, max);
 }
 
 Json charges_note(const std::vector<std::string>& counters, std::int64_t amount) {
     return json_object({{"day", today()}, {"counters", counters}, {"amount", amount}});
 }
 
-void Gateway::refund_if_refused(const Answer& answer, const JsonValue& charges) {
+void Gateway::refund_if_refused(Transaction& tx, const Answer& answer, const JsonValue& charges) {
     if (answer.ok()) {
         return;
     }
     for (const std::string& counter : words_of(charges, "counters")) {
-        db_->run(
+        tx.run(
             "UPDATE counters SET n=n-$3 WHERE day=$1 AND name=$2 AND n>=$3",
             {number_of(charges, "day"), counter, number_of(charges, "amount")}
         );
@@ -345,20 +350,20 @@ Submission Gateway::charging_points(const Call& call, Amount points, std::string
         .body = std::move(command),
         .completion =
             {.handler = "charged", .note = charges_note({"points:" + call.key->name}, points)},
-        .alongside = [this, &call, points] { charge(call, "points", points); },
+        .alongside = [this, &call, points](Transaction& tx) { charge(tx, call, "points", points); },
     };
 }
 
 void Gateway::alarm(std::string_view kind, std::string_view subject, const Message& text) {
-    db_->transaction([&] {
+    db_->transaction([&](Transaction& tx) {
         const std::string id = alarm_line_id(*this, kind, subject);
         const bool is_new_today = outbox_->queue_chat(id, Message("⚠ ") + text);
         if (is_new_today) {
             count(fmt::format("alarm {}", kind));
             log(fmt::format("alarm {}: {}", kind, text.english));
         }
-        if (note_alarm_cause(*this, kind, subject, is_new_today)) {
-            core_->take_alarm(kind, text);
+        if (note_alarm_cause(*this, tx, kind, subject, is_new_today)) {
+            core_->take_alarm(tx, kind, text);
         }
     });
 }
@@ -366,6 +371,7 @@ void Gateway::alarm(std::string_view kind, std::string_view subject, const Messa
 Answer Gateway::fetch(
     const std::string& url, api::ClientRequest request, std::uint32_t timeout_ms
 ) {
+    assert(!is_in_transaction());
     const api::SplitUrl split = api::split_url(url);
     const std::string server = lowercase(split.server);
     if (!core_->servers.contains(server) || !is_plain_text(url) || url.contains(' ')) {

@@ -222,7 +222,8 @@ public:
     // throws a Problem unless the bearer token is valid.
     void authenticate(std::string prefix, std::function<void(const Call&)> check);
     // Runs in the transaction that raises an alarm.
-    void on_alarm(std::function<void(std::string_view kind, const Message& text)> take);
+    void on_alarm(std::function<void(Transaction&, std::string_view kind, const Message& text)> take
+    );
     // Handles a verb from peers that have the role, or from all if it is empty. Messages may come
     // twice.
     void on_peer(std::string verb, std::string role, PeerHandler handler);
@@ -272,15 +273,14 @@ public:
 
     // Adds to today's counter and returns it. A name with a colon is not published.
     std::int64_t count(std::string_view name, std::int64_t amount = 1);
-    // The same, but throws 429 `daily_limit_reached` above `max`, which is also an alarm. REQUIRES:
-    // inside a transaction.
-    void limit(std::string_view name, std::int64_t amount, std::int64_t max);
+    // The same, but throws 429 `daily_limit_reached` above `max`, which is also an alarm.
+    void limit(Transaction& tx, std::string_view name, std::int64_t amount, std::int64_t max);
     // limit() for the API key's `points`, `tickets`, `users` or `codes`.
-    void charge(const Call& call, std::string_view what, std::int64_t amount = 1);
+    void charge(Transaction& tx, const Call& call, std::string_view what, std::int64_t amount = 1);
     // A command is charged when it is queued, so that concurrent ones cannot exceed a limit. If the
     // ledger refuses it after its dry run, this takes back what charges_note() names. Otherwise a
-    // caller could use up a limit that others share. REQUIRES: inside the outbox's handler.
-    void refund_if_refused(const Answer& answer, const JsonValue& charges);
+    // caller could use up a limit that others share.
+    void refund_if_refused(Transaction& tx, const Answer& answer, const JsonValue& charges);
     // A command that is charged to the API key's `points` unless the ledger refuses it. REQUIRES:
     // `call` outlives the result.
     Submission charging_points(const Call& call, Amount points, std::string command);
@@ -325,8 +325,8 @@ private:
     // False if a peer has sent this nonce before.
     bool store_nonce(std::string_view id, TimeS expires);
     void delete_nonces_before(TimeS time);
-    // How much each public counter has grown since the last call. REQUIRES: inside a transaction.
-    std::map<std::string, std::int64_t> take_unreported_counts();
+    // How much each public counter has grown since the last call.
+    std::map<std::string, std::int64_t> take_unreported_counts(Transaction& tx);
     void delete_counters_before(Day day);
 
     void add_routes();

@@ -126,8 +126,8 @@ void Health::check_database(Gateway& gateway) {
     writing_since_ = std::chrono::steady_clock::now();
     guard.unlock();
     const auto probe = [&](const std::string& filler) {
-        gateway.db().unwatched_transaction([&] {
-            probe_mark.write(gateway.db(), WriteProbe{now(), filler});
+        gateway.db().unwatched_transaction([&](Transaction& tx) {
+            probe_mark.write(tx, WriteProbe{now(), filler});
         });
     };
     std::optional<Message> fault;

@@ -136,9 +136,9 @@ void Gateway::queue_daily_line() {
     }
     const auto& read_sentence = state<DailySentence>().read;
     const Message sentence = read_sentence ? Message(": ", "：") + read_sentence() : Message();
-    db_->transaction([&] {
+    db_->transaction([&](Transaction& tx) {
         std::map<std::string, std::int64_t> numbers = gauges;
-        for (const auto& [name, increase] : take_unreported_counts()) {
+        for (const auto& [name, increase] : take_unreported_counts(tx)) {
             numbers[name.starts_with("alarm ") ? "alarms" : name] += increase;
         }
         Message line = Message(day) + sentence;
@@ -148,7 +148,7 @@ void Gateway::queue_daily_line() {
                     Message(fmt::format(" {}", number));
         }
         outbox_->queue_chat(day, line);
-        daily_line_mark.write(*db_, day);
+        daily_line_mark.write(tx, day);
         log(line.english);
     });
 }

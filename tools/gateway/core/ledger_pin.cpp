@@ -19,10 +19,10 @@ const Mark<std::string> pin_mark{"ledger.pin"};
 void store_pin(
     Gateway& gateway, const Hash& id, const std::string& from, const std::string& to
 ) try {
-    gateway.db().unwatched_transaction([&] {
-        gateway.db().lock("recovery");
-        if (pin_mark.of(id.hex()).read_or_default(gateway.db()) == from) {
-            pin_mark.of(id.hex()).write(gateway.db(), to);
+    gateway.db().unwatched_transaction([&](Transaction& tx) {
+        tx.lock("recovery");
+        if (pin_mark.of(id.hex()).read_or_default(tx) == from) {
+            pin_mark.of(id.hex()).write(tx, to);
         }
     });
 } catch (const DatabaseError&) {
@@ -40,9 +40,9 @@ void store_first_pin(Gateway& gateway, const Hash& id) try {
         log("the nodes name different voters, so only the founders are pinned. If sales stop, ask "
             "two members for the digest of their policy, and set `confirmed_policy`");
     }
-    gateway.db().unwatched_transaction([&] {
-        gateway.db().lock("recovery");
-        pin_mark.of(id.hex()).write_if_absent(gateway.db(), agreed->value_or(""));
+    gateway.db().unwatched_transaction([&](Transaction& tx) {
+        tx.lock("recovery");
+        pin_mark.of(id.hex()).write_if_absent(tx, agreed->value_or(""));
     });
 } catch (const DatabaseError&) {
     return;  // Health reports a full disk, and the next check tries again

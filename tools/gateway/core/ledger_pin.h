@@ -13,7 +13,7 @@ namespace tanji::gateway {
 void add_ledger_pin(Gateway& gateway, FieldReader& settings);
 
 // Signs for this ledger, and verifies with its stored pin. Stores what this instance has proven
-// since the last call. REQUIRES: outside a transaction, and one thread at a time.
+// since the last call. REQUIRES: one thread at a time.
 void use_pinned_ledger(Gateway& gateway, const Hash& id);
 // Forgets the policies that a ledger has lost by going back to this size.
 void rewind_pin(Gateway& gateway, const Hash& id, TreeSize size);

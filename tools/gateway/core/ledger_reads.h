@@ -1,5 +1,5 @@
 // The public reads on which reconciliation (recovery.h) decides what the ledger has. All throw if
-// no trusted node answers. REQUIRES: outside a transaction.
+// no trusted node answers.
 
 #pragma once
 

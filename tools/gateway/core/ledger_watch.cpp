@@ -77,13 +77,15 @@ LogPosition known_position(Gateway& gateway) {
     return position_mark.read(gateway.db()).value();
 }
 
-// Compare-and-swap, because instances check at the same time. REQUIRES: inside a transaction.
-bool move_position(Gateway& gateway, const LogPosition& from, const LogPosition& to) {
-    gateway.db().lock("recovery");
+// Compare-and-swap, because instances check at the same time.
+bool move_position(
+    Gateway& gateway, Transaction& tx, const LogPosition& from, const LogPosition& to
+) {
+    tx.lock("recovery");
     if (known_position(gateway) != from) {
         return false;
     }
-    position_mark.write(gateway.db(), to);
+    position_mark.write(tx, to);
     return true;
 }
 
@@ -132,9 +134,9 @@ std::optional<LogPosition> newer_checkpoint(
 }
 
 void store_checkpoint(Gateway& gateway, const LogPosition& known, const LogPosition& newer) try {
-    gateway.db().unwatched_transaction([&] {
-        if (move_position(gateway, known, newer)) {
-            gateway.db().run(
+    gateway.db().unwatched_transaction([&](Transaction& tx) {
+        if (move_position(gateway, tx, known, newer)) {
+            tx.run(
                 "INSERT INTO ledger_checkpoints (hour, size, checkpoint) VALUES ($1, $2, $3)"
                 " ON CONFLICT DO NOTHING",
                 {newer.time / checkpoint_interval_s, newer.size, log_position_text(newer)}
@@ -162,11 +164,11 @@ void rewind_to(
     const LogPosition& cut,
     const std::set<std::string>& kept
 ) {
-    gateway.db().transaction([&] {
-        if (!move_position(gateway, known, cut)) {
+    gateway.db().transaction([&](Transaction& tx) {
+        if (!move_position(gateway, tx, known, cut)) {
             return;
         }
-        gateway.db().run("DELETE FROM ledger_checkpoints WHERE size > $1", {cut.size});
+        tx.run("DELETE FROM ledger_checkpoints WHERE size > $1", {cut.size});
         rewind_pin(gateway, cut.ledger, cut.size);
         for (const ExecutedCommand& lost : gateway.outbox().executed_since(cut.size, cut.time)) {
             if (!kept.contains(lost.id)) {

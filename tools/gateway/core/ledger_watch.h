@@ -16,8 +16,7 @@ namespace tanji::gateway {
 void add_ledger_watch(Gateway& gateway);
 // `last_alive` is when an instance last ran on this database. REQUIRES: all schemas are current.
 void start_ledger_watch(Gateway& gateway, std::optional<TimeS> last_alive);
-// Asks all nodes. Returns whether a trusted one has confirmed the known history. REQUIRES: outside
-// a transaction.
+// Asks all nodes. Returns whether a trusted one has confirmed the known history.
 bool check_ledger(Gateway& gateway);
 // Rewinds to the last checkpoint that the nodes of this ledger share with the known history. Throws
 // Failure unless a trusted node serves it with another history.

@@ -3,6 +3,7 @@
 #include "api/http/problem.h"
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
+#include "tools/gateway/core/database.h"
 #include "tools/lib/base/external_key.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
@@ -193,6 +194,7 @@ Answer NodeClient::get_with_token(std::string_view target, const std::string& to
 }
 
 tools::Remote NodeClient::anonymous() const {
+    assert(!is_in_transaction());
     if (const auto suspension = pool_.suspension()) {
         tools::fail(tools::Cause::unavailable, *suspension);
     }

@@ -1,6 +1,7 @@
 #include "tools/gateway/core/node_pool.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/database.h"
 
 #include <algorithm>
 #include <ctime>
@@ -112,6 +113,7 @@ void NodePool::demote(const std::string& url) {
 }
 
 Answer NodePool::ask(const std::string& url, const Request& request, bool may_wait) {
+    assert(!is_in_transaction());
     Node& node = node_at(url);
     const Bulkhead::Permit permit = node.bulkhead.enter(std::chrono::seconds(may_wait ? 30 : 1));
     if (!permit) {

@@ -233,10 +233,10 @@ bool Outbox::queue(const std::string& id, const Submission& submission, std::str
         .keeps_refusal = submission.keeps_refusal,
     };
     bool is_new = false;
-    gateway_.db().transaction([&] {
+    gateway_.db().transaction([&](Transaction& tx) {
         is_new = insert(entry, now() + command_retry_s);
         if (is_new && submission.alongside) {
-            submission.alongside();
+            submission.alongside(tx);
         }
     });
     return is_new;
@@ -389,10 +389,10 @@ std::string Outbox::chat_body(const Message& line) const {
 bool Outbox::queue_chat(const std::string& id, const Message& line) {
     const Entry entry{.id = "chat " + id, .kind = "chat", .body = chat_body(line)};
     bool is_new = false;
-    gateway_.db().transaction([&] {
+    gateway_.db().transaction([&](Transaction& tx) {
         is_new = insert(entry, now());
         if (is_new) {
-            gateway_.db().run(
+            tx.run(
                 "UPDATE outbox SET place = 1 + (SELECT MAX(place) FROM outbox"
                 " WHERE status IS NULL AND kind = 'chat') WHERE id = $1",
                 {entry.id}
@@ -594,8 +594,8 @@ Answer Outbox::deliver(const std::string& id, Reach reach) {
     }
     // An unknown outcome is stored for ever, so that its idempotency key is never signed anew.
     const TimeS answered = answer->code() == "command_too_old" ? time_s_max : now();
-    const auto store = [&] {
-        const std::int64_t stored = db.run(
+    const auto store = [&](Transaction& tx) {
+        const std::int64_t stored = tx.run(
             "UPDATE outbox SET status = $3, answer = $4, due = $5, body = NULL, note = NULL "
             "WHERE id = $1 AND nonce = $2 AND status IS NULL",
             {id, nonce, answer->status, answer->text, answered}
@@ -615,7 +615,7 @@ Answer Outbox::deliver(const std::string& id, Reach reach) {
                 "internal",
                 tr("the settings lack the part that handles {}", handler)
             );
-            handlers_.at(handler)(*answer, json_of(row->text("note")));
+            handlers_.at(handler)(tx, *answer, json_of(row->text("note")));
         }
     };
     // If the database loses only this, the command is sent again, and the ledger repeats its

@@ -34,7 +34,7 @@ struct Submission {
     std::string body;  // an envelope; for a batch, its records follow, one per line
     Completion completion = {};
     // Runs in the transaction that stores the row. If it throws, nothing is stored or sent.
-    std::function<void()> alongside = {};
+    std::function<void(Transaction&)> alongside = {};
     std::string target = "/v1/commands";
     // False: the row is deleted if the ledger refuses, so that its id is free again.
     bool keeps_refusal = true;
@@ -63,7 +63,8 @@ Problem key_reused();
 
 class Outbox {
 public:
-    using Handler = std::function<void(const Answer& answer, const JsonValue& note)>;
+    using Handler =
+        std::function<void(Transaction& tx, const Answer& answer, const JsonValue& note)>;
 
     // Reads `peers`, `webhook`, `chat` and `retry_seconds`.
     Outbox(Gateway& gateway, FieldReader& settings);
@@ -76,7 +77,7 @@ public:
     // proves. A repeated call gets the first answer without `prepare`, or 422 if `request` differs;
     // it sets `*is_replay`. Throws the refusal of the dry run or the ledger, 409 `already_executed`
     // if the ledger has other bytes under the command's id, or 503 `outcome_unknown`, after which
-    // the outbox keeps sending. REQUIRES: outside a transaction.
+    // the outbox keeps sending.
     JsonValue execute(
         const std::string& id,
         std::string_view request,
@@ -104,7 +105,7 @@ public:
         const Completion& completion = {}
     );
     // Sends a queued row now, or returns its stored answer. Throws 503 `outcome_unknown` if there
-    // is no final one yet. REQUIRES: outside a transaction.
+    // is no final one yet.
     Answer deliver(const std::string& id, Reach reach = Reach::trusted_nodes);
     // Deletes a row that has its answer.
     void forget(const std::string& id);

@@ -147,13 +147,13 @@ void add_recovery_steps(Gateway& gateway, RecoverySteps steps) {
 // --- For detectors ---
 
 void database_went_back(Gateway& gateway, TimeS data_ends, const Message& evidence) {
-    gateway.db().transaction([&] {
-        gateway.db().lock("recovery");
+    gateway.db().transaction([&](Transaction& tx) {
+        tx.lock("recovery");
         const LostPeriod lost = extend_period(gateway, open_restore_mark, data_ends);
-        last_restore_mark.write(gateway.db(), lost);
+        last_restore_mark.write(tx, lost);
         for (const RecoverySteps& steps : gateway.state<RecoverySetup>().steps) {
             if (steps.on_restore) {
-                steps.on_restore(lost);
+                steps.on_restore(tx, lost);
             }
         }
         alarm_loss(
@@ -161,19 +161,19 @@ void database_went_back(Gateway& gateway, TimeS data_ends, const Message& eviden
             "database_went_back",
             tr("the database went back: {}. What it stored {} is lost", evidence, period_text(lost))
         );
-        gateway.state<WriteCounters>().settle(gateway.db());
+        gateway.state<WriteCounters>().settle(tx);
     });
     gateway.state<RecoverySetup>().has_detected_restore = true;
 }
 
 void found_lost_entry(Gateway& gateway, TimeS time) {
-    gateway.db().transaction([&] {
-        gateway.db().lock("recovery");
+    gateway.db().transaction([&](Transaction& tx) {
+        tx.lock("recovery");
         const auto known = last_restore(gateway);
         if (time <= watched_since(gateway) || (known && time <= known->until)) {
             return;
         }
-        const auto absence = absence_mark.read(gateway.db());
+        const auto absence = absence_mark.read(tx);
         const bool was_away = absence && time <= absence->until;
         const TimeS data_ends = time < gateway.since() ? 0
                                 : was_away             ? std::min(absence->from, time)
@@ -198,19 +198,19 @@ void found_lost_entry(Gateway& gateway, TimeS time) {
 }
 
 void ledger_went_back(Gateway& gateway, const LedgerCut& cut) {
-    gateway.db().transaction([&] {
-        gateway.db().lock("recovery");
+    gateway.db().transaction([&](Transaction& tx) {
+        tx.lock("recovery");
         const LostPeriod lost = extend_period(gateway, open_rewind_mark, cut.time);
         for (const RecoverySteps& steps : gateway.state<RecoverySetup>().steps) {
             if (steps.reconcile) {
-                const LedgerCut earlier = cut_mark.of(steps.name).read(gateway.db()).value_or(cut);
+                const LedgerCut earlier = cut_mark.of(steps.name).read(tx).value_or(cut);
                 const LedgerCut both{
                     std::min(cut.size, earlier.size), std::min(cut.time, earlier.time)
                 };
-                cut_mark.of(steps.name).write(gateway.db(), both);
+                cut_mark.of(steps.name).write(tx, both);
             }
             if (steps.on_rewind) {
-                steps.on_rewind(cut);
+                steps.on_rewind(tx, cut);
             }
         }
         alarm_loss(
@@ -222,8 +222,8 @@ void ledger_went_back(Gateway& gateway, const LedgerCut& cut) {
 }
 
 void note_absence(Gateway& gateway, TimeS since) {
-    gateway.db().transaction([&] {
-        absence_mark.write(gateway.db(), LostPeriod{since, now()});
+    gateway.db().transaction([&](Transaction& tx) {
+        absence_mark.write(tx, LostPeriod{since, now()});
         if (const auto known = last_restore(gateway);
             known && known->until > since + unnoticed_absence_s) {
             return;  // its own alarm says more
@@ -332,10 +332,10 @@ void reconcile(Gateway& gateway, std::string_view part) {
         steps->reconcile(cut);
         gateway.need_running();
         if (cut) {
-            gateway.db().transaction([&] {
-                gateway.db().lock("recovery");
-                if (epoch_mark.read(gateway.db()) == epoch.first) {
-                    cut_mark.of(std::string(part)).clear(gateway.db());
+            gateway.db().transaction([&](Transaction& tx) {
+                tx.lock("recovery");
+                if (epoch_mark.read(tx) == epoch.first) {
+                    cut_mark.of(std::string(part)).clear(tx);
                 }
             });
         }
@@ -428,7 +428,7 @@ Message period_text(const LostPeriod& period) {
 }
 
 void begin_recovery(Gateway& gateway) {
-    if (confirm_copy(gateway) || gateway.state<RecoverySetup>().has_detected_restore) {
+    if (confirm_copy(gateway.db()) || gateway.state<RecoverySetup>().has_detected_restore) {
         return;  // the start has opened it, with a better date
     }
     const auto absence = absence_mark.read(gateway.db());
@@ -440,25 +440,25 @@ void begin_recovery(Gateway& gateway) {
 }
 
 void finish_recovery(Gateway& gateway, const RecoveryStatus& seen) {
-    gateway.db().transaction([&] {
-        gateway.db().lock("recovery");
+    gateway.db().transaction([&](Transaction& tx) {
+        tx.lock("recovery");
         need(
-            open_restore_mark.read(gateway.db()) == seen.of_database &&
-                open_rewind_mark.read(gateway.db()) == seen.of_ledger,
+            open_restore_mark.read(tx) == seen.of_database &&
+                open_rewind_mark.read(tx) == seen.of_ledger,
             409,
             "preview_changed",
             tr("the result would differ from that preview: look at the new one")
         );
         for (const RecoverySteps& steps : gateway.state<RecoverySetup>().steps) {
             if (steps.on_finish) {
-                steps.on_finish();
+                steps.on_finish(tx);
             }
         }
-        open_restore_mark.clear(gateway.db());
-        open_rewind_mark.clear(gateway.db());
-        gateway.db().run("DELETE FROM losses");
+        open_restore_mark.clear(tx);
+        open_rewind_mark.clear(tx);
+        tx.run("DELETE FROM losses");
         // What has waited is sent now, and not with tomorrow's jobs.
-        make_daily_jobs_due(gateway.db());
+        make_daily_jobs_due(tx);
         gateway.outbox().queue_chat(random_id(), tr("an operator has finished the recovery"));
     });
 }

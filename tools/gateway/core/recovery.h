@@ -62,10 +62,10 @@ struct RecoveryReport {
 // How one topic takes part in recoveries. All members but the name are optional.
 struct RecoverySteps {
     std::string name;  // with `reconcile`, that of the part whose jobs call it
-    // These run in the transaction that records a loss or its end, and must not call the network.
-    std::function<void(const LostPeriod&)> on_restore = {};
-    std::function<void(const LedgerCut&)> on_rewind = {};
-    std::function<void()> on_finish = {};
+    // These run in the transaction that records a loss or its end.
+    std::function<void(Transaction&, const LostPeriod&)> on_restore = {};
+    std::function<void(Transaction&, const LedgerCut&)> on_rewind = {};
+    std::function<void(Transaction&)> on_finish = {};
     // Compares the part's tables with the ledger, in both directions, and sends nothing new. It
     // must be repeatable after a crash at any point. After a rewind it gets the cut, until it has
     // returned once.
@@ -123,7 +123,7 @@ std::string gateway_command(Gateway& gateway, std::string_view words);
 bool is_packaged(Gateway& gateway);
 Message as_one_sentence(const std::vector<Message>& clauses);
 
-// Runs the part's `reconcile`. REQUIRES: inside one of its jobs, and outside a transaction.
+// Runs the part's `reconcile`. REQUIRES: inside one of its jobs.
 void reconcile(Gateway& gateway, std::string_view part);
 // The same, unless this instance has done so since its start, the last loss and the last absence.
 void reconcile_if_due(Gateway& gateway, std::string_view part);

@@ -67,7 +67,7 @@ struct Gateway::Core {
     std::vector<Endpoint> endpoints;
     std::map<std::string, std::function<void(const Call&)>> token_checks;      // by prefix
     std::map<std::string, std::pair<std::string, PeerHandler>> peer_handlers;  // with their roles
-    std::function<void(std::string_view, const Message&)> take_alarm;
+    std::function<void(Transaction&, std::string_view, const Message&)> take_alarm;
     std::vector<std::function<void()>> start_checks;
     std::vector<Message> warnings;
     std::vector<Job> jobs;

@@ -48,7 +48,7 @@ void add_restored_copy(Gateway& gateway, const std::filesystem::path& settings_f
     };
     add_recovery_steps(
         gateway,
-        {.name = "copy", .on_finish = [&gateway] { confirm_copy(gateway); }, .report = report}
+        {.name = "copy", .on_finish = [](Transaction& tx) { confirm_copy(tx); }, .report = report}
     );
 }
 
@@ -56,12 +56,12 @@ void add_restored_copy(Gateway& gateway, const std::filesystem::path& settings_f
 void note_own_place(Gateway& gateway) {
     const std::string own = own_place(gateway);
     Database& db = gateway.db();
-    db.transaction([&] {
-        db.lock(places_mark.name());
-        if (WordList all = places_mark.read_or_default(db); !std::ranges::contains(all, own)) {
+    db.transaction([&](Transaction& tx) {
+        tx.lock(places_mark.name());
+        if (WordList all = places_mark.read_or_default(tx); !std::ranges::contains(all, own)) {
             all.insert(all.begin(), own);
             all.resize(db.is_postgresql() ? std::min(all.size(), places_max) : 1);
-            places_mark.write(db, all);
+            places_mark.write(tx, all);
         }
     });
 }
@@ -93,10 +93,10 @@ void need_real_gateway(Gateway& gateway) {
     need(!is_unconfirmed_copy(gateway), 409, "recovery_open", unconfirmed_copy_text());
 }
 
-bool confirm_copy(Gateway& gateway) {
-    const bool has_waited = unconfirmed_copy_mark.is_set(gateway.db());
+bool confirm_copy(Database& db) {
+    const bool has_waited = unconfirmed_copy_mark.is_set(db);
     if (has_waited) {
-        unconfirmed_copy_mark.set(gateway.db(), false);
+        unconfirmed_copy_mark.set(db, false);
     }
     return has_waited;
 }

@@ -29,6 +29,6 @@ Message unconfirmed_copy_text();
 // Throws 409 `recovery_open` during the wait.
 void need_real_gateway(Gateway& gateway);
 // Ends the wait. Returns false if there was none.
-bool confirm_copy(Gateway& gateway);
+bool confirm_copy(Database& db);
 
 }  // namespace tanji::gateway

@@ -12,13 +12,13 @@ constexpr std::int64_t counter_ticks_per_s = counter_ticks_per_ms * ms_per_s;
 constexpr const char* floor_row = "floor";
 
 void raise_counter_floor(Database& db, std::int64_t floor) {
-    db.transaction([&] {
-        db.run(
+    db.transaction([&](Transaction& tx) {
+        tx.run(
             "INSERT INTO write_counters (writer, n) VALUES ($1, $2)"
             " ON CONFLICT (writer) DO UPDATE SET n = $2 WHERE write_counters.n < $2",
             {floor_row, floor}
         );
-        db.run("DELETE FROM write_counters WHERE n < $1", {floor});
+        tx.run("DELETE FROM write_counters WHERE n < $1", {floor});
     });
 }
 

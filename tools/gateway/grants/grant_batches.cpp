@@ -338,9 +338,9 @@ bool GrantRun::send(bool with_lists) try {
         return grants.size() < before;
     }
     if (dry_run.code() == "activity_conflict") {
-        db_.transaction([&] {
+        db_.transaction([&](Transaction& tx) {
             for (const std::string& tag : tags) {
-                refuse_waiting_grant(db_, tag, GrantState::duplicate);
+                refuse_waiting_grant(tx, tag, GrantState::duplicate);
             }
         });
         return true;
@@ -349,13 +349,13 @@ bool GrantRun::send(bool with_lists) try {
         alarm_refusal(dry_run);
         return false;
     }
-    const auto claim = [&] {
+    const auto claim = [&](Transaction& tx) {
         need_reconciled(gateway_, "grants");
-        if (!claim_grants_for_batch(db_, batch.id, tags, points)) {
+        if (!claim_grants_for_batch(tx, batch.id, tags, points)) {
             throw Revoked{};
         }
         if (grants.back().integer("is_listed") == 1) {
-            grant_list_mark.write(gateway_.db(), now());
+            grant_list_mark.write(tx, now());
         }
     };
     const Completion completion{"grants.submitted", json_object({{"id", batch.id}})};
@@ -427,12 +427,12 @@ void GrantRun::run() {
 void add_grant_jobs(Gateway& gateway) {
     gateway.outbox().on(
         "grants.submitted",
-        [&gateway](const Answer& answer, const JsonValue& note) {
+        [](Transaction& tx, const Answer& answer, const JsonValue& note) {
             const std::string id = text_of(note, "id");
             if (answer.ok()) {
-                confirm_grant_batch(gateway.db(), id);
+                confirm_grant_batch(tx, id);
             } else {
-                discard_grant_batch(gateway.db(), id);
+                discard_grant_batch(tx, id);
             }
         }
     );

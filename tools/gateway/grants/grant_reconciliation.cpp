@@ -29,9 +29,9 @@ void alarm_missing_grants(Gateway& gateway, const std::string& id) {
     );
 }
 
-// For a batch that will not be issued. REQUIRES: inside a transaction.
-void give_up_grant_batch(Gateway& gateway, const std::string& id) {
-    if (const GrantTotal lost = delete_lost_grants(gateway.db(), id); lost.count > 0) {
+// For a batch that will not be issued.
+void give_up_grant_batch(Gateway& gateway, Transaction& tx, const std::string& id) {
+    if (const GrantTotal lost = delete_lost_grants(tx, id); lost.count > 0) {
         note_loss(
             gateway,
             "grants",
@@ -41,7 +41,7 @@ void give_up_grant_batch(Gateway& gateway, const std::string& id) {
                id)
         );
     }
-    release_grants(gateway.db(), id);
+    release_grants(tx, id);
 }
 
 bool was_rejected_by_staff(const client::Batch& batch) {
@@ -144,9 +144,9 @@ private:
         } else if (!cut_) {
             alarm_missing_grants(gateway_, id);
         } else {
-            db_.transaction([&] {
-                unsettle_grant_batch(db_, id);
-                give_up_grant_batch(gateway_, id);
+            db_.transaction([&](Transaction& tx) {
+                unsettle_grant_batch(tx, id);
+                give_up_grant_batch(gateway_, tx, id);
             });
         }
     }
@@ -162,9 +162,9 @@ private:
         const BatchState stored = grant_batch_states().parse(row->text("state"));
         if (stored == BatchState::sending) {
             // A successor would refuse the command, although it has the batch.
-            db_.transaction([&] {
+            db_.transaction([&](Transaction& tx) {
                 gateway_.outbox().cancel(batch.id);
-                confirm_grant_batch(db_, batch.id);
+                confirm_grant_batch(tx, batch.id);
             });
         }
         const std::int64_t last_leaf = batch.leaves.at(batch.leaves.size() - 1);
@@ -260,9 +260,9 @@ private:
 
     void rewind(const client::Batch& batch) {
         const std::vector<AdoptedGrant> grants = read_grants(batch);
-        db_.transaction([&] {
-            unsettle_grant_batch(db_, batch.id);
-            adopt_grant_batch(db_, batch.id, setup_.is_own(batch), sent_at(batch), grants);
+        db_.transaction([&](Transaction& tx) {
+            unsettle_grant_batch(tx, batch.id);
+            adopt_grant_batch(tx, batch.id, setup_.is_own(batch), sent_at(batch), grants);
         });
         settle_grant_batch(gateway_, batch.id);
     }
@@ -273,20 +273,20 @@ private:
             found_lost_entry(gateway_, sent_at(batch));
         }
         const std::vector<AdoptedGrant> grants = read_grants(batch);
-        db_.transaction([&] {
-            db_.lock("grants");
+        db_.transaction([&](Transaction& tx) {
+            tx.lock("grants");
             std::vector<AdoptedGrant> lost = grants;
             std::erase_if(lost, [&](const AdoptedGrant& each) {
-                return db_.one("SELECT tag FROM grants WHERE tag = $1", {each.tag}).has_value();
+                return tx.one("SELECT tag FROM grants WHERE tag = $1", {each.tag}).has_value();
             });
-            if (!adopt_grant_batch(db_, batch.id, is_own, sent_at(batch), grants)) {
+            if (!adopt_grant_batch(tx, batch.id, is_own, sent_at(batch), grants)) {
                 return;
             }
             for (const AdoptedGrant& each : lost) {
-                note_unclaimed_grant(gateway_, each);
-                setup_.charge_campaign(each);
+                note_unclaimed_grant(gateway_, tx, each);
+                setup_.charge_campaign(tx, each);
                 if (each.grant.reason == "welcome" && !each.is_revoked) {
-                    restore_welcome(gateway_, each);
+                    restore_welcome(gateway_, tx, each);
                 }
             }
             report_adoption(batch.id, is_own);
@@ -447,23 +447,23 @@ std::optional<BatchState> settle_grant_batch(Gateway& gateway, const std::string
     const std::vector<BatchRecord> records =
         batch.issued_at && has_uncounted ? node.read_records(id) : std::vector<BatchRecord>();
     Database& db = gateway.db();
-    db.transaction([&] {
-        db.lock("grants");
-        decide_grant_batch(db, id, verdict);
+    db.transaction([&](Transaction& tx) {
+        tx.lock("grants");
+        decide_grant_batch(tx, id, verdict);
         if (!batch.issued_at && !was_rejected_by_staff(batch)) {
-            give_up_grant_batch(gateway, id);  // it has lapsed, or the gateway rejected it
+            give_up_grant_batch(gateway, tx, id);  // it has lapsed, or the gateway rejected it
             return;
         }
         using enum GrantState;
         settle_unpaid_records(gateway, id, counts, records);
         for (const std::int64_t index : batch.released.value_or(std::vector<std::int64_t>())) {
-            gateway.count("grants_revoked", settle_unpaid_grant(db, id, index, revoked));
+            gateway.count("grants_revoked", settle_unpaid_grant(tx, id, index, revoked));
         }
         // If staff have rejected the batch, its grants count as revoked, and are not sent again.
         const bool is_issued = state == BatchState::issued;
-        const std::int64_t settled = settle_sent_grants(db, id, is_issued ? issued : revoked);
+        const std::int64_t settled = settle_sent_grants(tx, id, is_issued ? issued : revoked);
         gateway.count(is_issued ? "grants_issued" : "grants_revoked", settled);
-        free_revoked_welcomes(db, id);
+        free_revoked_welcomes(tx, id);
     });
     return state;
 }
@@ -514,7 +514,7 @@ void compare_recent_grants(Gateway& gateway, TimeS interval_s) {
 void add_grant_reconciliation(Gateway& gateway) {
     const RecoverySteps steps{
         .name = "grants",
-        .on_restore = [&gateway](const LostPeriod&) { mark_restored_grants(gateway.db()); },
+        .on_restore = [](Transaction& tx, const LostPeriod&) { mark_restored_grants(tx); },
         .reconcile = [&gateway](const auto& cut) { GrantComparison(gateway, cut).compare_all(); },
         .report = std::bind_front(report_grants, std::ref(gateway)),
     };

@@ -4,7 +4,7 @@
 // A batch that the database lacks is adopted. One that the ledger lacks raises an alarm, and is
 // given up only after a rewind. Revocations that the database knows survive both.
 //
-// REQUIRES, unless noted: inside a job of [grants], and outside a transaction.
+// REQUIRES, unless noted: inside a job of [grants].
 
 #pragma once
 

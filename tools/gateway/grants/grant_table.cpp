@@ -93,16 +93,16 @@ void reassign_grant(Database& db, const std::string& tag, const std::string& api
     );
 }
 
-std::string_view request_grant_revocation(Database& db, const std::string& tag) {
+std::string_view request_grant_revocation(Transaction& tx, const std::string& tag) {
     using enum GrantState;
-    db.lock("grants");
-    const auto row = db.one(
+    tx.lock("grants");
+    const auto row = tx.one(
         "SELECT g.state, revocable_until FROM grants g"
         " LEFT JOIN grant_batches ON id = batch WHERE tag = $1",
         {tag}
     );
     if (!row) {
-        db.run(
+        tx.run(
             "INSERT INTO grants (tag, points, received, is_listed, state)"
             " VALUES ($1, 0, $2, 0, 'revoked')",
             {tag, now()}
@@ -113,12 +113,12 @@ std::string_view request_grant_revocation(Database& db, const std::string& tag) 
     if (state == duplicate || (state == issued && row->integer("revocable_until") <= now())) {
         return "too_late";
     }
-    db.run("DELETE FROM grant_welcomes WHERE tag = $1", {tag});
+    tx.run("DELETE FROM grant_welcomes WHERE tag = $1", {tag});
     if (state == sent || state == issued) {
-        db.run("UPDATE grants SET revokes = 1 WHERE tag = $1", {tag});
+        tx.run("UPDATE grants SET revokes = 1 WHERE tag = $1", {tag});
         return "revoking";
     }
-    db.run(
+    tx.run(
         "UPDATE grants SET state = 'revoked', account = NULL, reason = NULL WHERE tag = $1", {tag}
     );
     return "revoked";
@@ -150,12 +150,12 @@ void refuse_waiting_grant(Database& db, const std::string& tag, GrantState state
 }
 
 bool claim_grants_for_batch(
-    Database& db, const std::string& batch, const std::vector<std::string>& tags, Amount points
+    Transaction& tx, const std::string& batch, const std::vector<std::string>& tags, Amount points
 ) {
-    db.lock("grants");
+    tx.lock("grants");
     for (std::size_t index = 0; index < tags.size(); ++index) {
         // `|| ''` keeps the planner from scanning the index of all waiting grants.
-        const std::int64_t claimed = db.run(
+        const std::int64_t claimed = tx.run(
             "UPDATE grants SET state = 'sent', batch = $2, n = $3"
             " WHERE tag = $1 AND state || '' = 'waiting'",
             {tags[index], batch, index}
@@ -164,7 +164,7 @@ bool claim_grants_for_batch(
             return false;
         }
     }
-    db.run(
+    tx.run(
         "INSERT INTO grant_batches (id, state, is_own, sent_at, points)"
         " VALUES ($1, 'sending', 1, $2, $3)",
         {batch, now(), points}
@@ -180,9 +180,9 @@ void confirm_grant_batch(Database& db, const std::string& batch) {
     );
 }
 
-void discard_grant_batch(Database& db, const std::string& batch) {
-    release_grants(db, batch);
-    db.run("DELETE FROM grant_batches WHERE id = $1", {batch});
+void discard_grant_batch(Transaction& tx, const std::string& batch) {
+    release_grants(tx, batch);
+    tx.run("DELETE FROM grant_batches WHERE id = $1", {batch});
 }
 
 void decide_grant_batch(Database& db, const std::string& batch, const GrantVerdict& verdict) {
@@ -197,14 +197,14 @@ void decide_grant_batch(Database& db, const std::string& batch, const GrantVerdi
     );
 }
 
-void release_grants(Database& db, const std::string& batch) {
-    db.lock("grants");
-    db.run(
+void release_grants(Transaction& tx, const std::string& batch) {
+    tx.lock("grants");
+    tx.run(
         "UPDATE grants SET state = 'revoked', account = NULL, reason = NULL, revokes = 0"
         " WHERE batch = $1 AND revokes = 1",
         {batch}
     );
-    db.run(
+    tx.run(
         "UPDATE grants SET state = 'waiting', batch = NULL, n = NULL"
         " WHERE batch = $1 AND state = 'sent'",
         {batch}
@@ -272,9 +272,9 @@ void set_grant_recipient(Database& db, const std::string& tag, const std::string
     db.run("UPDATE grants SET recipient = NULLIF($2, '') WHERE tag = $1", {tag, recipient});
 }
 
-void mark_restored_grants(Database& db) {
-    db.lock("grants");
-    db.run("UPDATE grants SET is_restored = 1 WHERE state IN ('waiting', 'held', 'sent')");
+void mark_restored_grants(Transaction& tx) {
+    tx.lock("grants");
+    tx.run("UPDATE grants SET is_restored = 1 WHERE state IN ('waiting', 'held', 'sent')");
 }
 
 GrantTotal restored_grants(Database& db) {
@@ -285,14 +285,14 @@ GrantTotal restored_grants(Database& db) {
     return {sums.value().integer("n"), sums.value().integer("points")};
 }
 
-void unsettle_grant_batch(Database& db, const std::string& batch) {
-    db.lock("grants");
-    db.run(
+void unsettle_grant_batch(Transaction& tx, const std::string& batch) {
+    tx.lock("grants");
+    tx.run(
         "UPDATE grants SET revokes = CASE WHEN state = 'revoked' THEN 1 ELSE revokes END,"
         " state = 'sent' WHERE batch = $1 AND state IN ('issued', 'revoked')",
         {batch}
     );
-    db.run("DELETE FROM grant_batches WHERE id = $1", {batch});
+    tx.run("DELETE FROM grant_batches WHERE id = $1", {batch});
 }
 
 GrantTotal delete_lost_grants(Database& db, const std::string& batch) {
@@ -348,12 +348,12 @@ void free_revoked_welcomes(Database& db, const std::string& batch) {
     );
 }
 
-void supersede_welcome(Database& db, const std::string& account) {
+void supersede_welcome(Transaction& tx, const std::string& account) {
     for (const Row& row :
-         db.all("DELETE FROM grant_welcomes WHERE account = $1 RETURNING tag", {account})) {
+         tx.all("DELETE FROM grant_welcomes WHERE account = $1 RETURNING tag", {account})) {
         const std::string& tag = row.text("tag");
-        if (db.one("SELECT tag FROM grants WHERE tag = $1 AND batch IS NULL", {tag})) {
-            request_grant_revocation(db, tag);
+        if (tx.one("SELECT tag FROM grants WHERE tag = $1 AND batch IS NULL", {tag})) {
+            request_grant_revocation(tx, tag);
         }
     }
 }

@@ -3,7 +3,7 @@
 // deletes its account and reason, so an erasure later finds nothing to delete.
 //
 // All functions join the caller's transaction. A caller that reads a grant or a sum, and writes
-// depending on it, must first take Database::lock("grants").
+// depending on it, must first take Transaction::lock("grants").
 
 #pragma once
 
@@ -61,8 +61,8 @@ void reassign_grant(Database& db, const std::string& tag, const std::string& api
 //     too_late   its record cannot be revoked, and nothing changes
 //     not_found  a row with 0 points now blocks the grant, in case its request is only delayed
 //
-// The first two free a welcome for another grant. REQUIRES: inside a transaction.
-std::string_view request_grant_revocation(Database& db, const std::string& tag);
+// The first two free a welcome for another grant.
+std::string_view request_grant_revocation(Transaction& tx, const std::string& tag);
 
 // --- Sending ---
 
@@ -74,9 +74,8 @@ void resume_grants(Database& db, const std::string& api_key);
 void refuse_waiting_grant(Database& db, const std::string& tag, GrantState state);
 // Makes the grants the records of a new batch, in this order, and stores the batch as `sending`. If
 // one no longer waits, as after its revocation, this returns false, and the caller must roll back.
-// REQUIRES: inside a transaction.
 [[nodiscard]] bool claim_grants_for_batch(
-    Database& db, const std::string& batch, const std::vector<std::string>& tags, Amount points
+    Transaction& tx, const std::string& batch, const std::vector<std::string>& tags, Amount points
 );
 
 // --- The ledger answers ---
@@ -84,7 +83,7 @@ void refuse_waiting_grant(Database& db, const std::string& tag, GrantState state
 // The ledger has accepted the batch's command.
 void confirm_grant_batch(Database& db, const std::string& batch);
 // The ledger has refused it. Deletes the batch, and calls release_grants().
-void discard_grant_batch(Database& db, const std::string& batch);
+void discard_grant_batch(Transaction& tx, const std::string& batch);
 
 struct GrantVerdict {
     BatchState state;
@@ -95,8 +94,8 @@ struct GrantVerdict {
 };
 void decide_grant_batch(Database& db, const std::string& batch, const GrantVerdict& verdict);
 // The grants of a batch that was not issued wait again, unless their revocation was requested
-// meanwhile. REQUIRES: inside a transaction.
-void release_grants(Database& db, const std::string& batch);
+// meanwhile.
+void release_grants(Transaction& tx, const std::string& batch);
 // Settles the sent grant of a record that paid nothing, or that was revoked. `revoked` also applies
 // to an issued grant. Returns the number of changed grants, as does the next function.
 std::int64_t settle_unpaid_grant(
@@ -136,14 +135,14 @@ struct GrantTotal {
     Amount points = 0;
 };
 // Marks the unsettled grants of a restored database, which may lack their revocations.
-void mark_restored_grants(Database& db);
+void mark_restored_grants(Transaction& tx);
 // Those of them that are `waiting`.
 GrantTotal restored_grants(Database& db);
 
 // The ledger has lost leaves of the batch. Deletes its row, makes its issued and revoked grants
-// `sent`, and requests the revocations again. REQUIRES: inside a transaction, which then adopts the
-// batch, or calls delete_lost_grants() and release_grants().
-void unsettle_grant_batch(Database& db, const std::string& batch);
+// `sent`, and requests the revocations again. REQUIRES: the caller then adopts the batch, or calls
+// delete_lost_grants() and release_grants().
+void unsettle_grant_batch(Transaction& tx, const std::string& batch);
 // Deletes the batch's sent grants that have no account any more, so that their repeats are
 // accepted. Revoked ones stay, and so do welcomes, whose account is still known.
 GrantTotal delete_lost_grants(Database& db, const std::string& batch);
@@ -161,8 +160,8 @@ void store_welcome(
 );
 void free_revoked_welcomes(Database& db, const std::string& batch);
 // The account has got a later welcome, so its stored one was revoked. Frees that one, and revokes
-// it unless it was sent. REQUIRES: inside a transaction.
-void supersede_welcome(Database& db, const std::string& account);
+// it unless it was sent.
+void supersede_welcome(Transaction& tx, const std::string& account);
 // Removes a closed account from its welcome. The hashes stay, so that signing up again pays
 // nothing.
 void close_welcome(Database& db, const std::string& account);

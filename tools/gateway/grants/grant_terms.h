@@ -55,9 +55,9 @@ public:
     // this day, and returns whether there were any. The second charges a grant that the database
     // had lost to its campaign, if it has one.
     std::function<bool(Day)> stop_campaigns;
-    std::function<void(const AdoptedGrant&)> charge_campaign;
+    std::function<void(Transaction&, const AdoptedGrant&)> charge_campaign;
 
-    // Loads the terms unless they are younger than `life_s`. REQUIRES: outside a transaction.
+    // Loads the terms unless they are younger than `life_s`.
     GrantTermsPtr terms(Gateway& gateway, TimeS life_s = 10);
     // The keyed hash of the text under `secret`, in hexadecimal.
     std::string tag(std::string_view kind, std::string_view text) const;

@@ -123,15 +123,15 @@ TimeS read_deed_time(FieldReader& in) {
 
 // A grant is revoked whole. Other points than its own ask for a part, and so may any points before
 // it has arrived. An earlier revocation without points has left a row without points.
-std::string_view revoke_grant(Gateway& gateway, const Grant& grant) {
-    gateway.db().lock("grants");
+std::string_view revoke_grant(Gateway& gateway, Transaction& tx, const Grant& grant) {
+    tx.lock("grants");
     const auto stored = state_of_grant(gateway, grant.account, grant.id);
     const bool is_whole =
         grant.points == 0 || (stored && (stored->points == grant.points || stored->points == 0));
     if (!is_whole) {
         return "conflict";
     }
-    return request_grant_revocation(gateway.db(), tag_of_grant(gateway, grant));
+    return request_grant_revocation(tx, tag_of_grant(gateway, grant));
 }
 
 // `known` promises that the grant is or will be paid.
@@ -188,17 +188,17 @@ Json take_grants(Gateway& gateway, const Call& call) {
     body.finish();
     await_reconciled(gateway, "grants");
     std::vector<std::string_view> results;
-    gateway.db().transaction([&] {
+    gateway.db().transaction([&](Transaction& tx) {
         results.clear();
-        Amount room = terms ? room_for_grants(gateway.db(), *terms, count > 1) : 0;
+        Amount room = terms ? room_for_grants(tx, *terms, count > 1) : 0;
         const auto lost = open_restore(gateway);
         for (NamedGrant& named : grants) {
             // It may repeat a lost grant, whose revocation has yet to be repeated.
             named.grant.is_restored = lost && named.grant.time < lost->until;
             results.push_back(
                 !named.find_account(gateway) ? "account_unknown"
-                : named.is_revoked           ? revoke_grant(gateway, named.grant)
-                                             : give_grant(gateway, *terms, named.grant, room)
+                : named.is_revoked           ? revoke_grant(gateway, tx, named.grant)
+                                             : give_grant(gateway, tx, *terms, named.grant, room)
             );
         }
     });
@@ -288,9 +288,9 @@ GrantTermsPtr need_grant_terms(Gateway& gateway) {
 
 // Lists and single grants may each queue a month's budget. So a long list never blocks a single
 // grant, such as the compensation for a complaint.
-Amount room_for_grants(Database& db, const GrantTerms& terms, bool is_listed) {
-    db.lock("grants");
-    const auto waiting = db.one(
+Amount room_for_grants(Transaction& tx, const GrantTerms& terms, bool is_listed) {
+    tx.lock("grants");
+    const auto waiting = tx.one(
         "SELECT CAST(COALESCE(SUM(points), 0) AS BIGINT) AS n FROM grants"
         " WHERE state = 'waiting' AND is_listed = $1",
         {is_listed}
@@ -315,22 +315,21 @@ std::optional<GrantStatus> state_of_grant(
 }
 
 std::string_view give_grant(
-    Gateway& gateway, const GrantTerms& terms, const Grant& grant, Amount& room
+    Gateway& gateway, Transaction& tx, const GrantTerms& terms, const Grant& grant, Amount& room
 ) {
-    Database& db = gateway.db();
-    db.lock("grants");
+    tx.lock("grants");
     const std::string tag = tag_of_grant(gateway, grant);
-    const auto known = db.one("SELECT * FROM grants WHERE tag = $1", {tag});
+    const auto known = tx.one("SELECT * FROM grants WHERE tag = $1", {tag});
     if (known && grant_states().parse(known->text("state")) == GrantState::account_unknown &&
         user_of_account(gateway, grant.account)) {
-        delete_undeliverable_grant(db, tag);  // a user whom the ledger had lost can sign up again
+        delete_undeliverable_grant(tx, tag);  // a user whom the ledger had lost can sign up again
     } else if (known) {
         if (known->integer("points") != grant.points) {
             return known->integer("points") == 0 ? "revoked" : "conflict";
         }
-        reassign_grant(db, tag, grant.api_key);
+        reassign_grant(tx, tag, grant.api_key);
         if (!known->is_null("recipient")) {
-            set_grant_recipient(db, tag, grant.recipient);  // its request has claimed it
+            set_grant_recipient(tx, tag, grant.recipient);  // its request has claimed it
         }
         return result_of_repeat(*known);
     }
@@ -364,7 +363,7 @@ std::string_view give_grant(
         }
         note_welcome(gateway, tag, grant.account);
     }
-    queue_grant(db, tag, grant);
+    queue_grant(tx, tag, grant);
     room -= grant.points;
     return "accepted";
 }
@@ -382,15 +381,15 @@ Salt welcome_salt(Gateway& gateway, const std::string& tag, const std::string& a
     return mask_welcome_salt(gateway, tag, Salt::from_hex(names).value());
 }
 
-void restore_welcome(Gateway& gateway, const AdoptedGrant& adopted) {
+void restore_welcome(Gateway& gateway, Transaction& tx, const AdoptedGrant& adopted) {
     if (!gateway.has("wallet")) {
         return;
     }
     const std::string& account = adopted.grant.account;
     const std::string names = mask_welcome_salt(gateway, adopted.tag, adopted.salt).hex();
-    supersede_welcome(gateway.db(), account);
+    supersede_welcome(tx, account);
     store_welcome(
-        gateway.db(),
+        tx,
         {names.substr(0, short_name_digits), names.substr(short_name_digits)},
         adopted.tag,
         account
@@ -398,13 +397,12 @@ void restore_welcome(Gateway& gateway, const AdoptedGrant& adopted) {
     note_welcome(gateway, adopted.tag, account);
 }
 
-void remember_welcome(Gateway& gateway, const User& user) {
-    Database& db = gateway.db();
+void remember_welcome(Gateway& gateway, Transaction& tx, const User& user) {
     const std::string name = welcome_name_of_account(gateway, user.account);
-    if (const auto row = db.one("SELECT tag FROM grant_welcomes WHERE login = $1", {name})) {
+    if (const auto row = tx.one("SELECT tag FROM grant_welcomes WHERE login = $1", {name})) {
         // The user may have added logins since the welcome.
-        store_welcome(db, welcome_names(gateway, user), row->text("tag"), user.account);
-        close_welcome(db, user.account);
+        store_welcome(tx, welcome_names(gateway, user), row->text("tag"), user.account);
+        close_welcome(tx, user.account);
     }
 }
 

@@ -18,18 +18,18 @@ namespace tanji::gateway {
 std::string tag_of_grant(Gateway& gateway, const Grant& grant);
 
 // Throws 409 `grants_unavailable` unless the ledger lets this member grant. REQUIRES: the settings
-// have [grants]; outside its jobs and a transaction. It waits for a reconciliation that is due.
+// have [grants]; outside its jobs. It waits for a reconciliation that is due.
 std::shared_ptr<const GrantTerms> need_grant_terms(Gateway& gateway);
 
-// Returns a result of POST /v1/grants, and stores the grant only with `accepted`. REQUIRES: inside
-// a transaction; the account is a user's ID, the reason is the pack's, and the points are positive.
-// `room` is how many more points may wait, and an accepted grant lowers it.
+// Returns a result of POST /v1/grants, and stores the grant only with `accepted`. REQUIRES: the
+// account is a user's ID, the reason is the pack's, and the points are positive. `room` is how many
+// more points may wait, and an accepted grant lowers it.
 std::string_view give_grant(
-    Gateway& gateway, const GrantTerms& terms, const Grant& grant, Amount& room
+    Gateway& gateway, Transaction& tx, const GrantTerms& terms, const Grant& grant, Amount& room
 );
 
-// The `room` of single grants, or of listed ones. REQUIRES: inside a transaction.
-Amount room_for_grants(Database& db, const GrantTerms& terms, bool is_listed);
+// The `room` of single grants, or of listed ones.
+Amount room_for_grants(Transaction& tx, const GrantTerms& terms, bool is_listed);
 
 struct GrantStatus {
     std::string state;  // as in GET /v1/grants
@@ -46,11 +46,11 @@ std::optional<GrantStatus> state_of_grant(
 // number, so that a database which has lost the user still recognises them. Without the gateway's
 // secret it is indistinguishable from a random one.
 Salt welcome_salt(Gateway& gateway, const std::string& tag, const std::string& account);
-// Notes a welcome that the ledger has and the database had lost. REQUIRES: inside a transaction.
-void restore_welcome(Gateway& gateway, const AdoptedGrant& adopted);
+// Notes a welcome that the ledger has and the database had lost.
+void restore_welcome(Gateway& gateway, Transaction& tx, const AdoptedGrant& adopted);
 
-// If the user had a welcome grant, keeps keyed hashes of the logins for a year. REQUIRES: inside
-// the transaction that deletes a closed account's user, before its logins are deleted.
-void remember_welcome(Gateway& gateway, const User& user);
+// If the user had a welcome grant, keeps keyed hashes of the logins for a year. REQUIRES: the
+// closed account's logins are not deleted yet.
+void remember_welcome(Gateway& gateway, Transaction& tx, const User& user);
 
 }  // namespace tanji::gateway

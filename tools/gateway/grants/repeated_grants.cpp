@@ -18,11 +18,11 @@ std::vector<Row> grants_to(Database& db, const std::string& recipient) {
 
 }  // namespace
 
-void note_unclaimed_grant(Gateway& gateway, const AdoptedGrant& adopted) {
+void note_unclaimed_grant(Gateway& gateway, Transaction& tx, const AdoptedGrant& adopted) {
     const Grant& grant = adopted.grant;
     if (grant.reason == "campaign" || grant.reason == "goodwill") {
         const std::string recipient = gateway.mac({"recipient", grant.account, grant.reason});
-        set_grant_recipient(gateway.db(), adopted.tag, recipient);
+        set_grant_recipient(tx, adopted.tag, recipient);
     }
 }
 

@@ -20,8 +20,8 @@
 
 namespace tanji::gateway {
 
-// REQUIRES: inside the transaction that adopts a grant which had no row.
-void note_unclaimed_grant(Gateway& gateway, const AdoptedGrant& adopted);
+// For an adopted grant that had no row.
+void note_unclaimed_grant(Gateway& gateway, Transaction& tx, const AdoptedGrant& adopted);
 // Their `tag`, `points`, `state` and `received`, which is when they were sent.
 std::vector<Row> unclaimed_grants(
     Gateway& gateway, const std::string& account, std::string_view reason

@@ -227,10 +227,9 @@ std::int64_t request_about_delivery(Database& db, std::int64_t delivery) {
 }
 
 // Staff need approval to lower any ride, to switch a live delivery off, or to recompute it. The
-// stored request has no digest, because the manager approves the preview of the case. REQUIRES:
-// inside a transaction.
+// stored request has no digest, because the manager approves the preview of the case.
 void need_delivery_approval(
-    Gateway& gateway,
+    Transaction& tx,
     const Call& call,
     const std::vector<DeliveryRow>& changed,
     const Json& preview,
@@ -238,12 +237,11 @@ void need_delivery_approval(
 ) {
     const bool is_newest = flag_of(call.body, "newest");
     const bool is_risky = std::ranges::any_of(changed, [&](const DeliveryRow& each) {
-        return delivery_with_id(gateway.db(), each.id).state == "live" &&
-               (each.state != "live" || is_newest);
+        return delivery_with_id(tx, each.id).state == "live" && (each.state != "live" || is_newest);
     });
     if (!is_risky && !lowers_rides) {
         // A replacement that is accepted as a new file would count beside the old one.
-        const std::int64_t pending = request_about_delivery(gateway.db(), changed.front().id);
+        const std::int64_t pending = request_about_delivery(tx, changed.front().id);
         if (pending != 0 && call.staff && !call.approval) {
             throw request_pending(pending);
         }
@@ -257,7 +255,7 @@ void need_delivery_approval(
     JsonValue::Object body = *call.body.object();
     std::erase_if(body, [](const JsonMember& member) { return member.name == "digest"; });
     need_approval(
-        gateway,
+        tx,
         call,
         {.kind = changed.size() > 1                ? "delivery_replacement"
                  : is_newest                       ? "delivery_recomputation"
@@ -303,9 +301,9 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
         );
         delivery.state = accepts ? "live" : "withdrawn";
         if (is_newest || (accepts && delivery.has(Doubt::exported_later) && !is_unchanged)) {
-            db.transaction([&] {
-                lock_facts(db);
-                delivery.as_of = take_stamps(gateway);
+            db.transaction([&](Transaction& tx) {
+                lock_facts(tx);
+                delivery.as_of = take_stamps(gateway, tx);
             });
             delivery.is_dated = delivery.is_dated || is_newest;
         }
@@ -361,26 +359,26 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
                 json_object({{"preview", preview}})
             );
         }
-        db.transaction([&] {
-            lock_facts(db);
+        db.transaction([&](Transaction& tx) {
+            lock_facts(tx);
             if (accepts && changed.front().rows > 0) {
-                delivery_mark.write(db, now());
+                delivery_mark.write(tx, now());
                 end_alarm(gateway, "no_rides");
             }
-            need_delivery_approval(gateway, call, changed, preview, result.lowered > 0);
+            need_delivery_approval(tx, call, changed, preview, result.lowered > 0);
             audit_preview(gateway, call, result);
-            queue_ride_pairs(db, pairs, PairCause::replacement);
+            queue_ride_pairs(tx, pairs, PairCause::replacement);
             for (DeliveryRow& each : changed) {
-                each.rows = delivery_with_id(db, each.id).rows;  // requests may have added some
-                update_delivery(db, each, true);
+                each.rows = delivery_with_id(tx, each.id).rows;  // requests may have added some
+                update_delivery(tx, each, true);
             }
             if (accepts) {
-                apply_deferred_reports(gateway, changed.front().id);
+                apply_deferred_reports(gateway, tx, changed.front().id);
             }
             if (is_newest) {
-                begin_restatement(db, changed.front().id);
+                begin_restatement(tx, changed.front().id);
                 for (const ErasedRecord& record : result.recomputed) {
-                    queue_revocation(db, record);
+                    queue_revocation(tx, record);
                 }
             }
             gateway.count(accepts ? "deliveries_accepted" : "deliveries_withdrawn");
@@ -403,7 +401,7 @@ void with_alias_approval(
     const Call& call,
     const std::string& name,
     const std::string& station,
-    const std::function<void()>& store
+    const std::function<void(Transaction&)>& store
 ) {
     if (!call.staff || station.empty()) {
         gateway.db().transaction(store);
@@ -415,10 +413,10 @@ void with_alias_approval(
         const Json preview = json_object(
             {{"name", name}, {"station", station}, {"changes", preview_json(gateway, changes)}}
         );
-        gateway.db().transaction([&] {
-            store();
+        gateway.db().transaction([&](Transaction& tx) {
+            store(tx);
             if (changes.lowered > 0) {
-                need_approval(gateway, call, {.kind = "station_alias", .preview = preview});
+                need_approval(tx, call, {.kind = "station_alias", .preview = preview});
             }
             audit_preview(gateway, call, changes);
         });

@@ -21,7 +21,7 @@ void with_alias_approval(
     const Call& call,
     const std::string& name,
     const std::string& station,
-    const std::function<void()>& store
+    const std::function<void(Transaction&)>& store
 );
 
 // A delivery with its balance, as GET /v1/deliveries/{delivery} has it.

@@ -305,7 +305,9 @@ bool are_apart(const tools::Span& one, const tools::Span& other) {
            tools::overlap_tolerance_s;
 }
 
-void raise_ride_alarms(Gateway& gateway, const PageResult& result, const std::string& subject) {
+void raise_ride_alarms(
+    Gateway& gateway, Transaction& /*tx*/, const PageResult& result, const std::string& subject
+) {
     std::set<std::string_view> found;
     for (const RideChange& change : result.changes) {
         found.insert(
@@ -366,21 +368,21 @@ NewRows derive_due(Gateway& gateway, std::size_t pages_max) {
             break;  // deadlines would seem to have passed
         }
         PageResult result;
-        db.transaction([&] {
-            lock_facts(db);
-            const std::vector<AccountDay> days = take_due_days(db, derive_page);
+        db.transaction([&](Transaction& tx) {
+            lock_facts(tx);
+            const std::vector<AccountDay> days = take_due_days(tx, derive_page);
             if (days.empty()) {
                 return;  // another instance was faster
             }
             FactPage page(gateway);
             page.load(days);
             result = page.derive(valuer);
-            page.save();
-            if (!has_due_days(db)) {
-                finish_restatements(db);
+            page.save(tx);
+            if (!has_due_days(tx)) {
+                finish_restatements(tx);
             }
             count_rides(gateway, result, std::ranges::min(days, {}, &AccountDay::day).day);
-            raise_ride_alarms(gateway, result, subject);
+            raise_ride_alarms(gateway, tx, result, subject);
         });
         for (const auto& [key, rows] : result.new_rows) {
             PageResult::Rows& sum = new_rows[key];
@@ -396,10 +398,10 @@ void retry_rejects(Gateway& gateway) {
         days = std::min(days, rules->versions.front().report_within_days);
     }
     Database& db = gateway.db();
-    db.transaction([&] {
-        lock_facts(db);
-        mark_days_with_attention_due(db, Attention::lone_tap, today() - days);
-        mark_days_with_attention_due(db, Attention::rejected, INT32_MAX);
+    db.transaction([&](Transaction& tx) {
+        lock_facts(tx);
+        mark_days_with_attention_due(tx, Attention::lone_tap, today() - days);
+        mark_days_with_attention_due(tx, Attention::rejected, INT32_MAX);
     });
 }
 
@@ -407,9 +409,9 @@ void discard_unread_deliveries(Gateway& gateway) {
     Database& db = gateway.db();
     const auto discard_unread = [&] {
         for (const DeliveryRow& unread : find_deliveries(db, "WHERE state = 'reading'", {})) {
-            db.transaction([&] {
-                lock_facts(db);
-                discard_delivery(db, unread.id);
+            db.transaction([&](Transaction& tx) {
+                lock_facts(tx);
+                discard_delivery(tx, unread.id);
             });
         }
     };

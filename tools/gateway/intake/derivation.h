@@ -18,8 +18,7 @@ namespace tanji::gateway {
 using NewRows = decltype(PageResult::new_rows);
 
 // Returns the statements that were derived for the first time. Afterwards nothing is due, unless
-// that needs more than `pages_max`, the gateway is stopping or its clock is ahead. REQUIRES:
-// outside a transaction.
+// that needs more than `pages_max`, the gateway is stopping or its clock is ahead.
 NewRows derive_due(Gateway& gateway, std::size_t pages_max = SIZE_MAX);
 
 // The word of `POST /v1/rides` for a change: `accepted`, `corrected` or `cancelled`.
@@ -28,9 +27,10 @@ std::string_view result_of(const RideChange& change);
 void count_result(Gateway& gateway, std::string_view result, std::int64_t rides);
 // Whether two times are too far apart for two clocks that measured one ride.
 bool are_apart(const tools::Span& one, const tools::Span& other);
-// Raises the alarms for what a page has found, once a day for each subject. REQUIRES: inside its
-// transaction.
-void raise_ride_alarms(Gateway& gateway, const PageResult& result, const std::string& subject);
+// Raises the alarms for what a page has found, once a day for each subject.
+void raise_ride_alarms(
+    Gateway& gateway, Transaction& tx, const PageResult& result, const std::string& subject
+);
 
 // Marks the days with rejected facts as due, and those with lone taps past their deadline.
 void retry_rejects(Gateway& gateway);
@@ -74,15 +74,14 @@ struct Preview {
 };
 
 // What would change if these deliveries had these states. It writes nothing. `days` limits it to
-// some of their account days. REQUIRES: outside a transaction.
+// some of their account days.
 Preview preview_deliveries(
     Gateway& gateway,
     const FactPage::Deliveries& assumed,
     const std::vector<facts::AccountDay>* days = nullptr,
     std::span<const RidePair> pairs = {}
 );
-// What would change if the rejected facts were tried again with this alias. REQUIRES: outside a
-// transaction.
+// What would change if the rejected facts were tried again with this alias.
 Preview preview_alias(Gateway& gateway, const std::string& name, const std::string& station);
 // Loads those account days a page at a time, and passes each page with their accounts to `visit`.
 void each_assumed_page(

@@ -97,9 +97,9 @@ public:
         derive_due(gateway_);  // so that the checks compare with what is wanted now
         if (is_held_repeat_ &&
             !preview_deliveries(gateway_, states_if_taken(delivery_)).has_new_rides) {
-            db_.transaction([&] {
-                lock_facts(db_);
-                discard_delivery(db_, delivery_.id);
+            db_.transaction([&](Transaction& tx) {
+                lock_facts(tx);
+                discard_delivery(tx, delivery_.id);
             });
             return {
                 .outcome = FileResult::Outcome::taken,
@@ -142,10 +142,10 @@ private:
             .state = "reading",
             .rows = static_cast<std::int64_t>(summary.rows),
         };
-        db_.transaction([&] {
-            lock_facts(db_);
+        db_.transaction([&](Transaction& tx) {
+            lock_facts(tx);
             const auto earlier = find_delivery(
-                db_,
+                tx,
                 "WHERE fingerprint = $1 AND state <> 'reading' ORDER BY id DESC",
                 {fresh.fingerprint}
             );
@@ -168,12 +168,12 @@ private:
                 stays_held_ = true;  // a new map alone revives no withdrawn file
             } else if (!is_inherited_) {
                 namesake_ = find_delivery(
-                    db_, "WHERE name_key = $1 AND state = 'live' ORDER BY id DESC", {fresh.name_key}
+                    tx, "WHERE name_key = $1 AND state = 'live' ORDER BY id DESC", {fresh.name_key}
                 );
             }
             delivery_.as_of = delivery_.as_of != 0 ? delivery_.as_of : file_.stamp;
-            delivery_.as_of = delivery_.as_of != 0 ? delivery_.as_of : take_stamps(gateway_);
-            insert_delivery(gateway_, delivery_);
+            delivery_.as_of = delivery_.as_of != 0 ? delivery_.as_of : take_stamps(gateway_, tx);
+            insert_delivery(gateway_, tx, delivery_);
         });
     }
 
@@ -219,30 +219,30 @@ private:
             choose_state(suspicions);
         }
         const bool is_live = delivery_.state == "live";
-        db_.transaction([&] {
-            lock_facts(db_);
+        db_.transaction([&](Transaction& tx) {
+            lock_facts(tx);
             const RefusedRows& refused = intake_.totals().refused;
             if (is_repeated_) {
-                refused.lower_counts(db_, delivery_.id);
+                refused.lower_counts(tx, delivery_.id);
             } else {
-                refused.save_counts(db_, delivery_.id);
-                refused.save_lines(db_, delivery_.id);
+                refused.save_counts(tx, delivery_.id);
+                refused.save_lines(tx, delivery_.id);
             }
-            update_delivery(db_, delivery_, is_live);
+            update_delivery(tx, delivery_, is_live);
             if (delivery_.state == "held") {
                 add_sender();
             }
-            store_file_shapes(db_, delivery_.scene, delivery_.id, intake_.totals().shapes);
+            store_file_shapes(tx, delivery_.scene, delivery_.id, intake_.totals().shapes);
             if (is_live && pairs.empty()) {
-                intake_.totals().late.save_lines(db_, delivery_.id);
+                intake_.totals().late.save_lines(tx, delivery_.id);
             } else if (is_live) {
-                queue_ride_pairs(db_, pairs, PairCause::replacement);
+                queue_ride_pairs(tx, pairs, PairCause::replacement);
             }
-            if (auto replaced = find_delivery(db_, "WHERE id = $1", {delivery_.replaces});
+            if (auto replaced = find_delivery(tx, "WHERE id = $1", {delivery_.replaces});
                 replaced && !is_repeated_ &&
                 (is_live || (replaced->state == "held" && !file_.is_held))) {
                 replaced->state = "withdrawn";
-                update_delivery(db_, *replaced, true);
+                update_delivery(tx, *replaced, true);
             }
             if (file_.is_held) {
                 return;  // its sender sees the doubts in the preview
@@ -255,7 +255,7 @@ private:
                 );
             }
             if (delivery_.rows > 0) {
-                delivery_mark.write(db_, now());
+                delivery_mark.write(tx, now());
                 end_alarm(gateway_, "no_rides");
             }
         });
@@ -295,7 +295,7 @@ private:
                                      ? Message()
                                      : find_shortage(gateway_, delivery_);
         const auto stale = new_rows.find({delivery_.id, "stale"});
-        db_.transaction([&] {
+        db_.transaction([&](Transaction& tx) {
             deferred_.clear();
             count("rides_invalid", unread);
             count("rides_not_linked", totals.unlinked);
@@ -365,7 +365,7 @@ private:
             }
             if (file_.is_held && !is_repeated_) {
                 exchange_deferred_reports(
-                    db_, delivery_.id, json_object({{"reports", deferred_}}).text()
+                    tx, delivery_.id, json_object({{"reports", deferred_}}).text()
                 );
             }
         });
@@ -519,8 +519,8 @@ FileResult deliver_file(Gateway& gateway, const RideRulesPtr& rules, const Incom
     return result;
 }
 
-void apply_deferred_reports(Gateway& gateway, facts::DeliveryId id) {
-    const JsonValue deferred = json_of(exchange_deferred_reports(gateway.db(), id, ""));
+void apply_deferred_reports(Gateway& gateway, Transaction& tx, facts::DeliveryId id) {
+    const JsonValue deferred = json_of(exchange_deferred_reports(tx, id, ""));
     for (const JsonValue& each : list_of(deferred, "reports")) {
         if (const std::string kind = each.text_in("alarm"); kind.empty()) {
             gateway.count(each.text_in("counter"), required_number(each, "rows"));

@@ -49,7 +49,6 @@ struct FileResult {
     Message missing_key = {};
 };
 
-// REQUIRES: outside a transaction.
 FileResult deliver_file(Gateway& gateway, const RideRulesPtr& rules, const IncomingFile& file);
 
 // Whether a word could be a card with letters: eight or more capitals and digits, or hexadecimal
@@ -62,8 +61,8 @@ std::string redacted_file_name(std::string name);
 bool has_date_in_name(const std::string& name);
 
 // A preview leaves no trace, so its alarms and counters wait for this call, which applies them
-// once. REQUIRES: inside the transaction that accepts the delivery.
-void apply_deferred_reports(Gateway& gateway, facts::DeliveryId id);
+// once. Call it when the delivery is accepted.
+void apply_deferred_reports(Gateway& gateway, Transaction& tx, facts::DeliveryId id);
 
 // Senders of the same rows share one held delivery. Returns whether none is left, so that it may be
 // discarded. REQUIRES: inside with_deliveries_locked().

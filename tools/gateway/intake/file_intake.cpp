@@ -310,8 +310,8 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
     const auto has_namesake = [&](const Fact* fact) {
         return std::ranges::count(fact->statements, namesake_, &facts::Statement::delivery) > 0;
     };
-    gateway_.db().transaction([&] {
-        lock_facts(gateway_.db());
+    gateway_.db().transaction([&](Transaction& tx) {
+        lock_facts(tx);
         rows = offered;
         shared = 0;
         totals_.new_rides.resize(new_rides);
@@ -328,7 +328,7 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
                 row.outcome = "repeated";
             }
         }
-        intake.store(rows);
+        intake.store(tx, rows);
         for (const OfferedRow& row : rows) {
             if (row.stored == nullptr || !row.outcome.empty()) {
                 continue;
@@ -341,7 +341,7 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
             }
             shared += namesake_ != 0 && std::ranges::any_of(versions, has_namesake) ? 1 : 0;
         }
-        page.save();
+        page.save(tx);
     });
     const Message damage = finish_rows(rows, totals_.refused);
     totals_.damage = damage.empty() ? totals_.damage : damage;

@@ -276,9 +276,9 @@ void RideInbox::report_if_late(const InboxEntry& entry) {
 void RideInbox::postpone(const InboxEntry& entry, const Message& cause) {
     failed_at_ = now();
     changed_maps_.clear();  // so that kept files are offered again
-    gateway_.db().transaction([&] {
-        lock_facts(gateway_.db());
-        postponed_mark(gateway_, entry).write_if_absent(gateway_.db(), take_stamps(gateway_));
+    gateway_.db().transaction([&](Transaction& tx) {
+        lock_facts(tx);
+        postponed_mark(gateway_, entry).write_if_absent(tx, take_stamps(gateway_, tx));
     });
     const Message text =
         tr("{} waits, and will be read again: {}", redacted_file_name(entry.name), cause);
@@ -471,7 +471,7 @@ void RideInbox::finish(const InboxEntry& entry, const Reading& reading) {
     const std::string name = redacted_file_name(entry.name);
     const std::string subject = fmt::format("{} {}", entry.path.string(), watched.since);
     const bool is_unreadable = !reading.cause.empty();
-    gateway_.db().transaction([&] {
+    gateway_.db().transaction([&](Transaction&) {
         gateway_.count(is_unreadable ? "ride_files_unreadable" : "ride_files");
         if (is_unreadable) {
             gateway_.alarm(

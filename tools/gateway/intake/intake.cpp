@@ -367,7 +367,7 @@ ErasedFact::Effect RideIntake::effect_on(
     return valuation.micrograms < part.micrograms ? lowers : keeps;
 }
 
-void RideIntake::store_erased(std::span<OfferedRow> rows) {
+void RideIntake::store_erased(Transaction& tx, std::span<OfferedRow> rows) {
     std::vector<OfferedRow*> stating;
     std::vector<ErasedFact> erased;
     const auto add = [&](OfferedRow& row, const Fact& fact) {
@@ -382,7 +382,7 @@ void RideIntake::store_erased(std::span<OfferedRow> rows) {
             }
         }
     }
-    const auto counted = counted_parts(gateway_.db(), erased);
+    const auto counted = counted_parts(tx, erased);
     std::map<std::string, RowsOfRide> rides;  // by tag
     for (std::size_t i = 0; i < erased.size(); ++i) {
         for (auto [part, last] = counted.equal_range(erased[i].part); part != last; ++part) {
@@ -413,12 +413,12 @@ void RideIntake::store_erased(std::span<OfferedRow> rows) {
             row.outcome = "erased";
         }
     }
-    store_erased_facts(gateway_.db(), of_rides);
-    doubt_erased_records(gateway_.db(), as_rows(tags[0]), false);
-    doubt_erased_records(gateway_.db(), as_rows(tags[1]), true);
+    store_erased_facts(tx, of_rides);
+    doubt_erased_records(tx, as_rows(tags[0]), false);
+    doubt_erased_records(tx, as_rows(tags[1]), true);
 }
 
-void RideIntake::store(std::span<OfferedRow> rows) {
+void RideIntake::store(Transaction& tx, std::span<OfferedRow> rows) {
     std::vector<OfferedRow*> candidates;
     std::vector<Fact> facts;
     for (OfferedRow& row : rows) {
@@ -441,7 +441,7 @@ void RideIntake::store(std::span<OfferedRow> rows) {
             take_back(*candidates[index], Fact::Kind::lowered, tag);
         }
     }
-    store_erased(rows);
+    store_erased(tx, rows);
 }
 
 Message finish_rows(std::span<const OfferedRow> rows, RefusedRows& refused) {

@@ -64,7 +64,7 @@ public:
     // Loads all that these rows need, in a few queries.
     void load(std::span<const OfferedRow> rows);
     // Sets the empty outcomes. REQUIRES: load() has seen these rows.
-    void store(std::span<OfferedRow> rows);
+    void store(Transaction& tx, std::span<OfferedRow> rows);
 
 private:
     const CardLink* link_of(const OfferedRow& row) const;
@@ -79,7 +79,7 @@ private:
         const CountedPart& part, const OfferedRow* last, const OfferedRow* entry
     );
     // Keeps what these rows say about erased rides (erased_facts.h).
-    void store_erased(std::span<OfferedRow> rows);
+    void store_erased(Transaction& tx, std::span<OfferedRow> rows);
 
     Gateway& gateway_;
     FactPage& page_;

@@ -136,14 +136,14 @@ std::vector<RidePair> find_ride_pairs(Gateway& gateway, const FactPage::Deliveri
 void apply_ride_pairs(Gateway& gateway) {
     Database& db = gateway.db();
     for (bool may_apply = true; may_apply && !gateway.is_stopping() && has_ride_pairs(db);) {
-        db.transaction([&] {
-            lock_facts(db);
-            may_apply = !has_due_days(db) &&
-                        !db.one("SELECT id FROM ride_batches WHERE state = 'sending' LIMIT 1");
+        db.transaction([&](Transaction& tx) {
+            lock_facts(tx);
+            may_apply = !has_due_days(tx) &&
+                        !tx.one("SELECT id FROM ride_batches WHERE state = 'sending' LIMIT 1");
             if (may_apply) {
-                const std::vector<RidePair> pairs = take_ride_pairs(db);
-                exchange_ride_records(db, pairs);
-                share_ride_holds(db, pairs);
+                const std::vector<RidePair> pairs = take_ride_pairs(tx);
+                exchange_ride_records(tx, pairs);
+                share_ride_holds(tx, pairs);
             }
         });
     }

@@ -14,7 +14,6 @@
 namespace tanji::gateway {
 
 // There are none unless `assumed` has a live delivery and a withdrawn one. It writes nothing.
-// REQUIRES: outside a transaction.
 std::vector<RidePair> find_ride_pairs(Gateway& gateway, const FactPage::Deliveries& assumed);
 
 // Exchanges the records of the queued pairs, unless days are due or a command is in the outbox.

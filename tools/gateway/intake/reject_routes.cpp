@@ -143,11 +143,11 @@ Json set_alias(Gateway& gateway, Call& call) {
     }
     in.finish();
     Database& db = gateway.db();
-    with_alias_approval(gateway, call, name, station, [&] {
-        lock_facts(db);
-        db.run("DELETE FROM aliases WHERE name = $1", {name});
+    with_alias_approval(gateway, call, name, station, [&](Transaction& tx) {
+        lock_facts(tx);
+        tx.run("DELETE FROM aliases WHERE name = $1", {name});
         if (!station.empty()) {
-            db.run(
+            tx.run(
                 "INSERT INTO aliases (name, station, author, added) VALUES ($1, $2, $3, $4)",
                 {name, station, call.key->name, now()}
             );

@@ -70,7 +70,7 @@ tools::SourceRow read_ride(FieldReader& in, const RideRules& rules) {
 }
 
 // The live delivery that collects today's requests. If staff have withdrawn it, a new one begins.
-DeliveryRow delivery_of_today(Gateway& gateway, const std::string& scene) {
+DeliveryRow delivery_of_today(Gateway& gateway, Transaction& tx, const std::string& scene) {
     DeliveryRow delivery{
         .scene = scene,
         .fingerprint = fmt::format("requests {} {}", today(), scene),
@@ -78,14 +78,12 @@ DeliveryRow delivery_of_today(Gateway& gateway, const std::string& scene) {
         .state = "live",
     };
     if (auto known = find_delivery(
-            gateway.db(),
-            "WHERE fingerprint = $1 AND state = 'live' ORDER BY id DESC",
-            {delivery.fingerprint}
+            tx, "WHERE fingerprint = $1 AND state = 'live' ORDER BY id DESC", {delivery.fingerprint}
         )) {
         return *std::move(known);
     }
-    delivery.as_of = take_stamps(gateway);
-    insert_delivery(gateway, delivery);
+    delivery.as_of = take_stamps(gateway, tx);
+    insert_delivery(gateway, tx, delivery);
     return delivery;
 }
 
@@ -120,8 +118,8 @@ public:
     }
 
     // Stores and derives rides of distinct tags together, and appends their results.
-    void take(std::span<OfferedRow> rows, std::vector<std::string_view>& results) {
-        intake_.store(rows);
+    void take(Transaction& tx, std::span<OfferedRow> rows, std::vector<std::string_view>& results) {
+        intake_.store(tx, rows);
         const Message missing_key = missing_key_of(rows);
         need(missing_key.empty(), 503, "event_key_missing", missing_key);
         std::set<UserId> accounts;
@@ -147,8 +145,8 @@ public:
     }
 
     // Returns all that the rides have changed.
-    const PageResult& save() {
-        page_.save();
+    const PageResult& save(Transaction& tx) {
+        page_.save(tx);
         return all_;
     }
 
@@ -274,19 +272,19 @@ Json take_rides(Gateway& gateway, Call& call) try {
     Database& db = gateway.db();
     std::vector<std::string_view> results;
     std::vector<OfferedRow> rows;
-    db.transaction([&] {
-        lock_facts(db);
+    db.transaction([&](Transaction& tx) {
+        lock_facts(tx);
         rows = offered;
         results.clear();
-        const auto links = links_of_cards(db, digests);
-        note_reported_cards(db, digests);
-        DeliveryRow delivery = delivery_of_today(gateway, rules.scene.key);
+        const auto links = links_of_cards(tx, digests);
+        note_reported_cards(tx, digests);
+        DeliveryRow delivery = delivery_of_today(gateway, tx, rules.scene.key);
         for (OfferedRow& row : rows) {
             row.fact.account = account_for(links, row.digest, row.fact);
             row.statement = {delivery.id, static_cast<std::uint32_t>(++delivery.rows)};
         }
         RequestedRides requested(gateway, valuer, rows);
-        facts::Stamp time = take_stamps(gateway, std::ssize(rows));
+        facts::Stamp time = take_stamps(gateway, tx, std::ssize(rows));
         while (results.size() < rows.size()) {
             const auto rest = std::span(rows).subspan(results.size());
             const auto together = rest.first(independent_rows(rest));
@@ -295,14 +293,14 @@ Json take_rides(Gateway& gateway, Call& call) try {
             for (OfferedRow& row : std::views::reverse(together)) {
                 row.statement.time = std::exchange(time, time + 2);
             }
-            requested.take(together, results);
+            requested.take(tx, together, results);
         }
         std::map<std::string_view, std::int64_t> counters;
         for (const std::string_view result : results) {
             ++counters[result];
         }
         // A caller has the results, so requests raise each kind of alarm only once a day.
-        raise_ride_alarms(gateway, requested.save(), "");
+        raise_ride_alarms(gateway, tx, requested.save(tx), "");
         RefusedRows refused;
         if (const Message damage = finish_rows(rows, refused); !damage.empty()) {
             gateway.alarm("card_damaged", "", damage);
@@ -316,12 +314,12 @@ Json take_rides(Gateway& gateway, Call& call) try {
                    "both again")
             );
         }
-        refused.save_counts(db, delivery.id);
-        update_delivery(db, delivery, false);
+        refused.save_counts(tx, delivery.id);
+        update_delivery(tx, delivery, false);
         for (const auto& [result, rides_with_it] : counters) {
             count_result(gateway, result, rides_with_it);
         }
-        delivery_mark.write(db, now());
+        delivery_mark.write(tx, now());
         end_alarm(gateway, "no_rides");
     });
     std::vector<Json> errors;

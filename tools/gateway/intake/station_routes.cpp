@@ -60,9 +60,9 @@ Json set_station(Gateway& gateway, const Call& call) {
     }
     in.finish();
     Database& db = gateway.db();
-    db.transaction([&] {
-        lock_facts(db);
-        const auto old = db.one(
+    db.transaction([&](Transaction& tx) {
+        lock_facts(tx);
+        const auto old = tx.one(
             "DELETE FROM stations WHERE scene = $1 AND name = $2 RETURNING neighbours",
             {scene->key, name}
         );
@@ -70,9 +70,9 @@ Json set_station(Gateway& gateway, const Call& call) {
         const Json preview = json_object(
             {{"scene", scene->name}, {"name", name}, {"before", before}, {"after", neighbours}}
         );
-        need_approval(gateway, call, {.kind = "station", .preview = preview});
+        need_approval(tx, call, {.kind = "station", .preview = preview});
         if (!neighbours.empty()) {
-            db.run(
+            tx.run(
                 "INSERT INTO stations (scene, name, neighbours) VALUES ($1, $2, $3)",
                 {scene->key, name, Json(neighbours).text()}
             );

@@ -160,8 +160,8 @@ void report_staff_upload(Gateway& gateway, const Staff& sender, const IncomingFi
     const Message text = tr(
         "uploaded {}, which has {} bytes", redacted_file_name(file.name), fs::file_size(file.path)
     );
-    gateway.db().transaction([&] {
-        const std::int64_t id = open_case(gateway.db(), fields).id;
+    gateway.db().transaction([&](Transaction& tx) {
+        const std::int64_t id = open_case(tx, fields).id;
         add_message(gateway, {.kind = "alarm", .case_id = id, .text = text});
         gateway.outbox().queue_chat(
             fmt::format("uploads {}", id), tr("case {} lists uploads for a manager to review", id)
@@ -225,9 +225,9 @@ Json discard_upload(Gateway& gateway, Call& call, const fs::path& file) {
                 find_delivery(db, "WHERE id = $1 AND state = 'withdrawn'", {held->replaces})) {
                 return;
             }
-            db.transaction([&] {
-                lock_facts(db);
-                discard_delivery(db, held->id);
+            db.transaction([&](Transaction& tx) {
+                lock_facts(tx);
+                discard_delivery(tx, held->id);
             });
             discarded.push_back(held->id);
         });

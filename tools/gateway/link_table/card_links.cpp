@@ -107,12 +107,12 @@ void insert_card_link(Database& db, const NewCardLink& link) {
 }
 
 void prepare_provider_ending(
-    Database& db,
+    Transaction& tx,
     const std::string& id,
     std::optional<TimeS> covers_until,
     std::optional<std::int64_t> staff
 ) {
-    db.run(
+    tx.run(
         "UPDATE links SET covers_until = $2, ended_by_staff = $3 WHERE id = $1 AND ended IS NULL",
         {id, covers_until, staff}
     );

@@ -77,10 +77,9 @@ struct NewCardLink {
 void insert_card_link(Database& db, const NewCardLink& link);
 
 // Prepares the ending of a live link: the rides that it will still cover, and the number of the
-// member of staff who ends it. REQUIRES: this transaction then ends it in a state that
-// may_keep_cover().
+// member of staff who ends it. REQUIRES: the caller then ends it in a state that may_keep_cover().
 void prepare_provider_ending(
-    Database& db,
+    Transaction& tx,
     const std::string& id,
     std::optional<TimeS> covers_until,
     std::optional<std::int64_t> staff = std::nullopt
@@ -103,7 +102,6 @@ std::int64_t reassign_card_links(
 
 // Ends the cover of a few of the links that ended before that time, and returns them.
 std::vector<CardLink> end_old_covers(Database& db, TimeS ended_before);
-// REQUIRES: outside a transaction.
 void delete_old_card_links(Gateway& gateway, TimeS ended_before);
 
 }  // namespace tanji::gateway

@@ -56,7 +56,6 @@ std::optional<EndedLink> store_operator_ending(
 // Notes an erasure up to `at` in all links of the account. Returns those that had not noted it.
 std::vector<UserLink> store_account_erasure(Database& db, std::string_view account, TimeS at);
 
-// REQUIRES: outside a transaction.
 void delete_old_user_links(Gateway& gateway, TimeS ended_before);
 
 }  // namespace tanji::gateway

@@ -88,19 +88,21 @@ std::optional<std::vector<SignedLink>> ask_for_consents(
     return links;
 }
 
-// REQUIRES: inside the transaction that stored the link, with the lock of the account's erasures.
+// REQUIRES: the lock of the account's erasures.
 void apply_account_to_link(
-    Gateway& gateway, const UserLink& link, const std::optional<client::AccountView>& view
+    Gateway& gateway,
+    Transaction& tx,
+    const UserLink& link,
+    const std::optional<client::AccountView>& view
 ) {
     if (view && view->closed_at) {
-        end_links_of(gateway, link.account);
+        end_links_of(gateway, tx, link.account);
     }
     const TimeMs on_ledger = view ? view->erasure_asked_at.value_or(0) : 0;
-    const TimeS erased =
-        std::max(on_ledger, last_user_erasure(gateway.db(), link.account)) / ms_per_s;
+    const TimeS erased = std::max(on_ledger, last_user_erasure(tx, link.account)) / ms_per_s;
     // An erasure moves `since` to its next second.
     if (erased > 0 && erased + 1 >= link.since.value()) {
-        forget_rides_of(gateway, link.account, erased);
+        forget_rides_of(gateway, tx, link.account, erased);
     }
 }
 
@@ -109,20 +111,20 @@ void take_back_link(Gateway& gateway, const SignedLink& found) {
     const UserLink& link = found.link;
     const auto view = read_account(gateway, link.account);
     Database& db = gateway.db();
-    db.transaction([&] {
-        db.lock("erasure " + link.account);
-        if (!insert_user_link(db, link, found.consent)) {
+    db.transaction([&](Transaction& tx) {
+        tx.lock("erasure " + link.account);
+        if (!insert_user_link(tx, link, found.consent)) {
             return;
         }
         if (view && view->state != "closed") {
-            add_older_user(db, *view);
+            add_older_user(tx, *view);
         }
         if (link.ended) {
-            end_link(gateway, LinkSide::wallet, link.id, link.reason, KnownTo::both_sides);
+            end_link(gateway, tx, LinkSide::wallet, link.id, link.reason, KnownTo::both_sides);
         } else {
-            end_link(gateway, LinkSide::wallet, link.id, LinkState::lost);
+            end_link(gateway, tx, LinkSide::wallet, link.id, LinkState::lost);
         }
-        apply_account_to_link(gateway, link, view);
+        apply_account_to_link(gateway, tx, link, view);
     });
 }
 
@@ -144,21 +146,21 @@ void inherit_link(Gateway& gateway, const SignedLink& found) {
         return;
     }
     Database& db = gateway.db();
-    db.transaction([&] {
-        db.lock("erasure " + link.account);
-        if (!insert_inherited_link(db, link, found.consent)) {
+    db.transaction([&](Transaction& tx) {
+        tx.lock("erasure " + link.account);
+        if (!insert_inherited_link(tx, link, found.consent)) {
             return;
         }
         if (sha256(found.text).hex() == link.terms) {
-            keep_inherited_terms(db, found.text);
+            keep_inherited_terms(tx, found.text);
         }
         if (view->state != "closed") {
-            add_older_user(db, *view);
+            add_older_user(tx, *view);
         }
         if (!link.ended && !view->closed_at) {
             announce_inherited_link(gateway, link);
         }
-        apply_account_to_link(gateway, link, view);
+        apply_account_to_link(gateway, tx, link, view);
     });
 }
 

@@ -5,7 +5,7 @@
 // - A link that a predecessor has signed (succession.h) is stored as the provider has it.
 //
 // Either way, the provider then learns of the account's closure and last erasure, which are read
-// from the ledger. All functions may be repeated. REQUIRES: outside a transaction.
+// from the ledger. All functions may be repeated.
 
 #pragma once
 

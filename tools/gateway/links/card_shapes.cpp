@@ -94,16 +94,16 @@ void sample_card(CardsByShape& shapes, const std::string& card) {
 }
 
 void store_file_shapes(
-    Database& db, const std::string& scene, std::int64_t delivery, const CardsByShape& shapes
+    Transaction& tx, const std::string& scene, std::int64_t delivery, const CardsByShape& shapes
 ) {
-    db.run("DELETE FROM card_shapes WHERE scene = $1 AND delivery = $2", {scene, delivery});
+    tx.run("DELETE FROM card_shapes WHERE scene = $1 AND delivery = $2", {scene, delivery});
     for (const auto& [shape, cards] : shapes) {
-        db.run(
+        tx.run(
             "INSERT INTO card_shapes (scene, delivery, shape, n) VALUES ($1, $2, $3, $4)",
             {scene, delivery, shape, std::ssize(cards)}
         );
     }
-    db.run(
+    tx.run(
         "DELETE FROM card_shapes WHERE scene = $1 AND delivery < (SELECT DISTINCT delivery FROM"
         " card_shapes s WHERE scene = $1 AND (SELECT state FROM deliveries WHERE id = s.delivery)"
         " = 'live' ORDER BY delivery DESC LIMIT 1 OFFSET 99)",
@@ -112,13 +112,13 @@ void store_file_shapes(
 }
 
 Message note_card_shape(
-    Database& db, const std::string& digest, CardShape shape, const std::string& scenes
+    Transaction& tx, const std::string& digest, CardShape shape, const std::string& scenes
 ) {
-    const std::vector<CardShape> known = shapes_in_files(db, scenes);
+    const std::vector<CardShape> known = shapes_in_files(tx, scenes);
     if (std::ranges::contains(known, shape)) {
         return {};
     }
-    db.run(
+    tx.run(
         "INSERT INTO unmatched_cards (card, shape) VALUES ($1, $2) ON CONFLICT DO NOTHING",
         {digest, shape}
     );

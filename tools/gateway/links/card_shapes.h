@@ -19,15 +19,14 @@ using CardsByShape = std::map<CardShape, std::set<std::string>>;  // a sample of
 CardShape shape_of_card(std::string_view card);
 void sample_card(CardsByShape& shapes, const std::string& card);
 
-// REQUIRES: inside a transaction.
 void store_file_shapes(
-    Database& db, const std::string& scene, std::int64_t delivery, const CardsByShape& shapes
+    Transaction& tx, const std::string& scene, std::int64_t delivery, const CardsByShape& shapes
 );
 
 // Remembers the shape of a ticket's card unless a file of these scenes has it. Returns how it
-// differs, which is empty if it fits or no file has come. REQUIRES: inside a transaction.
+// differs, which is empty if it fits or no file has come.
 Message note_card_shape(
-    Database& db, const std::string& digest, CardShape shape, const std::string& scenes
+    Transaction& tx, const std::string& digest, CardShape shape, const std::string& scenes
 );
 
 // Raises `card_shape` for each shape that live links have, and their files lack.

@@ -142,7 +142,6 @@ std::optional<EndingsPage> read_endings_page(const JsonValue& answer) {
 }
 
 // A file may just have been withdrawn or corrected, and an erasure deletes the facts that show it.
-// REQUIRES: outside a transaction.
 void prepare_ending(Gateway& gateway, const std::string& peer, const LinkEnding& ending) {
     if (ending.erased == 0) {
         return;
@@ -157,21 +156,23 @@ void prepare_ending(Gateway& gateway, const std::string& peer, const LinkEnding&
 }
 
 // Applies an ending that a peer reports. A member that is its own peer has both rows.
-void take_ending(Gateway& gateway, const std::string& peer, const LinkEnding& ending) {
+void take_ending(
+    Gateway& gateway, Transaction& tx, const std::string& peer, const LinkEnding& ending
+) {
     if (!ending.reason.empty()) {
         // A consent that is still on its way then creates no link.
-        void_ticket(gateway.db(), ending.link);
+        void_ticket(tx, ending.link);
         for (const LinkSide side : link_sides) {
             const auto sql = in_table(side, "SELECT id FROM {0} WHERE id = $1 AND peer = $2");
-            if (gateway.db().one(sql, {ending.link, peer})) {
-                end_link(gateway, side, ending.link, ending.reason, KnownTo::both_sides);
+            if (tx.one(sql, {ending.link, peer})) {
+                end_link(gateway, tx, side, ending.link, ending.reason, KnownTo::both_sides);
             }
         }
     }
     if (ending.erased > 0) {
         // A false time must not keep the card from earning after its operator has left.
         const TimeS latest = now() + clock_tolerance_ms / ms_per_s;
-        forget_link(gateway, peer, ending.link, std::min(ending.erased, latest));
+        forget_link(gateway, tx, peer, ending.link, std::min(ending.erased, latest));
     }
 }
 
@@ -399,12 +400,12 @@ private:
             gateway_.need_running();
             prepare_ending(gateway_, peer_, ending);
         }
-        db.transaction([&] {
+        db.transaction([&](Transaction& tx) {
             for (const LinkEnding& ending : page.endings) {
-                take_ending(gateway_, peer_, ending);
+                take_ending(gateway_, tx, peer_, ending);
             }
             for (const std::string& id : lost) {
-                void_ticket(db, id);  // the backup may have it as unused
+                void_ticket(tx, id);  // the backup may have it as unused
             }
         });
         const bool is_confirmed = is_loss_confirmed();
@@ -508,12 +509,12 @@ private:
     }
 
     void finish() {
-        gateway_.db().transaction([&] {
-            gateway_.db().lock("links compared");
+        gateway_.db().transaction([&](Transaction& tx) {
+            tx.lock("links compared");
             // Otherwise a recovery has begun or ended meanwhile.
-            if (compared_mark.of(peer_).read(gateway_.db()) == progress_.basis.compared &&
+            if (compared_mark.of(peer_).read(tx) == progress_.basis.compared &&
                 is_loss_confirmed() == progress_.basis.is_loss_confirmed) {
-                compared_mark.of(peer_).write(gateway_.db(), progress_.began);
+                compared_mark.of(peer_).write(tx, progress_.began);
             }
         });
         end_alarm(gateway_, "endings_unknown", peer_);
@@ -592,18 +593,18 @@ void forget_peer_reports(Gateway& gateway) {
 }
 
 // The next comparison with each peer then ends all links that this database lacks.
-void confirm_lost_links(Gateway& gateway) {
+void confirm_lost_links(Gateway& gateway, Transaction& tx) {
     const auto lost = open_restore(gateway);
     if (!lost) {
         return;
     }
-    gateway.db().lock("links compared");
+    tx.lock("links compared");
     if (lost->from == 0) {
-        loss_confirmed_mark.set(gateway.db());
+        loss_confirmed_mark.set(tx);
     }
     for (const std::string& peer : gateway.outbox().peers()) {
-        compared_mark.of(peer).write(gateway.db(), compare_all);
-        full_comparison_mark.of(peer).write(gateway.db(), random_id());
+        compared_mark.of(peer).write(tx, compare_all);
+        full_comparison_mark.of(peer).write(tx, random_id());
     }
 }
 
@@ -676,12 +677,12 @@ void compare_links_with(Gateway& gateway, const std::string& peer) {
     LinkComparison(gateway, peer).run();
 }
 
-void request_full_comparison(Gateway& gateway, const std::string& peer) {
-    gateway.db().lock("links compared");
-    full_comparison_mark.of(peer).write(gateway.db(), random_id());
+void request_full_comparison(Transaction& tx, const std::string& peer) {
+    tx.lock("links compared");
+    full_comparison_mark.of(peer).write(tx, random_id());
     // Without a mark, the first comparison is still due.
-    if (compared_mark.of(peer).read(gateway.db()).value_or(compare_all) != compare_all) {
-        compared_mark.of(peer).write(gateway.db(), compare_anew);
+    if (compared_mark.of(peer).read(tx).value_or(compare_all) != compare_all) {
+        compared_mark.of(peer).write(tx, compare_anew);
     }
 }
 
@@ -701,7 +702,7 @@ void add_link_comparison(Gateway& gateway) {
         gateway,
         {
             .name = "links",
-            .on_finish = [&gateway] { confirm_lost_links(gateway); },
+            .on_finish = [&gateway](Transaction& tx) { confirm_lost_links(gateway, tx); },
             .reconcile = [&gateway](const auto& /*cut*/) { forget_peer_reports(gateway); },
             .report = std::bind_front(report_lost_links, std::ref(gateway)),
         }
@@ -711,7 +712,9 @@ void add_link_comparison(Gateway& gateway) {
         const LinkEnding ending = read_ending(in);
         in.finish();
         prepare_ending(gateway, call.from, ending);
-        gateway.db().transaction([&] { take_ending(gateway, call.from, ending); });
+        gateway.db().transaction([&](Transaction& tx) {
+            take_ending(gateway, tx, call.from, ending);
+        });
         return json_object({});
     };
     gateway.on_peer("end", "", take);

@@ -24,12 +24,11 @@ namespace tanji::gateway {
 // Whether this gateway was restored, and may not have told the peer yet which links it has lost.
 bool has_untold_losses(Gateway& gateway, const std::string& peer);
 
-// One comparison, which a peer that does not answer leaves incomplete. REQUIRES: outside a
-// transaction.
+// One comparison, which a peer that does not answer leaves incomplete.
 void compare_links_with(Gateway& gateway, const std::string& peer);
 // The next round compares all links with the peer, however old. Until that is complete, the peer
-// counts as not having reported. REQUIRES: inside a transaction.
-void request_full_comparison(Gateway& gateway, const std::string& peer);
+// counts as not having reported.
+void request_full_comparison(Transaction& tx, const std::string& peer);
 
 // Registers the jobs, the steps of a recovery, and the peer messages `endings`, `end` and `forget`.
 void add_link_comparison(Gateway& gateway);

@@ -55,12 +55,16 @@ void alarm_lost_links(Gateway& gateway, const std::string& peer) {
 }
 
 bool end_link(
-    Gateway& gateway, LinkSide side, const std::string& id, std::string_view reason, KnownTo known
+    Gateway& gateway,
+    Transaction& tx,
+    LinkSide side,
+    const std::string& id,
+    std::string_view reason,
+    KnownTo known
 ) {
     const bool is_provider = side == LinkSide::provider;
-    const std::optional<EndedLink> link = is_provider
-                                              ? end_provider_link(gateway, id, reason)
-                                              : store_operator_ending(gateway.db(), id, reason);
+    const std::optional<EndedLink> link = is_provider ? end_provider_link(gateway, tx, id, reason)
+                                                      : store_operator_ending(tx, id, reason);
     if (!link) {
         return false;
     }
@@ -90,20 +94,27 @@ bool end_link(
     return true;
 }
 
-bool end_link(Gateway& gateway, LinkSide side, const std::string& id, LinkState state) {
+bool end_link(
+    Gateway& gateway, Transaction& tx, LinkSide side, const std::string& id, LinkState state
+) {
     link_states().check(LinkState::live, state);
-    return end_link(gateway, side, id, link_states().name(state), KnownTo::this_side);
+    return end_link(gateway, tx, side, id, link_states().name(state), KnownTo::this_side);
 }
 
 void keep_dispute(
-    Gateway& gateway, const UserLink& link, const std::string& id, const Dispute& dispute
+    Gateway& gateway,
+    Transaction& tx,
+    const UserLink& link,
+    const std::string& id,
+    const Dispute& dispute
 ) {
     NewCase fields;
     fields.kind = "not_mine";
     fields.link = link.id;
     fields.day = dispute.day;
     fields.account = link.account;
-    const std::int64_t number = open_citizen_case(gateway, id, std::move(fields), dispute.note).id;
+    const std::int64_t number =
+        open_citizen_case(gateway, tx, id, std::move(fields), dispute.note).id;
     add_message(gateway, {.kind = "notified", .case_id = number, .peer = link.peer});
 }
 

@@ -37,7 +37,7 @@ void end_links_of_unknown_account(Gateway& gateway, std::string_view account);
 
 // Applies the peers' recent endings and erasures. A peer that does not answer is an alarm. Throws
 // if it has not answered since the last start, absence or loss, because the database may then be an
-// outdated backup. REQUIRES: outside a transaction.
+// outdated backup.
 void learn_endings(Gateway& gateway);
 
 // --- At an operator ---
@@ -47,16 +47,16 @@ struct User;
 // The account's live links, and those that ended in the last 30 days.
 Json links_of(Gateway& gateway, std::string_view account);
 // `rides` of GET /v1/me/links/{id}, by id, for up to eight links that can have some. It waits for
-// their providers. REQUIRES: outside a transaction.
+// their providers.
 Json rides_by_link(Gateway& gateway, const User& user);
 // The user's link that the path names, as GET /v1/me/links/{id}?days=true has it. A slow provider
-// counts as silent. REQUIRES: outside a transaction.
+// counts as silent.
 Json link_with_days(Gateway& gateway, const User& user, const Call& call);
-// The holder has withdrawn this link's consent. REQUIRES: inside a transaction.
-void withdraw_link(Gateway& gateway, const std::string& id);
-// The account is being closed. REQUIRES: inside a transaction.
-void end_links_of(Gateway& gateway, std::string_view account);
-// Has all providers delete the account's rides up to `at`. REQUIRES: inside a transaction.
-void forget_rides_of(Gateway& gateway, std::string_view account, TimeS at);
+// The holder has withdrawn this link's consent.
+void withdraw_link(Gateway& gateway, Transaction& tx, const std::string& id);
+// The account is being closed.
+void end_links_of(Gateway& gateway, Transaction& tx, std::string_view account);
+// Has all providers delete the account's rides up to `at`.
+void forget_rides_of(Gateway& gateway, Transaction& tx, std::string_view account, TimeS at);
 
 }  // namespace tanji::gateway

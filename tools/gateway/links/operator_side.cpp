@@ -194,13 +194,12 @@ void queue_consent(Gateway& gateway, const Consent& consent, const std::string& 
     const JsonValue details = ask_about_ticket(gateway, consent.account, consent.ticket);
     const std::string id = link_of_ticket(consent.ticket);
     const std::string envelope = gateway.node().sign(consent.envelope);
-    gateway.db().transaction([&] {
-        if (consent.terms != keep_terms(gateway.db(), text_of(details, "text"))) {
+    gateway.db().transaction([&](Transaction& tx) {
+        if (consent.terms != keep_terms(tx, text_of(details, "text"))) {
             throw link_refusal("terms_changed");
         }
         // A restored provider may know neither when the former link began, nor its erasure.
-        const auto former =
-            former_user_link(gateway.db(), consent.account, consent.provider, details);
+        const auto former = former_user_link(tx, consent.account, consent.provider, details);
         const bool resumes = former && is_interruption(former->state);
         const TimeS live_since =
             former && !former->ended
@@ -218,7 +217,7 @@ void queue_consent(Gateway& gateway, const Consent& consent, const std::string& 
             .terms = consent.terms,
             .erased = erased,
         };
-        if (insert_user_link(gateway.db(), link, envelope)) {
+        if (insert_user_link(tx, link, envelope)) {
             const Json known = json_object(
                 {{"since", since}, {"erased", erased.value_or(0)}, {"live_since", live_since}}
             );
@@ -234,13 +233,14 @@ void queue_consent(Gateway& gateway, const Consent& consent, const std::string& 
     });
 }
 
-void store_link_answer(Gateway& gateway, const Answer& answer, const std::string& id) {
+void store_link_answer(
+    Gateway& gateway, Transaction& tx, const Answer& answer, const std::string& id
+) {
     if (answer.status >= 500) {  // the provider may have the link, and the user cannot end it
-        end_link(gateway, LinkSide::wallet, id, LinkState::lost);
+        end_link(gateway, tx, LinkSide::wallet, id, LinkState::lost);
     } else if (!answer.ok()) {
-        delete_refused_link(gateway.db(), id);
-    } else if (const auto link =
-                   accept_user_link(gateway.db(), id, time_stated_in(answer.json, "since"))) {
+        delete_refused_link(tx, id);
+    } else if (const auto link = accept_user_link(tx, id, time_stated_in(answer.json, "since"))) {
         const Json event = user_link_event(gateway, id, link->peer, link->account);
         gateway.outbox().webhook("link.created", "operator " + id, event);
         gateway.count("links_created");
@@ -370,8 +370,8 @@ Json ask_rides_of_link(Gateway& gateway, const User& user, UserLink& link, bool 
                                    ? std::string(lost)
                                    : FieldReader(status.json).text_or("reason", "", 32);
     if (!reason.empty() && (status.ok() || reason == lost)) {
-        gateway.db().transaction([&] {
-            end_link(gateway, LinkSide::wallet, id, reason, KnownTo::this_side);
+        gateway.db().transaction([&](Transaction& tx) {
+            end_link(gateway, tx, LinkSide::wallet, id, reason, KnownTo::this_side);
         });
         link = link_of_user(gateway, user, id).value_or(link);
     }
@@ -403,7 +403,7 @@ Json end_user_link(Gateway& gateway, const User& user, const Call& call) {
     call.fields().finish();
     const std::string id = link_in_path(gateway, user, call).id;
     need_right_to_withdraw(gateway, call, user);
-    gateway.db().transaction([&] { withdraw_link(gateway, id); });
+    gateway.db().transaction([&](Transaction& tx) { withdraw_link(gateway, tx, id); });
     return link_json(link_in_path(gateway, user, call));
 }
 
@@ -428,11 +428,11 @@ Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
     );
     const std::string id = gateway.mac({"dispute", message.text()}).substr(0, link_id_digits);
     message.add("dispute", id);
-    gateway.db().transaction([&] {
+    gateway.db().transaction([&](Transaction& tx) {
         if (gateway.outbox().queue_for_peer("dispute " + id, link.peer, "dispute", message)) {
             const std::string person = gateway.mac({"disputes", user.account}).substr(0, 16);
-            gateway.limit("disputes:" + person, 1, disputes_a_day);
-            keep_dispute(gateway, link, id, dispute);
+            gateway.limit(tx, "disputes:" + person, 1, disputes_a_day);
+            keep_dispute(gateway, tx, link, id, dispute);
         }
     });
     return json_object({{"dispute", id}});
@@ -516,21 +516,21 @@ Json link_with_days(Gateway& gateway, const User& user, const Call& call) {
     return user_link_status(gateway, user, call, true);
 }
 
-void withdraw_link(Gateway& gateway, const std::string& id) {
-    end_link(gateway, LinkSide::wallet, id, LinkState::withdrawn);
+void withdraw_link(Gateway& gateway, Transaction& tx, const std::string& id) {
+    end_link(gateway, tx, LinkSide::wallet, id, LinkState::withdrawn);
 }
 
-void end_links_of(Gateway& gateway, std::string_view account) {
-    for (const UserLink& link : find_user_links(gateway.db(), "WHERE account = $1", {account})) {
+void end_links_of(Gateway& gateway, Transaction& tx, std::string_view account) {
+    for (const UserLink& link : find_user_links(tx, "WHERE account = $1", {account})) {
         if (!link.ended || may_keep_cover(link.state)) {
-            end_link(gateway, LinkSide::wallet, link.id, LinkState::closed);
+            end_link(gateway, tx, LinkSide::wallet, link.id, LinkState::closed);
         }
     }
 }
 
-void forget_rides_of(Gateway& gateway, std::string_view account, TimeS at) {
-    gateway.db().lock(fmt::format("erasure {}", account));  // see take_back_link()
-    for (const UserLink& link : store_account_erasure(gateway.db(), account, at)) {
+void forget_rides_of(Gateway& gateway, Transaction& tx, std::string_view account, TimeS at) {
+    tx.lock(fmt::format("erasure {}", account));  // see take_back_link()
+    for (const UserLink& link : store_account_erasure(tx, account, at)) {
         gateway.outbox().queue_for_peer(
             fmt::format("forget {} {}", link.id, at),
             link.peer,
@@ -566,9 +566,12 @@ void add_operator_links(Gateway& gateway) {
     add("GET", "/{id}?days", show_user_link, show_user_link);
     add("POST", "/{id}/end", end_user_link, end_user_link);
     add("POST", "/{id}/dispute", dispute_ride, dispute_ride);
-    gateway.outbox().on("linked", [&gateway](const Answer& answer, const JsonValue& id) {
-        store_link_answer(gateway, answer, *id.string());
-    });
+    gateway.outbox().on(
+        "linked",
+        [&gateway](Transaction& tx, const Answer& answer, const JsonValue& id) {
+            store_link_answer(gateway, tx, answer, *id.string());
+        }
+    );
 }
 
 }  // namespace tanji::gateway

@@ -143,15 +143,15 @@ std::vector<CardLink> links_of_card(Database& db, const std::string& card) {
 }
 
 // Every answer to staff who name a card tells whether it is linked. So each such request is
-// charged, and logged with the card's latest link. REQUIRES: outside a transaction, which a refusal
-// or a request for approval would roll back.
+// charged, and logged with the card's latest link.
 void note_card_lookup(Gateway& gateway, Call& call, const std::string& card) {
+    assert(!is_in_transaction());  // a refusal or a request for approval would roll it back
     if (!call.staff || call.approval) {
         return;
     }
-    gateway.db().transaction([&] {
-        gateway.charge(call, "card_lookups");
-        if (const auto links = links_of_card(gateway.db(), card); !links.empty()) {
+    gateway.db().transaction([&](Transaction& tx) {
+        gateway.charge(tx, call, "card_lookups");
+        if (const auto links = links_of_card(tx, card); !links.empty()) {
             audit_object(gateway, call, links.front().id);
         }
     });
@@ -200,9 +200,10 @@ void need_same_numbers(
 }
 
 // Staff could use a ticket themselves, and so get a stranger's rides and points. The manager also
-// learns if the provider ended the card's last link. REQUIRES: inside a transaction.
+// learns if the provider ended the card's last link.
 void need_linking_approval(
     Gateway& gateway,
+    Transaction& tx,
     const Call& call,
     const NamedCard& card,
     const std::string& wallet,
@@ -220,7 +221,7 @@ void need_linking_approval(
          {"first_day", or_null(first_day)}}
     );
     need_approval(
-        gateway,
+        tx,
         call,
         {.kind = was_unlinked ? "card_relinking" : "card_linking",
          .preview = preview,
@@ -261,31 +262,31 @@ Json issue_ticket(Gateway& gateway, Call& call) {
         ticket_for(gateway, random_id().substr(0, ticket_nonce_digits), wallet);
     const std::string link = link_of_ticket(ticket);
     const TimeS expires = now() + ticket_life_s;
-    gateway.db().transaction([&] {
+    gateway.db().transaction([&](Transaction& tx) {
         need(
-            !call.staff || !has_live_link(gateway.db(), digest),
+            !call.staff || !has_live_link(tx, digest),
             409,
             "card_linked",
             tr("This number is already linked. Its holder can unlink it in their wallet. If they "
                "cannot, identify them, and unlink it here first")
         );
         if (card.shape != 0 && !is_confirmed) {
-            const Message mismatch = note_card_shape(gateway.db(), digest, card.shape, scenes);
+            const Message mismatch = note_card_shape(tx, digest, card.shape, scenes);
             need(mismatch.empty() || !call.staff, 409, "card_shape", mismatch);
         }
         audit_object(gateway, call, link);
-        gateway.charge(call, "tickets");
-        const std::vector<CardLink> links = links_of_card(gateway.db(), digest);
+        gateway.charge(tx, call, "tickets");
+        const std::vector<CardLink> links = links_of_card(tx, digest);
         std::vector<CardLink> others = links;
         std::erase_if(others, is_continuable);  // only the consent will name the account
         start_of_link(others, text_of_day(first_day));
-        need_linking_approval(gateway, call, card, wallet, links, text_of_day(first_day));
-        gateway.db().run(
+        need_linking_approval(gateway, tx, call, card, wallet, links, text_of_day(first_day));
+        tx.run(
             "INSERT INTO tickets (id, card, hint, first_day, expires, by_staff)"
             " VALUES ($1, $2, $3, NULLIF($4, ''), $5, $6)",
             {link, digest, card.hint, text_of_day(first_day), expires, call.staff ? 1 : 0}
         );
-        gateway.db().run(
+        tx.run(
             "INSERT INTO ticket_scenes (id, kind, scenes) VALUES ($1, $2, $3)", {link, kind, scenes}
         );
     });
@@ -294,21 +295,20 @@ Json issue_ticket(Gateway& gateway, Call& call) {
 
 // Staff need approval for an end that can delete unsent rides. Staff could search for the times of
 // those rides, so the preview has no count, and a backdated end always needs approval.
-// REQUIRES: inside a transaction.
 void need_unlinking_approval(
-    Gateway& gateway,
+    Transaction& tx,
     const Call& call,
     const std::string& key,
     const std::vector<CardLink>& links,
     TimeS until
 ) {
     const auto loses_rides = [&](const CardLink& link) {
-        return until < now() - backdating_s || count_unsent_rides(gateway.db(), link.id, until) > 0;
+        return until < now() - backdating_s || count_unsent_rides(tx, link.id, until) > 0;
     };
     if (std::ranges::any_of(links, loses_rides)) {
         const Json preview = json_object({{"hint", links.front().hint}, {"until", until}});
         need_approval(
-            gateway,
+            tx,
             call,
             {.kind = "card_unlinking", .preview = preview, .body = body_with_digest(call, key)}
         );
@@ -349,10 +349,10 @@ Json end_links_of_card(Gateway& gateway, Call& call) {
     }
     const std::string where = is_by_id ? " WHERE id = $1" : " WHERE card = $1";
     std::vector<std::string> ended;
-    gateway.db().transaction([&] {
+    gateway.db().transaction([&](Transaction& tx) {
         ended.clear();
-        gateway.db().run("DELETE FROM tickets" + where, {key});
-        const auto live = find_card_links(gateway.db(), where + " AND ended IS NULL", {key});
+        tx.run("DELETE FROM tickets" + where, {key});
+        const auto live = find_card_links(tx, where + " AND ended IS NULL", {key});
         need(
             until == 0 || live.empty() || until >= live.front().since,
             400,
@@ -362,29 +362,29 @@ Json end_links_of_card(Gateway& gateway, Call& call) {
                        : tr("`until` lies before the link began, which would delete all its unsent "
                             "rides. Send a time in Unix seconds, or `withdraw`")
         );
-        need_unlinking_approval(gateway, call, key, live, until);
+        need_unlinking_approval(tx, call, key, live, until);
         for (const CardLink& link : live) {
             prepare_provider_ending(
-                gateway.db(),
+                tx,
                 link.id,
                 until > 0 ? std::optional(std::min(until, now())) : std::nullopt,
                 call.staff ? std::optional(call.staff->number) : std::nullopt
             );
-            if (end_link(gateway, LinkSide::provider, link.id, LinkState::unlinked)) {
+            if (end_link(gateway, tx, LinkSide::provider, link.id, LinkState::unlinked)) {
                 ended.push_back(link.id);
                 audit_object(gateway, call, link.id);
             }
         }
         if (ended.empty() && until == 0) {
             const auto covering = find_card_links(
-                gateway.db(),
+                tx,
                 where + " AND (covers_until > 0 OR reason IN ('lost', 'account_unknown'))",
                 {key}
             );
-            need_unlinking_approval(gateway, call, key, covering, until);
+            need_unlinking_approval(tx, call, key, covering, until);
             for (const CardLink& link : covering) {
                 audit_object(gateway, call, link.id);
-                end_link(gateway, LinkSide::provider, link.id, LinkState::withdrawn);
+                end_link(gateway, tx, LinkSide::provider, link.id, LinkState::withdrawn);
             }
         }
     });
@@ -517,26 +517,26 @@ void announce_link(
 // Another account keeps the rides that ended before.
 TimeS store_link(
     Gateway& gateway,
+    Transaction& tx,
     const std::string& peer,
     const Consent& consent,
     const Row& ticket,
     const FormerLink& former
 ) {
-    Database& db = gateway.db();
     const std::string& id = ticket.text("id");
     const std::string& card = ticket.text("card");
     const auto& terms = gateway.state<SceneTerms>();
     std::string scenes = ticket.text("scenes");
-    if (consent.terms != keep_terms(db, terms.text_of_scenes(scenes)) ||
+    if (consent.terms != keep_terms(tx, terms.text_of_scenes(scenes)) ||
         consent.first_day != ticket.text("first_day")) {
         throw link_refusal("terms_changed");
     }
-    lock_facts(db);
-    db.lock("card " + card);
-    db.lock("cards of " + consent.account);
+    lock_facts(tx);
+    tx.lock("card " + card);
+    tx.lock("cards of " + consent.account);
     // With a spare ticket, a clerk could take the card from its new holder.
-    db.run("DELETE FROM tickets WHERE card = $1 AND by_staff = 1", {card});
-    const std::vector<CardLink> links = links_of_card(db, card);
+    tx.run("DELETE FROM tickets WHERE card = $1 AND by_staff = 1", {card});
+    const std::vector<CardLink> links = links_of_card(tx, card);
     if (ticket.integer("by_staff") == 0) {
         need_move_allowed(links, consent.account);
     } else if (!is_for_own_wallet(gateway, consent)) {
@@ -545,16 +545,16 @@ TimeS store_link(
     const LinkStart start = plan_link_start(gateway, peer, consent, former, links);
     if (start.continued) {
         const std::string& older = start.continued->id;
-        delete_unsent_rides(db, older, scenes);
+        delete_unsent_rides(tx, older, scenes);
         scenes = terms.renewed_scenes(scenes, *start.continued);
-        move_rides(db, older, id);
-        end_link(gateway, LinkSide::provider, older, LinkState::renewed);
+        move_rides(tx, older, id);
+        end_link(gateway, tx, LinkSide::provider, older, LinkState::renewed);
     } else if (!links.empty() && !links.front().ended) {
         const std::string& older = links.front().id;
-        prepare_provider_ending(db, older, std::min(start.since, now()) - 1);
-        end_link(gateway, LinkSide::provider, older, LinkState::replaced);
+        prepare_provider_ending(tx, older, std::min(start.since, now()) - 1);
+        end_link(gateway, tx, LinkSide::provider, older, LinkState::replaced);
     }
-    const auto cards = db.all(
+    const auto cards = tx.all(
         "SELECT id FROM links WHERE account = $1 AND ended IS NULL AND kind = $2",
         {consent.account, ticket.text("kind")}
     );
@@ -562,7 +562,7 @@ TimeS store_link(
         throw link_refusal("too_many_cards");
     }
     insert_card_link(
-        db,
+        tx,
         {.id = id,
          .peer = peer,
          .account = consent.account,
@@ -577,7 +577,7 @@ TimeS store_link(
          .resumed = start.resumes ? std::optional(now()) : std::nullopt}
     );
     if (start.continued) {
-        purge_facts_of(gateway, consent.account);
+        purge_facts_of(gateway, tx, consent.account);
     }
     announce_link(gateway, id, consent.first_day, start);
     check_card_shapes(gateway, card);
@@ -604,13 +604,13 @@ Json accept_consent(Gateway& gateway, const PeerCall& call) {
     };
     const std::string id = link_of_ticket(consent.ticket);
     TimeS since = 0;
-    gateway.db().transaction([&] {
-        const auto ticket = find_ticket(gateway.db(), id);
-        if (ticket && void_ticket(gateway.db(), id)) {
-            since = store_link(gateway, call.from, consent, *ticket, former);
+    gateway.db().transaction([&](Transaction& tx) {
+        const auto ticket = find_ticket(tx, id);
+        if (ticket && void_ticket(tx, id)) {
+            since = store_link(gateway, tx, call.from, consent, *ticket, former);
             return;
         }
-        const auto known = gateway.db().one(
+        const auto known = tx.one(
             "SELECT since FROM links WHERE id = $1 AND peer = $2 AND account = $3 "
             "AND ended IS NULL",
             {id, call.from, consent.account}
@@ -765,8 +765,9 @@ Json report_dispute(Gateway& gateway, const PeerCall& call) {
     const std::string id = in.hex("dispute", link_id_digits);
     const Dispute dispute = read_dispute(in);
     in.finish();
-    gateway.db().transaction([&] { gateway.limit("disputes:" + call.from, 1, peer_disputes_a_day); }
-    );
+    gateway.db().transaction([&](Transaction& tx) {
+        gateway.limit(tx, "disputes:" + call.from, 1, peer_disputes_a_day);
+    });
     const auto ride = gateway.db().one(
         "SELECT number FROM rides WHERE batch = $1 AND n = $2 AND link = $3",
         {dispute.batch, dispute.index, link}
@@ -795,11 +796,12 @@ Json report_dispute(Gateway& gateway, const PeerCall& call) {
     return json_object({});
 }
 
-// REQUIRES: inside a transaction.
-void delete_uncovered_rides(Gateway& gateway, const std::string& link, const std::string& account) {
-    lock_facts(gateway.db());
-    delete_unsent_rides(gateway.db(), link);
-    purge_facts_of(gateway, account);
+void delete_uncovered_rides(
+    Gateway& gateway, Transaction& tx, const std::string& link, const std::string& account
+) {
+    lock_facts(tx);
+    delete_unsent_rides(tx, link);
+    purge_facts_of(gateway, tx, account);
 }
 
 }  // namespace
@@ -817,50 +819,50 @@ bool void_ticket(Database& db, const std::string& id) {
 }
 
 std::optional<EndedLink> end_provider_link(
-    Gateway& gateway, const std::string& id, std::string_view reason
+    Gateway& gateway, Transaction& tx, const std::string& id, std::string_view reason
 ) {
     const LinkState state = link_state_of(reason);
-    std::optional<EndedLink> link = store_provider_ending(gateway.db(), id, reason);
+    std::optional<EndedLink> link = store_provider_ending(tx, id, reason);
     if (link && state != LinkState::renewed) {
-        delete_uncovered_rides(gateway, id, link->account);
+        delete_uncovered_rides(gateway, tx, id, link->account);
     }
     // The withdrawal covers the account's earlier links of this card too.
     if (link && link->was_live && state == LinkState::withdrawn) {
         for (const CardLink& earlier : find_card_links(
-                 gateway.db(),
+                 tx,
                  "WHERE card = (SELECT card FROM links WHERE id = $1) AND account = $2"
                  " AND covers_until IS NOT NULL",
                  {id, link->account}
              )) {
-            end_link(gateway, LinkSide::provider, earlier.id, state);
+            end_link(gateway, tx, LinkSide::provider, earlier.id, state);
         }
     }
     return link;
 }
 
 void end_links_of_unknown_account(Gateway& gateway, std::string_view account) {
-    gateway.db().transaction([&] {
-        for (const CardLink& link :
-             find_card_links(gateway.db(), "WHERE account = $1", {account})) {
-            end_link(gateway, LinkSide::provider, link.id, LinkState::account_unknown);
+    gateway.db().transaction([&](Transaction& tx) {
+        for (const CardLink& link : find_card_links(tx, "WHERE account = $1", {account})) {
+            end_link(gateway, tx, LinkSide::provider, link.id, LinkState::account_unknown);
         }
     });
 }
 
-void forget_link(Gateway& gateway, const std::string& peer, const std::string& id, TimeS at) {
-    Database& db = gateway.db();
+void forget_link(
+    Gateway& gateway, Transaction& tx, const std::string& peer, const std::string& id, TimeS at
+) {
     const std::vector<CardLink> named = find_card_links(
-        db, "WHERE id = $1 AND peer = $2 AND COALESCE(erased, 0) < $3", {id, peer, at}
+        tx, "WHERE id = $1 AND peer = $2 AND COALESCE(erased, 0) < $3", {id, peer, at}
     );
     if (named.empty()) {
         return;
     }
-    lock_facts(db);
-    for (const CardLink& link : store_card_erasure(db, named.front(), at)) {
-        forget_rides(db, link.id, at);
-        delete_cases_of_link(gateway, link.id);
+    lock_facts(tx);
+    for (const CardLink& link : store_card_erasure(tx, named.front(), at)) {
+        forget_rides(tx, link.id, at);
+        delete_cases_of_link(tx, link.id);
     }
-    purge_facts_of(gateway, named.front().account.hex());
+    purge_facts_of(gateway, tx, named.front().account.hex());
 }
 
 void delete_old_provider_links(Gateway& gateway, TimeS ended_before) {
@@ -868,10 +870,10 @@ void delete_old_provider_links(Gateway& gateway, TimeS ended_before) {
     // withdraw that consent.
     for (bool has_more = true; has_more;) {
         gateway.need_running();
-        gateway.db().transaction([&] {
-            const auto page = end_old_covers(gateway.db(), now() - endings_repeat_s);
+        gateway.db().transaction([&](Transaction& tx) {
+            const auto page = end_old_covers(tx, now() - endings_repeat_s);
             for (const CardLink& link : page) {
-                delete_uncovered_rides(gateway, link.id, link.account.hex());
+                delete_uncovered_rides(gateway, tx, link.id, link.account.hex());
             }
             has_more = !page.empty();
         });

@@ -25,12 +25,18 @@ inline constexpr std::size_t consents_per_message = 100;
 enum class KnownTo : std::uint8_t { this_side, both_sides };
 
 // Ends a link unless it has ended, and queues its webhook and the message to the peer. Returns
-// whether it was live. If the provider had ended it, this ends its cover. REQUIRES: inside a
-// transaction.
-bool end_link(Gateway& gateway, LinkSide side, const std::string& id, LinkState state);
+// whether it was live. If the provider had ended it, this ends its cover.
+bool end_link(
+    Gateway& gateway, Transaction& tx, LinkSide side, const std::string& id, LinkState state
+);
 // The same for a reason that the peer has given.
 bool end_link(
-    Gateway& gateway, LinkSide side, const std::string& id, std::string_view reason, KnownTo known
+    Gateway& gateway,
+    Transaction& tx,
+    LinkSide side,
+    const std::string& id,
+    std::string_view reason,
+    KnownTo known
 );
 
 // The body of the peer message `end`.
@@ -40,7 +46,7 @@ void alarm_lost_links(Gateway& gateway, const std::string& peer);
 // The part of end_link() that stores a provider's ending, and deletes the rides that the consent no
 // longer covers.
 std::optional<EndedLink> end_provider_link(
-    Gateway& gateway, const std::string& id, std::string_view reason
+    Gateway& gateway, Transaction& tx, const std::string& id, std::string_view reason
 );
 
 // At an operator: sends the holder a message, unless they have ended the link themselves.
@@ -57,14 +63,19 @@ Json user_link_event(
     Gateway& gateway, const std::string& id, const std::string& peer, const std::string& account
 );
 
-// Applies an erasure that the link's operator reports. REQUIRES: inside a transaction.
-void forget_link(Gateway& gateway, const std::string& peer, const std::string& id, TimeS at);
+// Applies an erasure that the link's operator reports.
+void forget_link(
+    Gateway& gateway, Transaction& tx, const std::string& peer, const std::string& id, TimeS at
+);
 
 struct Dispute;
-// At an operator: opens the case of a dispute that was just queued for the provider. REQUIRES:
-// inside a transaction.
+// At an operator: opens the case of a dispute that was just queued for the provider.
 void keep_dispute(
-    Gateway& gateway, const UserLink& link, const std::string& id, const Dispute& dispute
+    Gateway& gateway,
+    Transaction& tx,
+    const UserLink& link,
+    const std::string& id,
+    const Dispute& dispute
 );
 
 // Stores a consent text under its digest, and returns that.

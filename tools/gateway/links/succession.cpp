@@ -32,10 +32,10 @@ std::map<std::string, std::string> due_successions(Gateway& gateway, bool is_fre
 void reassign_links(Gateway& gateway, const std::string& former, const std::string& successor) {
     Database& db = gateway.db();
     for (bool is_done = false; !is_done && !gateway.is_stopping();) {
-        db.transaction([&] {
+        db.transaction([&](Transaction& tx) {
             // If this database is a backup, the successor may have ended some of these links.
-            request_full_comparison(gateway, successor);
-            is_done = reassign_card_links(db, former, successor, reassigned_per_page) <
+            request_full_comparison(tx, successor);
+            is_done = reassign_card_links(tx, former, successor, reassigned_per_page) <
                       reassigned_per_page;
             if (is_done) {
                 gateway.outbox().queue_for_peer(
@@ -94,10 +94,10 @@ Json take_succession(Gateway& gateway, const PeerCall& call) {
     const bool is_successor = read_predecessors(gateway).contains(former);
     if (is_successor && have_moved) {
         const FlagMark mark(fmt::format("links.succession {} {}", call.from, former));
-        gateway.db().transaction([&] {
-            if (!mark.is_set(gateway.db())) {
-                mark.set(gateway.db());
-                request_full_comparison(gateway, call.from);
+        gateway.db().transaction([&](Transaction& tx) {
+            if (!mark.is_set(tx)) {
+                mark.set(tx);
+                request_full_comparison(tx, call.from);
             }
         });
     }

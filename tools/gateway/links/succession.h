@@ -15,8 +15,7 @@
 namespace tanji::gateway {
 
 // At a provider: gives the links of removed operators to those of their successors that are peers,
-// and accept them. Returns a successor that did not answer, or nothing. REQUIRES: outside a
-// transaction.
+// and accept them. Returns a successor that did not answer, or nothing.
 std::string hand_over_links(Gateway& gateway);
 // At a provider: whether it has links that it has yet to give to this member.
 bool is_succession_due(Gateway& gateway, const std::string& successor);

@@ -70,12 +70,12 @@ void close_ended_alarms(Database& db, TimeS time) {
             end_alarms_before(db, kind, time);
         }
     }
-    db.transaction([&] {
-        db.lock("cases");  // a cause that returns now opens its case afterwards
+    db.transaction([&](Transaction& tx) {
+        tx.lock("cases");  // a cause that returns now opens its case afterwards
         for (const Row& row :
-             db.all("SELECT id FROM cases WHERE source = 'alarm' AND closed IS NULL AND kind IN"
+             tx.all("SELECT id FROM cases WHERE source = 'alarm' AND closed IS NULL AND kind IN"
                     " (SELECT kind FROM alarm_causes GROUP BY kind HAVING MAX(times) = 0)")) {
-            close_case(db, row.integer("id"), "obsolete", 0);
+            close_case(tx, row.integer("id"), "obsolete", 0);
         }
     });
 }

@@ -26,9 +26,9 @@ std::int64_t last_held_case(Gateway& gateway) {
     return open_restore(gateway) ? restored_cases_mark.read_or_default(gateway.db()) : 0;
 }
 
-void hold_requests(Gateway& gateway, const LostPeriod& /*lost*/) {
-    const auto last = gateway.db().one("SELECT MAX(id) AS id FROM cases");
-    restored_cases_mark.write(gateway.db(), last.value().integer("id"));
+void hold_requests(Transaction& tx, const LostPeriod& /*lost*/) {
+    const auto last = tx.one("SELECT MAX(id) AS id FROM cases");
+    restored_cases_mark.write(tx, last.value().integer("id"));
 }
 
 void report_held_requests(Gateway& gateway, RecoveryReport& report) {
@@ -138,7 +138,7 @@ Json approve_request(Gateway& gateway, Call& call) {
 
 }  // namespace
 
-void need_approval(Gateway& gateway, const Call& call, const RiskyRequest& request) {
+void need_approval(Transaction& tx, const Call& call, const RiskyRequest& request) {
     if (!call.staff) {
         return;
     }
@@ -156,9 +156,7 @@ void need_approval(Gateway& gateway, const Call& call, const RiskyRequest& reque
     });
     const std::string stored = stored_request(stored_call, request.preview);
     if (call.approval && call.approval->digest == sha256(stored).hex()) {
-        need_open_case(
-            close_case(gateway.db(), call.approval->case_id, "approved", call.approval->manager)
-        );
+        need_open_case(close_case(tx, call.approval->case_id, "approved", call.approval->manager));
         return;
     }
     // Without the author, so that two colleagues cannot have the same request pending.
@@ -181,15 +179,15 @@ Json run_or_defer(Gateway& gateway, Call& call, const Gateway::Handler& handler)
         throw preview_changed();
     }
     OpenedCase opened;
-    gateway.db().transaction([&] {
-        gateway.db().lock("cases");
-        if (const auto pending = gateway.db().one(
+    gateway.db().transaction([&](Transaction& tx) {
+        tx.lock("cases");
+        if (const auto pending = tx.one(
                 "SELECT id FROM cases WHERE topic = $1 AND closed IS NULL AND author <> $2",
                 {needed.fields.topic, needed.fields.author}
             )) {
             throw request_pending(pending->integer("id"));
         }
-        opened = open_case(gateway.db(), needed.fields);
+        opened = open_case(tx, needed.fields);
         gateway.outbox().queue_chat(
             fmt::format("approval {}", opened.id),
             tr("case {} waits for a manager's approval", opened.id)
@@ -227,7 +225,7 @@ void add_approval_route(Gateway& gateway) {
         gateway,
         {
             .name = "approvals",
-            .on_restore = std::bind_front(hold_requests, std::ref(gateway)),
+            .on_restore = hold_requests,
             .report = std::bind_front(report_held_requests, std::ref(gateway)),
         }
     );

@@ -20,9 +20,8 @@ struct RiskyRequest {
     std::optional<Json> body = {};
 };
 // Returns if a manager has approved exactly this, or the caller has an API key. Otherwise it throws
-// an exception that only run_or_defer() catches. REQUIRES: inside the transaction of the effect;
-// the request is valid.
-void need_approval(Gateway& gateway, const Call& call, const RiskyRequest& request);
+// an exception that only run_or_defer() catches. REQUIRES: the request is valid.
+void need_approval(Transaction& tx, const Call& call, const RiskyRequest& request);
 
 // The handler's answer, or 202 with {approval: CASE}.
 Json run_or_defer(Gateway& gateway, Call& call, const Gateway::Handler& handler);

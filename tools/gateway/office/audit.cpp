@@ -113,9 +113,9 @@ std::string details_of_request(const JsonValue& body) {
 
 std::int64_t audit_event(Gateway& gateway, const AuditEvent& event) {
     std::int64_t id = 0;
-    gateway.db().transaction([&] {
-        id = next_number(gateway.db(), "audit");
-        gateway.db().run(
+    gateway.db().transaction([&](Transaction& tx) {
+        id = next_number(tx, "audit");
+        tx.run(
             "INSERT INTO audit (id, at, staff, address, action, object, status, details) VALUES "
             "($1, $2, $3, $4, $5, NULLIF($6, ''), NULLIF(CAST($7 AS BIGINT), 0), NULLIF($8, ''))",
             {id,
@@ -132,6 +132,7 @@ std::int64_t audit_event(Gateway& gateway, const AuditEvent& event) {
 }
 
 void audit_person(Gateway& gateway, Call& call, std::string_view account, std::string_view ground) {
+    assert(!is_in_transaction());  // a refusal must not roll the row back
     begin_audit_row(gateway, call);
     gateway.db().run(
         "UPDATE audit SET account = $2, ground = $3 WHERE id = $1",

@@ -14,8 +14,8 @@
 namespace tanji::gateway {
 
 // Logs that this call of staff reads or changes a person's data. The person sees it. `ground` is a
-// fixed word and at most a number, such as "case 17". REQUIRES: outside a transaction, so that a
-// refusal keeps the row; before any of the data is returned or changed.
+// fixed word and at most a number, such as "case 17". REQUIRES: before any of the data is returned
+// or changed.
 void audit_person(Gateway& gateway, Call& call, std::string_view account, std::string_view ground);
 
 // Logs this call, if it is of staff, and adds an ID to the row's object. With an empty ID, the

@@ -74,9 +74,11 @@ Json show_case(Gateway& gateway, Call& call) {
     });
 }
 
-// An erasure may have deleted the case since it was read. REQUIRES: inside a transaction.
-void add_note(Gateway& gateway, const Call& call, std::int64_t id, const std::string& text) {
-    need_open_case(lock_case(gateway.db(), id));
+// An erasure may have deleted the case since it was read.
+void add_note(
+    Gateway& gateway, Transaction& tx, const Call& call, std::int64_t id, const std::string& text
+) {
+    need_open_case(lock_case(tx, id));
     add_message(
         gateway,
         {.kind = "note", .case_id = id, .author = call.staff.value().number, .text = Message(text)}
@@ -88,7 +90,9 @@ Json note_case(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
     const std::string text = in.document("text", note_bytes_max);
     in.finish();
-    gateway.db().transaction([&] { add_note(gateway, call, row.integer("id"), text); });
+    gateway.db().transaction([&](Transaction& tx) {
+        add_note(gateway, tx, call, row.integer("id"), text);
+    });
     return json_object({});
 }
 
@@ -122,10 +126,10 @@ Json dismiss_case(Gateway& gateway, Call& call) {
     const char* const outcome = source == "alarm"                 ? "done"
                                 : closer == row.integer("author") ? "withdrawn"
                                                                   : "rejected";
-    gateway.db().transaction([&] {
-        need_open_case(close_case(gateway.db(), row.integer("id"), outcome, closer));
+    gateway.db().transaction([&](Transaction& tx) {
+        need_open_case(close_case(tx, row.integer("id"), outcome, closer));
         if (!text.empty()) {
-            add_note(gateway, call, row.integer("id"), text);
+            add_note(gateway, tx, call, row.integer("id"), text);
         }
     });
     return json_object({{"outcome", outcome}});

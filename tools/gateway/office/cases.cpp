@@ -51,18 +51,18 @@ std::string_view public_state_of_case(const Row& row) {
 
 OpenedCase open_case(Database& db, const NewCase& fields) {
     OpenedCase opened;
-    db.transaction([&] {
-        db.lock("cases");
-        const auto known = db.one(
+    db.transaction([&](Transaction& tx) {
+        tx.lock("cases");
+        const auto known = tx.one(
             "UPDATE cases SET times = times + 1, request = NULLIF($2, '') WHERE topic = $1 AND "
             "closed IS NULL RETURNING id",
             {fields.topic, fields.request}
         );
-        opened = {.id = known ? known->integer("id") : next_number(db, "cases"), .is_new = !known};
+        opened = {.id = known ? known->integer("id") : next_number(tx, "cases"), .is_new = !known};
         if (known) {
             return;
         }
-        db.run(
+        tx.run(
             "INSERT INTO cases (id, source, kind, topic, times, account, link, redemption, day, "
             "peer, author, request, opened, due) "
             "VALUES ($1, $2, $3, $4, 1, NULLIF($5, ''), NULLIF($6, ''), NULLIF($7, ''), NULLIF($8, "
@@ -86,12 +86,16 @@ OpenedCase open_case(Database& db, const NewCase& fields) {
 }
 
 OpenedCase open_citizen_case(
-    Gateway& gateway, const std::string& reference, NewCase fields, const std::string& text
+    Gateway& gateway,
+    Transaction& tx,
+    const std::string& reference,
+    NewCase fields,
+    const std::string& text
 ) {
     fields.source = "citizen";
     fields.topic = "citizen " + reference;
     fields.due = now() + case_due_s;
-    const OpenedCase opened = open_case(gateway.db(), fields);
+    const OpenedCase opened = open_case(tx, fields);
     if (opened.is_new) {
         add_message(gateway, {.kind = "complaint", .case_id = opened.id, .text = Message(text)});
     }
@@ -152,43 +156,45 @@ void replace_case_request(Database& db, std::int64_t id, const std::string& requ
     db.run("UPDATE cases SET request = $2 WHERE id = $1 AND closed IS NULL", {id, request});
 }
 
-bool set_case_holder(Database& db, std::int64_t id, const std::string& holder) {
-    return db.run("UPDATE cases SET holder = NULLIF($2, '') WHERE id = $1", {id, holder}) == 1;
+bool set_case_holder(Transaction& tx, std::int64_t id, const std::string& holder) {
+    return tx.run("UPDATE cases SET holder = NULLIF($2, '') WHERE id = $1", {id, holder}) == 1;
 }
 
-std::int64_t release_forwarded_case(Database& db, const std::string& topic) {
-    const auto row = db.one(
+std::int64_t release_forwarded_case(Transaction& tx, const std::string& topic) {
+    const auto row = tx.one(
         "UPDATE cases SET holder = NULL WHERE topic = $1 AND closed IS NULL RETURNING id", {topic}
     );
     return row ? row->integer("id") : 0;
 }
 
-bool claim_case_for_answer(Database& db, std::int64_t id) {
+bool claim_case_for_answer(Transaction& tx, std::int64_t id) {
     const char* const sql = "UPDATE cases SET outcome = 'paying' WHERE id = $1 AND outcome IS NULL";
-    return db.run(sql, {id}) == 1;
+    return tx.run(sql, {id}) == 1;
 }
 
-void settle_case_goodwill(Database& db, std::int64_t id, const std::string& account, bool is_paid) {
-    set_case_holder(db, id, "");  // also locks the case before its messages
+void settle_case_goodwill(
+    Transaction& tx, std::int64_t id, const std::string& account, bool is_paid
+) {
+    set_case_holder(tx, id, "");  // also locks the case before its messages
     // A new number and time make the answer the citizen's newest message.
-    const auto answer = db.one(
+    const auto answer = tx.one(
         "UPDATE messages SET id = $2, at = $3, kind = $4, account = NULLIF($5, '') "
         "WHERE case_id = $1 AND kind = 'pending' RETURNING author",
         {id,
-         next_number(db, "messages"),
+         next_number(tx, "messages"),
          now(),
          is_paid ? "answer" : "unpaid",
          is_paid ? account : ""}
     );
     if (answer && is_paid) {
-        close_case(db, id, "compensated", answer->integer("author"));
+        close_case(tx, id, "compensated", answer->integer("author"));
     } else if (answer) {
-        db.run("UPDATE cases SET outcome = NULL WHERE id = $1", {id});
+        tx.run("UPDATE cases SET outcome = NULL WHERE id = $1", {id});
     }
 }
 
-bool lock_case(Database& db, std::int64_t id) {
-    return db.run("UPDATE cases SET times = times WHERE id = $1", {id}) == 1;
+bool lock_case(Transaction& tx, std::int64_t id) {
+    return tx.run("UPDATE cases SET times = times WHERE id = $1", {id}) == 1;
 }
 
 void add_message(Gateway& gateway, const NewMessage& message) {
@@ -225,13 +231,12 @@ void add_message(Gateway& gateway, const NewMessage& message) {
     );
 }
 
-void keep_alarm(Gateway& gateway, std::string_view kind, const Message& text) {
+void keep_alarm(Gateway& gateway, Transaction& tx, std::string_view kind, const Message& text) {
     const OpenedCase opened = open_case(
-        gateway.db(),
-        {.source = "alarm", .kind = std::string(kind), .topic = fmt::format("alarm {}", kind)}
+        tx, {.source = "alarm", .kind = std::string(kind), .topic = fmt::format("alarm {}", kind)}
     );
     add_message(gateway, {.kind = "alarm", .case_id = opened.id, .text = text});
-    gateway.db().run(
+    tx.run(
         "DELETE FROM messages WHERE case_id = $1 AND kind = 'alarm' AND id NOT IN "
         "(SELECT id FROM messages WHERE case_id = $1 AND kind = 'alarm' ORDER BY id DESC LIMIT $2)",
         {opened.id, alarm_texts_max}
@@ -254,13 +259,14 @@ void delete_messages_of_account(Database& db, std::string_view account) {
     db.run("DELETE FROM messages WHERE account = $1", {account});
 }
 
-void delete_cases_of_account(Gateway& gateway, std::string_view account, TimeS before) {
-    Database& db = gateway.db();
-    for (const Row& row : db.all(
+void delete_cases_of_account(
+    Gateway& gateway, Transaction& tx, std::string_view account, TimeS before
+) {
+    for (const Row& row : tx.all(
              "DELETE FROM cases WHERE account = $1 AND opened < $2 RETURNING id, topic",
              {account, before}
          )) {
-        for (const Row& message : db.all(
+        for (const Row& message : tx.all(
                  "DELETE FROM messages WHERE case_id = $1 RETURNING peer", {row.integer("id")}
              )) {
             if (!message.is_null("peer")) {
@@ -271,18 +277,18 @@ void delete_cases_of_account(Gateway& gateway, std::string_view account, TimeS b
         gateway.outbox().cancel("dispute " + reference_of_case(row));
     }
     // An erasure follows each closure, and must not hide what a thief's closure has done.
-    db.run(
+    tx.run(
         "DELETE FROM messages WHERE account = $1 AND at < $2 AND kind <> 'unlinked'",
         {account, before}
     );
 }
 
-void delete_peer_case(Database& db, const std::string& peer, const std::string& reference) {
-    delete_cases_where(db, "topic = $1 AND peer IS NOT NULL", {topic_of_peer(peer, reference)});
+void delete_peer_case(Transaction& tx, const std::string& peer, const std::string& reference) {
+    delete_cases_where(tx, "topic = $1 AND peer IS NOT NULL", {topic_of_peer(peer, reference)});
 }
 
-void delete_cases_of_link(Gateway& gateway, std::string_view link, TimeS before) {
-    delete_cases_where(gateway.db(), "link = $1 AND opened < $2", {link, before});
+void delete_cases_of_link(Transaction& tx, std::string_view link, TimeS before) {
+    delete_cases_where(tx, "link = $1 AND opened < $2", {link, before});
 }
 
 void delete_old_cases(Gateway& gateway) {
@@ -292,9 +298,9 @@ void delete_old_cases(Gateway& gateway) {
         db.run("UPDATE cases SET closed = opened WHERE closed IS NULL AND opened < $1", {before});
     }
     for (std::int64_t deleted = 1; deleted > 0 && !gateway.is_stopping();) {
-        db.transaction([&] {
+        db.transaction([&](Transaction& tx) {
             deleted = delete_cases_where(
-                db,
+                tx,
                 "id IN (SELECT id FROM cases WHERE closed < $1 ORDER BY closed, id LIMIT 500)",
                 {before}
             );

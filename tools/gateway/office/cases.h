@@ -52,9 +52,13 @@ struct OpenedCase {
 };
 // If an open case has the topic, this increments its `times`, and replaces its `request`.
 OpenedCase open_case(Database& db, const NewCase& fields);
-// Stores a citizen's case, and their text if it is new. REQUIRES: inside a transaction.
+// Stores a citizen's case, and their text if it is new.
 OpenedCase open_citizen_case(
-    Gateway& gateway, const std::string& reference, NewCase fields, const std::string& text
+    Gateway& gateway,
+    Transaction& tx,
+    const std::string& reference,
+    NewCase fields,
+    const std::string& text
 );
 // Opens the case that a peer has sent.
 void open_peer_case(
@@ -77,26 +81,28 @@ bool close_case(Database& db, std::int64_t id, std::string_view outcome, std::in
 // Stores a request for approval with its new preview. A closed case keeps the one that was decided.
 void replace_case_request(Database& db, std::int64_t id, const std::string& request);
 
-// --- Forwarding and answering. REQUIRES: inside a transaction ---
+// --- Forwarding and answering ---
 
 // Stores which peer has accepted the forwarded case. `holder` is empty if the delivery failed.
 // Returns false if the case was erased.
-bool set_case_holder(Database& db, std::int64_t id, const std::string& holder);
+bool set_case_holder(Transaction& tx, std::int64_t id, const std::string& holder);
 // A peer has replied, so the case with this topic no longer waits for it. Returns the case's
 // number, or 0 if it is closed or unknown.
-std::int64_t release_forwarded_case(Database& db, const std::string& topic);
+std::int64_t release_forwarded_case(Transaction& tx, const std::string& topic);
 // Makes the case `paying`. Returns false if it already is, or is closed or erased, so only one of
 // two concurrent answers counts. For an answer without goodwill, the caller then closes the case.
-[[nodiscard]] bool claim_case_for_answer(Database& db, std::int64_t id);
+[[nodiscard]] bool claim_case_for_answer(Transaction& tx, std::int64_t id);
 // The goodwill grant is settled. If it was paid, the account gets the `pending` answer, and the
 // case closes. Otherwise that answer becomes `unpaid`, and the case is open for another. Without a
 // pending answer, as in a repeated call, this only clears the holder.
-void settle_case_goodwill(Database& db, std::int64_t id, const std::string& account, bool is_paid);
+void settle_case_goodwill(
+    Transaction& tx, std::int64_t id, const std::string& account, bool is_paid
+);
 
 // --- Messages ---
 
 // Keeps an erasure from deleting the case until the transaction ends. Returns false if one has.
-[[nodiscard]] bool lock_case(Database& db, std::int64_t id);
+[[nodiscard]] bool lock_case(Transaction& tx, std::int64_t id);
 
 struct NewMessage {
     std::string kind;
@@ -110,7 +116,7 @@ struct NewMessage {
 void add_message(Gateway& gateway, const NewMessage& message);
 
 // Keeps one open case for each kind of alarm, with the latest texts.
-void keep_alarm(Gateway& gateway, std::string_view kind, const Message& text);
+void keep_alarm(Gateway& gateway, Transaction& tx, std::string_view kind, const Message& text);
 
 // The last word of the case's topic, by which a peer knows a forwarded case.
 std::string reference_of_case(const Row& row);
@@ -122,16 +128,18 @@ void forget_case_at(Gateway& gateway, const std::string& peer, const Row& row);
 // Also the one about unlinked cards, which outlasts an erasure.
 void delete_messages_of_account(Database& db, std::string_view account);
 // These also delete the cases' messages. For an account, the peers are asked to delete their
-// copies. REQUIRES: inside a transaction, except for delete_old_cases().
-void delete_cases_of_account(Gateway& gateway, std::string_view account, TimeS before = time_s_max);
-void delete_cases_of_link(Gateway& gateway, std::string_view link, TimeS before = time_s_max);
-void delete_peer_case(Database& db, const std::string& peer, const std::string& reference);
+// copies.
+void delete_cases_of_account(
+    Gateway& gateway, Transaction& tx, std::string_view account, TimeS before = time_s_max
+);
+void delete_cases_of_link(Transaction& tx, std::string_view link, TimeS before = time_s_max);
+void delete_peer_case(Transaction& tx, const std::string& peer, const std::string& reference);
 void delete_old_cases(Gateway& gateway);
 
 // --- For routes of staff ---
 
 // The case of the path. Throws 404 unless the caller's roles may see it. If it concerns a person,
-// the read is logged. REQUIRES: outside a transaction.
+// the read is logged.
 Row case_in_path(Gateway& gateway, Call& call);
 // Throws 409 `case_closed` unless the condition holds.
 void need_open_case(bool is_open);

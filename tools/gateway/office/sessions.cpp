@@ -20,11 +20,11 @@ constexpr std::int64_t failures_of_address_max = 50;
 constexpr std::ptrdiff_t password_characters_min = 12;
 
 // An attempt counts as a failure until it has succeeded, so concurrent ones cannot exceed the
-// limit. REQUIRES: inside a transaction.
-void charge_login_attempt(Gateway& gateway, const std::string& counter, std::int64_t max) {
+// limit.
+void charge_login_attempt(Transaction& tx, const std::string& counter, std::int64_t max) {
     const TimeS time = credential_time();
-    gateway.db().run("DELETE FROM login_failures WHERE id = $1 AND until <= $2", {counter, time});
-    const auto failures = gateway.db().one(
+    tx.run("DELETE FROM login_failures WHERE id = $1 AND until <= $2", {counter, time});
+    const auto failures = tx.one(
         "INSERT INTO login_failures (id, n, until) VALUES ($1, 1, $2) "
         "ON CONFLICT (id) DO UPDATE SET n = login_failures.n + 1 RETURNING n",
         {counter, time + login_pause_s}
@@ -32,7 +32,7 @@ void charge_login_attempt(Gateway& gateway, const std::string& counter, std::int
     const std::int64_t count = failures.value().integer("n");
     need(count <= max, 429, "login_paused", tr("too many failed logins: try again in 15 minutes"));
     if (count == max) {
-        gateway.db().run(
+        tx.run(
             "UPDATE login_failures SET until = $2 WHERE id = $1", {counter, time + login_pause_s}
         );
     }
@@ -52,15 +52,14 @@ std::string revealed_step_id(std::int64_t staff, std::int64_t step) {
     return fmt::format("revealed {} {}", staff, step);
 }
 
-// REQUIRES: inside a transaction.
-Json begin_session(Gateway& gateway, const Call& call, std::int64_t number) {
+Json begin_session(Gateway& gateway, Transaction& tx, const Call& call, std::int64_t number) {
     const std::string token = "ts1." + to_base64url(random_bytes(32));
     const TimeS time = credential_time();
-    gateway.db().run(
+    tx.run(
         "INSERT INTO sessions (token, staff, began, used) VALUES ($1, $2, $3, $3)",
         {gateway.token_mac({"session", token}), number, time}
     );
-    record_staff_login(gateway.db(), number, time);
+    record_staff_login(tx, number, time);
     audit_event(gateway, {.staff = number, .address = call.address, .action = call.route});
     return staff_json(gateway, number).add("token", token);
 }
@@ -74,23 +73,23 @@ Json log_in_staff(Gateway& gateway, const Call& call) {
     in.finish();
     const std::string address_counter = gateway.mac({"login failures", call.address});
     const std::string login_counter = gateway.mac({"login failures", call.address, login});
-    db.transaction([&] {
-        charge_login_attempt(gateway, address_counter, failures_of_address_max);
-        charge_login_attempt(gateway, login_counter, failures_of_login_max);
+    db.transaction([&](Transaction& tx) {
+        charge_login_attempt(tx, address_counter, failures_of_address_max);
+        charge_login_attempt(tx, login_counter, failures_of_login_max);
     });
     const auto person = db.one("SELECT * FROM staff WHERE login = $1", {login});
     const bool knows_password = is_password_of(person ? person->text("password") : "", password);
     const bool is_held = knows_password && is_staff_held(gateway, person->integer("id"));
     CodeCheck check;
     Json session = nullptr;
-    db.transaction([&] {
-        check = knows_password ? accept_totp_code(gateway, person.value(), code) : CodeCheck();
+    db.transaction([&](Transaction& tx) {
+        check = knows_password ? accept_totp_code(gateway, tx, person.value(), code) : CodeCheck();
         if (check.is_accepted || check.clock_error > 0) {
-            db.run("UPDATE login_failures SET n = n - 1 WHERE id = $1", {address_counter});
-            db.run("DELETE FROM login_failures WHERE id = $1", {login_counter});
+            tx.run("UPDATE login_failures SET n = n - 1 WHERE id = $1", {address_counter});
+            tx.run("DELETE FROM login_failures WHERE id = $1", {login_counter});
         }
         if (check.is_accepted && !is_held) {
-            session = begin_session(gateway, call, person->integer("id"));
+            session = begin_session(gateway, tx, call, person->integer("id"));
         } else {
             const std::int64_t number = person ? person->integer("id") : 0;
             audit_event(
@@ -137,14 +136,16 @@ Json change_password(Gateway& gateway, const Call& call) {
     const std::string password = read_new_password(in, person.text("login"));
     in.finish();
     const std::string counter = fmt::format("password {}", number);
-    db.transaction([&] { charge_login_attempt(gateway, counter, failures_of_login_max); });
+    db.transaction([&](Transaction& tx) {
+        charge_login_attempt(tx, counter, failures_of_login_max);
+    });
     const bool knows_password = is_password_of(person.text("password"), current);
     const std::string hash = knows_password ? hash_password(password) : "";
-    db.transaction([&] {
-        const bool is_replaced = knows_password && replace_staff_password(db, person, hash);
+    db.transaction([&](Transaction& tx) {
+        const bool is_replaced = knows_password && replace_staff_password(tx, person, hash);
         need(is_replaced, 403, "password_wrong", tr("The current password is wrong"));
-        db.run("DELETE FROM login_failures WHERE id = $1", {counter});
-        db.run(
+        tx.run("DELETE FROM login_failures WHERE id = $1", {counter});
+        tx.run(
             "DELETE FROM sessions WHERE staff = $1 AND token <> $2",
             {number, gateway.token_mac({"session", call.bearer})}
         );
@@ -184,9 +185,9 @@ Json enrol_staff(Gateway& gateway, const Call& call) {
     in.finish();
     const std::string hash = hash_password(password);
     Json session = nullptr;
-    gateway.db().transaction([&] {
+    gateway.db().transaction([&](Transaction& tx) {
         if (is_first) {
-            need_free_login(gateway, login);
+            need_free_login(tx, login);
         }
         const Enrolment enrolment{
             .login = login,
@@ -195,8 +196,8 @@ Json enrol_staff(Gateway& gateway, const Call& call) {
             .totp_secret = gateway.encrypt("totp", secret),
             .totp_step = step.value(),
         };
-        need_invitation(accept_staff_invitation(gateway.db(), digest, enrolment));
-        session = begin_session(gateway, call, person->integer("id"));
+        need_invitation(accept_staff_invitation(tx, digest, enrolment));
+        session = begin_session(gateway, tx, call, person->integer("id"));
     });
     return session;
 }
@@ -206,8 +207,8 @@ Json enter_demo(Gateway& gateway, const Call& call) {
     const std::string role = in.word("role", staff_role_names());
     in.finish();
     Json session = nullptr;
-    gateway.db().transaction([&] {
-        session = begin_session(gateway, call, store_demo_staff(gateway.db(), role));
+    gateway.db().transaction([&](Transaction& tx) {
+        session = begin_session(gateway, tx, call, store_demo_staff(tx, role));
     });
     return session;
 }

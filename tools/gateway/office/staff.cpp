@@ -121,9 +121,13 @@ TimeS store_invitation(Gateway& gateway, std::int64_t number, const std::string&
     return expires;
 }
 
-// Enrolment needs the link and the code, if there is one. REQUIRES: inside a transaction.
+// Enrolment needs the link and the code, if there is one.
 Invitation invite(
-    Gateway& gateway, std::int64_t number, const std::string& login, const std::string& code
+    Gateway& gateway,
+    Transaction& tx,
+    std::int64_t number,
+    const std::string& login,
+    const std::string& code
 ) {
     const std::string token = random_id();
     Invitation invitation{
@@ -134,7 +138,7 @@ Invitation invite(
     invitation.link += login.empty() ? "" : "&login=" + login;
     if (!code.empty()) {
         invitation.link += "&needs=code";
-        gateway.db().run(
+        tx.run(
             "UPDATE staff SET invitation_code = $2 WHERE id = $1",
             {number, gateway.encrypt("invitation", code)}
         );
@@ -147,10 +151,9 @@ std::string new_invitation_code() {
 }
 
 // Returns whether only this person can log in with the role, and throws unless that is allowed.
-// REQUIRES: inside a transaction.
-bool check_last_of_role(Gateway& gateway, std::int64_t number, StaffRoles role, bool is_allowed) {
-    gateway.db().lock("staff");
-    const auto holders = gateway.db().all(
+bool check_last_of_role(Transaction& tx, std::int64_t number, StaffRoles role, bool is_allowed) {
+    tx.lock("staff");
+    const auto holders = tx.all(
         "SELECT id FROM staff WHERE (roles & $1) <> 0 AND password IS NOT NULL AND wrong_codes < "
         "$2",
         {role, wrong_codes_max}
@@ -183,14 +186,14 @@ Json invite_new_staff(Gateway& gateway, const Call& call) {
     const StaffRoles roles = read_roles(in);
     in.finish();
     Invitation invitation;
-    gateway.db().transaction([&] {
-        need_free_login(gateway, login);
+    gateway.db().transaction([&](Transaction& tx) {
+        need_free_login(tx, login);
         const Json preview =
             json_object({{"login", login}, {"name", name}, {"roles", names_of_roles(roles)}});
-        need_approval(gateway, call, {.kind = "staff_invitation", .preview = preview});
+        need_approval(tx, call, {.kind = "staff_invitation", .preview = preview});
         const std::int64_t number = insert_staff(gateway, login, name, roles);
         audit_details(gateway, call, fmt::format("staff={}", number));
-        invitation = invite(gateway, number, login, new_invitation_code());
+        invitation = invite(gateway, tx, number, login, new_invitation_code());
     });
     return invitation.json();
 }
@@ -200,18 +203,16 @@ Json reset_staff(Gateway& gateway, const Call& call) {
     const bool allows_last = in.boolean("allow_last", false);
     in.finish();
     Invitation invitation;
-    gateway.db().transaction([&] {
+    gateway.db().transaction([&](Transaction& tx) {
         const Row person = staff_in_path(gateway, call);
         Json preview = staff_row_json(person).add("state", state_of_staff(gateway, person));
         // Only an administrator could read the new invitation's code.
-        if (check_last_of_role(
-                gateway, person.integer("id"), staff_role::administrator, allows_last
-            )) {
+        if (check_last_of_role(tx, person.integer("id"), staff_role::administrator, allows_last)) {
             preview.add("last_administrator", true);
         }
-        need_approval(gateway, call, {.kind = "staff_reset", .preview = preview});
+        need_approval(tx, call, {.kind = "staff_reset", .preview = preview});
         invitation =
-            invite(gateway, person.integer("id"), person.text("login"), new_invitation_code());
+            invite(gateway, tx, person.integer("id"), person.text("login"), new_invitation_code());
     });
     return invitation.json();
 }
@@ -221,7 +222,7 @@ Json change_roles(Gateway& gateway, const Call& call) {
     const StaffRoles roles = read_roles(in);
     const bool allows_last = in.boolean("allow_last", false);
     in.finish();
-    gateway.db().transaction([&] {
+    gateway.db().transaction([&](Transaction& tx) {
         const Row person = staff_in_path(gateway, call);
         need(
             !call.approval || call.approval->manager != person.integer("id"),
@@ -231,13 +232,11 @@ Json change_roles(Gateway& gateway, const Call& call) {
         );
         Json preview = staff_row_json(person).add("new_roles", names_of_roles(roles));
         const StaffRoles lost = staff_role::administrator & ~roles;
-        if (check_last_of_role(gateway, person.integer("id"), lost, allows_last)) {
+        if (check_last_of_role(tx, person.integer("id"), lost, allows_last)) {
             preview.add("last_administrator", true);
         }
-        need_approval(gateway, call, {.kind = "staff_roles", .preview = preview});
-        gateway.db().run(
-            "UPDATE staff SET roles = $2 WHERE id = $1", {person.integer("id"), roles}
-        );
+        need_approval(tx, call, {.kind = "staff_roles", .preview = preview});
+        tx.run("UPDATE staff SET roles = $2 WHERE id = $1", {person.integer("id"), roles});
     });
     return listed_staff_json(gateway, call, staff_in_path(gateway, call));
 }
@@ -255,9 +254,9 @@ Json disable_at_once(Gateway& gateway, const Call& call) {
         "own_login",
         tr("you cannot disable your own login")
     );
-    gateway.db().transaction([&] {
-        check_last_of_role(gateway, number, staff_role::administrator, allows_last);
-        check_last_of_role(gateway, number, staff_role::manager, allows_last);
+    gateway.db().transaction([&](Transaction& tx) {
+        check_last_of_role(tx, number, staff_role::administrator, allows_last);
+        check_last_of_role(tx, number, staff_role::manager, allows_last);
         disable_staff(gateway, number);
         if (!person.is_null("password") || !person.is_null("invitation")) {  // not for a repeat
             gateway.outbox().queue_chat(
@@ -279,10 +278,10 @@ void add_first_invitations(Gateway& gateway, FieldReader& in) {
         }
     }
     gateway.on_start([&gateway, digests] {
-        gateway.db().transaction([&] {
-            gateway.db().lock("staff");
+        gateway.db().transaction([&](Transaction& tx) {
+            tx.lock("staff");
             const bool may_be_used = last_restore(gateway).has_value();
-            if (may_be_used || gateway.db().one("SELECT id FROM staff LIMIT 1")) {
+            if (may_be_used || tx.one("SELECT id FROM staff LIMIT 1")) {
                 return;
             }
             for (const auto& [roles, digest] : digests) {
@@ -294,17 +293,16 @@ void add_first_invitations(Gateway& gateway, FieldReader& in) {
 
 // Sessions end for good, because their logout may be lost. So do the first invitations of a
 // database that replaces a lost one.
-void hold_staff(Gateway& gateway, const LostPeriod& lost) {
-    Database& db = gateway.db();
+void hold_staff(Gateway& gateway, Transaction& tx, const LostPeriod& lost) {
     for (const Row& person :
-         db.all("SELECT id, login FROM staff WHERE password IS NOT NULL OR invitation IS NOT NULL"
+         tx.all("SELECT id, login FROM staff WHERE password IS NOT NULL OR invitation IS NOT NULL"
          )) {
         const std::int64_t number = person.integer("id");
         if (lost.from == 0 && person.is_null("login")) {
             disable_staff(gateway, number);
         } else {
-            db.run("INSERT INTO held_staff (id) VALUES ($1) ON CONFLICT DO NOTHING", {number});
-            end_sessions_of(db, number);
+            tx.run("INSERT INTO held_staff (id) VALUES ($1) ON CONFLICT DO NOTHING", {number});
+            end_sessions_of(tx, number);
         }
     }
 }
@@ -414,10 +412,9 @@ std::string read_login(FieldReader& in) {
     return login;
 }
 
-void need_free_login(Gateway& gateway, const std::string& login) {
-    gateway.db().lock("staff");
-    const bool is_taken =
-        gateway.db().one("SELECT id FROM staff WHERE login = $1", {login}).has_value();
+void need_free_login(Transaction& tx, const std::string& login) {
+    tx.lock("staff");
+    const bool is_taken = tx.one("SELECT id FROM staff WHERE login = $1", {login}).has_value();
     need(!is_taken, 409, "login_taken", tr("another member of staff has this login"));
 }
 
@@ -433,10 +430,9 @@ Invitation invite_from_terminal(
 ) {
     need(gateway.has("office"), 400, "office_missing", tr("the settings have no section [office]"));
     Invitation invitation;
-    gateway.db().transaction([&] {
-        gateway.db().lock("staff");
-        const auto old =
-            gateway.db().one("SELECT * FROM staff WHERE login = $1", {lowercase(login)});
+    gateway.db().transaction([&](Transaction& tx) {
+        tx.lock("staff");
+        const auto old = tx.one("SELECT * FROM staff WHERE login = $1", {lowercase(login)});
         const JsonValue fields = json_of(json_object(
             {{"login", login},
              {"name", name.empty() && old ? old->text("name") : name},
@@ -449,11 +445,11 @@ Invitation invite_from_terminal(
         in.finish();
         const std::int64_t number =
             old ? old->integer("id") : insert_staff(gateway, valid_login, "", 0);
-        gateway.db().run(
+        tx.run(
             "UPDATE staff SET name = $2, roles = $3 WHERE id = $1",
             {number, valid_name, valid_roles}
         );
-        invitation = invite(gateway, number, valid_login, "");
+        invitation = invite(gateway, tx, number, valid_login, "");
         audit_event(
             gateway,
             {.action = "staff invite",
@@ -464,8 +460,8 @@ Invitation invite_from_terminal(
     return invitation;
 }
 
-bool accept_staff_invitation(Database& db, const std::string& digest, const Enrolment& person) {
-    const std::int64_t changed = db.run(
+bool accept_staff_invitation(Transaction& tx, const std::string& digest, const Enrolment& person) {
+    const std::int64_t changed = tx.run(
         "UPDATE staff SET invitation = NULL, login = $2, name = $3, password = $4, totp = $5, "
         "totp_step = $6 WHERE invitation = $1",
         {digest,
@@ -478,15 +474,16 @@ bool accept_staff_invitation(Database& db, const std::string& digest, const Enro
     return changed == 1;
 }
 
-CodeCheck accept_totp_code(Gateway& gateway, const Row& person, const std::string& code) {
-    Database& db = gateway.db();
+CodeCheck accept_totp_code(
+    Gateway& gateway, Transaction& tx, const Row& person, const std::string& code
+) {
     const std::int64_t number = person.integer("id");
     const std::string secret = gateway.decrypt("totp", person.text("totp"));
     if (const auto step = step_of_code(secret, code, now())) {
-        if (is_step_revealed(db, number, *step)) {
+        if (is_step_revealed(tx, number, *step)) {
             return {};
         }
-        const std::int64_t changed = db.run(
+        const std::int64_t changed = tx.run(
             "UPDATE staff SET totp_step = $2, wrong_codes = 0 WHERE id = $1 AND totp_step < "
             "$2 AND wrong_codes < $3 AND password = $4",
             {number, *step, wrong_codes_max, person.text("password")}
@@ -494,12 +491,12 @@ CodeCheck accept_totp_code(Gateway& gateway, const Row& person, const std::strin
         return {.is_accepted = changed == 1};
     }
     if (const auto step = step_of_code(secret, code, now(), clock_error_max_s / totp_step_s)) {
-        note_revealed_step(db, number, *step);
+        note_revealed_step(tx, number, *step);
         const bool is_usable =
             *step > person.integer("totp_step") && person.integer("wrong_codes") < wrong_codes_max;
         return {.clock_error = is_usable ? std::abs(now() / totp_step_s - *step) * totp_step_s : 0};
     }
-    const auto counted = db.one(
+    const auto counted = tx.one(
         "UPDATE staff SET wrong_codes = wrong_codes + 1 WHERE id = $1 RETURNING wrong_codes",
         {number}
     );
@@ -515,20 +512,20 @@ CodeCheck accept_totp_code(Gateway& gateway, const Row& person, const std::strin
     return {};
 }
 
-bool replace_staff_password(Database& db, const Row& person, const std::string& hash) {
+bool replace_staff_password(Transaction& tx, const Row& person, const std::string& hash) {
     const char* const sql = "UPDATE staff SET password = $3 WHERE id = $1 AND password = $2";
-    return db.run(sql, {person.integer("id"), person.text("password"), hash}) == 1;
+    return tx.run(sql, {person.integer("id"), person.text("password"), hash}) == 1;
 }
 
-void record_staff_login(Database& db, std::int64_t number, TimeS time) {
-    db.run("UPDATE staff SET last_login = $2 WHERE id = $1", {number, time});
+void record_staff_login(Transaction& tx, std::int64_t number, TimeS time) {
+    tx.run("UPDATE staff SET last_login = $2 WHERE id = $1", {number, time});
 }
 
-std::int64_t store_demo_staff(Database& db, const std::string& role) {
-    db.lock("staff");
-    const auto known = db.one("SELECT id FROM staff WHERE login = $1", {"demo " + role});
-    const std::int64_t number = known ? known->integer("id") : next_number(db, "staff");
-    db.run(
+std::int64_t store_demo_staff(Transaction& tx, const std::string& role) {
+    tx.lock("staff");
+    const auto known = tx.one("SELECT id FROM staff WHERE login = $1", {"demo " + role});
+    const std::int64_t number = known ? known->integer("id") : next_number(tx, "staff");
+    tx.run(
         "INSERT INTO staff (id, login, name, roles, is_demo) VALUES ($1, $2, '', $3, 1) "
         "ON CONFLICT (id) DO UPDATE SET roles = excluded.roles, is_demo = 1",
         {number, "demo " + role, roles_named({role})}
@@ -552,7 +549,7 @@ void add_staff(Gateway& gateway, FieldReader& in) {
         {
             .name = "staff",
             .on_restore = std::bind_front(hold_staff, std::ref(gateway)),
-            .on_finish = [&gateway] { gateway.db().run("DELETE FROM held_staff"); },
+            .on_finish = [](Transaction& tx) { tx.run("DELETE FROM held_staff"); },
             .report = std::bind_front(report_held_staff, std::ref(gateway)),
         }
     );

@@ -29,8 +29,8 @@ Json staff_json(Gateway& gateway, std::int64_t number);
 // Adds an error unless the field has 2 to 32 lower-case letters, digits, dots, hyphens or
 // underscores.
 std::string read_login(FieldReader& in);
-// Throws 409 `login_taken`. REQUIRES: inside a transaction.
-void need_free_login(Gateway& gateway, const std::string& login);
+// Throws 409 `login_taken`.
+void need_free_login(Transaction& tx, const std::string& login);
 
 struct Invitation {
     std::int64_t staff = 0;
@@ -48,7 +48,7 @@ Invitation invite_from_terminal(
     const std::vector<std::string>& roles
 );
 
-// --- For logins. REQUIRES: inside a transaction ---
+// --- For logins ---
 
 struct Enrolment {
     std::string login;
@@ -59,7 +59,7 @@ struct Enrolment {
 };
 // Replaces the invitation with the person's factors. Returns false if nobody has its digest any
 // more, as after a concurrent enrolment.
-bool accept_staff_invitation(Database& db, const std::string& digest, const Enrolment& person);
+bool accept_staff_invitation(Transaction& tx, const std::string& digest, const Enrolment& person);
 struct CodeCheck {
     bool is_accepted = false;
     TimeS clock_error = 0;  // if only the difference of the clocks refuses the code
@@ -68,13 +68,15 @@ struct CodeCheck {
 // but is used up too: the answer names the clocks, and so would confirm a guess before it becomes
 // valid. Also refuses if the login is locked, or was reset since `person` was read. REQUIRES: the
 // password was right.
-CodeCheck accept_totp_code(Gateway& gateway, const Row& person, const std::string& code);
+CodeCheck accept_totp_code(
+    Gateway& gateway, Transaction& tx, const Row& person, const std::string& code
+);
 // Returns false if the login was reset or disabled since `person` was read.
-bool replace_staff_password(Database& db, const Row& person, const std::string& hash);
-void record_staff_login(Database& db, std::int64_t number, TimeS time);
+bool replace_staff_password(Transaction& tx, const Row& person, const std::string& hash);
+void record_staff_login(Transaction& tx, std::int64_t number, TimeS time);
 // Adds or enables the demo's person with this role, and returns their number. They have no factors.
 // Their login has a blank, so no real person can have it.
-std::int64_t store_demo_staff(Database& db, const std::string& role);
+std::int64_t store_demo_staff(Transaction& tx, const std::string& role);
 
 // Reads `first_invitations`.
 void add_staff(Gateway& gateway, FieldReader& in);

@@ -25,13 +25,13 @@ void purge_ended_links(Gateway& gateway) {
     for (const Row& link : db.all("SELECT id, account, erased FROM links"
                                   " WHERE COALESCE(ended, 0) + COALESCE(erased, 0) <> purged")) {
         const std::string& id = link.text("id");
-        db.transaction([&] {
-            lock_facts(db);
+        db.transaction([&](Transaction& tx) {
+            lock_facts(tx);
             if (const auto erased = link.optional_integer("erased")) {
-                forget_rides(db, id, *erased);
-                delete_cases_of_link(gateway, id, *erased + 1);
+                forget_rides(tx, id, *erased);
+                delete_cases_of_link(tx, id, *erased + 1);
             }
-            purge_facts_of(gateway, link.text("account"));
+            purge_facts_of(gateway, tx, link.text("account"));
         });
     }
 }
@@ -41,10 +41,10 @@ void inherit_gate_entries(Gateway& gateway) {
     Database& db = gateway.db();
     while (db.one("SELECT link FROM gate_entries LIMIT 1")) {
         const RideRulesPtr rules = gateway.state<RideSetup>().all_rules(gateway).front();
-        db.transaction([&] {
-            lock_facts(db);
+        db.transaction([&](Transaction& tx) {
+            lock_facts(tx);
             FactPage page(gateway);
-            for (const Row& row : db.all(
+            for (const Row& row : tx.all(
                      "DELETE FROM gate_entries WHERE (link, entered) IN"
                      " (SELECT link, entered FROM gate_entries LIMIT 1000) RETURNING link, entered,"
                      " station, (SELECT account FROM links WHERE id = link) AS account"
@@ -64,11 +64,11 @@ void inherit_gate_entries(Gateway& gateway) {
                     .link = row.text("link"),
                 };
                 describe_by_map(entry, *rules->map);
-                mark_day_due(db, {*account, day_of(entry.end)});  // its exit may have come first
+                mark_day_due(tx, {*account, day_of(entry.end)});  // its exit may have come first
                 page.find_or_add(std::move(entry))
                     .statements.push_back({.time = 1, .is_new = false});
             }
-            page.save();
+            page.save(tx);
         });
     }
 }
@@ -99,11 +99,13 @@ void migrate_wallet(Gateway& gateway) {
              "WHERE account IS NOT NULL AND (erased IS NULL OR at < erased / 1000)"
          )) {
         const User user{.account = row.text("account"), .name = {}, .login = {}};
-        gateway.db().transaction([&] {
+        gateway.db().transaction([&](Transaction& tx) {
             if (row.is_null("erased")) {
-                delete_office_data(gateway, user);
+                delete_office_data(gateway, tx, user);
             } else {
-                delete_cases_of_account(gateway, user.account, row.integer("erased") / ms_per_s);
+                delete_cases_of_account(
+                    gateway, tx, user.account, row.integer("erased") / ms_per_s
+                );
             }
         });
     }

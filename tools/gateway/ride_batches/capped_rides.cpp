@@ -148,7 +148,7 @@ Resends find_resends(Gateway& gateway, const std::vector<RideRulesPtr>& current_
                 done.push_back(check.account);
             }
         }
-        db.transaction([&] { finish_cap_checks(db, done); });
+        db.transaction([&](Transaction& tx) { finish_cap_checks(tx, done); });
         gateway.need_running();
     }
     return resends;

@@ -224,15 +224,15 @@ bool RideRun::changes_terms(const DueRide& due, const ledger::Record& wanted) co
 // Applies the erasure or the end of this ride's link.
 void RideRun::drop_forbidden(const DueRide& due) {
     gateway_.need_running();
-    db_.transaction([&] {
-        lock_facts(db_);
+    db_.transaction([&](Transaction& tx) {
+        lock_facts(tx);
         if (due.is_erased()) {
-            forget_rides(db_, due.link.value(), due.erased_until.value());
+            forget_rides(tx, due.link.value(), due.erased_until.value());
         } else {
-            delete_unsent_rides(db_, due.link.value());
+            delete_unsent_rides(tx, due.link.value());
             is_complete_ = is_complete_ && !due.counted;
         }
-        purge_facts_of(gateway_, due.account.value_or(due.person));
+        purge_facts_of(gateway_, tx, due.account.value_or(due.person));
     });
 }
 
@@ -412,7 +412,9 @@ bool RideRun::keep_correctable(const client::Batch& old, PlannedRides& rides) {
     PlannedRides gone;
     std::erase_if(rides, [&](const PlannedRide& ride) {
         if (erased.contains(ride.index) && !ride.wanted.empty()) {
-            db_.transaction([&] { erase_rides(gateway_, old.id, {ride.index}); });
+            db_.transaction([&](Transaction& tx) {
+                erase_rides(gateway_, tx, old.id, {ride.index});
+            });
             return true;
         }
         const bool is_gone = released.contains(ride.index) || old.state != "issued";
@@ -578,8 +580,8 @@ void RideRun::submit(
             }
             std::ranges::for_each(accounts, unlink);
         } else {
-            const auto claim = [&] {
-                if (!claim_rides_for_batch(db_, id, rides)) {
+            const auto claim = [&](Transaction& tx) {
+                if (!claim_rides_for_batch(tx, id, rides)) {
                     throw RidesChanged{};
                 }
             };
@@ -617,8 +619,8 @@ void RideRun::revoke(const std::string& batch, std::span<const PlannedRide> ride
     } else if (!tried.dry_run.ok()) {
         alarm_refused_rides(gateway_, tried.dry_run);
     } else {
-        const auto claim = [&] {
-            if (!claim_rides_for_revocation(db_, id, rides)) {
+        const auto claim = [&](Transaction& tx) {
+            if (!claim_rides_for_revocation(tx, id, rides)) {
                 throw RidesChanged{};
             }
         };
@@ -642,8 +644,8 @@ void RideRun::settle(std::span<const PlannedRide> rides, RideState state) {
     if (rides.empty()) {
         return;
     }
-    db_.transaction([&] {
-        const std::int64_t settled = settle_due_rides(db_, rides, state);
+    db_.transaction([&](Transaction& tx) {
+        const std::int64_t settled = settle_due_rides(tx, rides, state);
         if (state != RideState::issued && state != RideState::cancelled) {
             gateway_.count(fmt::format("rides_{}", ride_states().name(state)), settled);
         }
@@ -682,9 +684,9 @@ void revoke_erased_records(
 void revoke_erased_rides(Gateway& gateway) {
     for (bool was_due = true; was_due;) {
         gateway.need_running();
-        gateway.db().transaction([&] {
-            lock_facts(gateway.db());
-            was_due = review_erased_rides(gateway.db());
+        gateway.db().transaction([&](Transaction& tx) {
+            lock_facts(tx);
+            was_due = review_erased_rides(tx);
         });
     }
     for (const std::string& batch : batches_with_due_revocations(gateway.db())) {
@@ -763,17 +765,17 @@ void send_due_rides(Gateway& gateway) {
     // `issued`, because their values are unchanged, and find_resends() then finds them again.
     if (resends = find_resends(gateway, current_scenes); !resends.empty()) {
         learn_endings(gateway);
-        db.transaction([&] {
+        db.transaction([&](Transaction& tx) {
             for (const auto& [tag, expected] : resends) {
-                reopen_capped_ride(db, tag);
+                reopen_capped_ride(tx, tag);
             }
         });
         for (const RideRulesPtr& rules : current_scenes) {
             steps.run([&] { RideRun(gateway, pacer, rules->scene.key, resends).send_in_passes(); });
         }
-        db.transaction([&] {
+        db.transaction([&](Transaction& tx) {
             for (const auto& [tag, expected] : resends) {
-                expect_cap_charge(db, tag, expected);
+                expect_cap_charge(tx, tag, expected);
             }
         });
     }
@@ -794,9 +796,9 @@ void delete_old_rides(Gateway& gateway) {
     delete_ride_refusals_before(gateway.db(), day_of(before));
     delete_orphaned_holds(gateway.db(), now() - report_days * tools::day_s);
     delete_file_digests_before(gateway.db(), before);
-    gateway.db().transaction([&] {
-        lock_facts(gateway.db());
-        delete_old_erased_rides(gateway.db());
+    gateway.db().transaction([&](Transaction& tx) {
+        lock_facts(tx);
+        delete_old_erased_rides(tx);
     });
     delete_ride_batches_before(gateway.db(), before - report_days * tools::day_s);
 }

@@ -74,10 +74,10 @@ Message lost_batch_text(const client::Batch& batch, const std::vector<BatchRecor
 }
 
 // Only its header still tells which rides this lost batch may have had.
-void note_pruned_batch(Gateway& gateway, const client::Batch& batch) {
+void note_pruned_batch(Gateway& gateway, Transaction& tx, const client::Batch& batch) {
     const TimeS first = required_number(batch.header, "period_start");
     const TimeS last = required_number(batch.header, "period_end");
-    hold_rides_between(gateway, first, last);
+    hold_rides_between(tx, first, last);
     note_loss(
         gateway,
         "pruned",
@@ -106,11 +106,11 @@ void rewind_rides(Gateway& gateway, const LedgerCut& cut) {
         const bool keeps_verdict = batch && (state == "submitted" || state == batch->state ||
                                              (was_issued(state) && was_issued(batch->state)));
         if (!keeps_verdict) {
-            db.transaction([&] {
+            db.transaction([&](Transaction& tx) {
                 if (!batch) {
                     note_lost_rides(gateway, row.text("id"));
                 }
-                rewind_ride_batch(db, row.text("id"), batch.has_value());
+                rewind_ride_batch(tx, row.text("id"), batch.has_value());
             });
         }
         if (batch) {
@@ -120,7 +120,7 @@ void rewind_rides(Gateway& gateway, const LedgerCut& cut) {
     for (const auto& [leaf, batch] : surviving) {
         gateway.need_running();
         const std::vector<BatchRecord> records = gateway.node().read_records(batch.id);
-        db.transaction([&] { return_rides_to_batch(db, batch.id, records); });
+        db.transaction([&](Transaction& tx) { return_rides_to_batch(tx, batch.id, records); });
     }
 }
 
@@ -256,16 +256,18 @@ private:
         if (may_be_lost(batch, row()) &&
             is_lost_entry(gateway_, read_entry(gateway_, batch.leaves.at(0)))) {
             records = gateway_.node().read_records(id);
-            commit_lost_entry(gateway_, submitted_s(batch), [&] {
+            commit_lost_entry(gateway_, submitted_s(batch), [&](Transaction& tx) {
                 note_found(gateway_, "rides", submitted_s(batch), lost_batch_text(batch, *records));
                 if (records->empty() && (batch.state == "revoked" || batch.state == "rejected")) {
-                    note_pruned_batch(gateway_, batch);
+                    note_pruned_batch(gateway_, tx, batch);
                 }
-                return adopt_lost_batch(db_, id, submitted_s(batch), *records);
+                return adopt_lost_batch(tx, id, submitted_s(batch), *records);
             });
         } else if (may_have_due_rides(batch, row())) {
             records = gateway_.node().read_records(id);
-            db_.transaction([&] { adopt_ride_batch(db_, id, submitted_s(batch), *records); });
+            db_.transaction([&](Transaction& tx) {
+                adopt_ride_batch(tx, id, submitted_s(batch), *records);
+            });
         }
         if (has_new_verdict(batch, row())) {
             apply_ride_verdict(gateway_, id);
@@ -281,7 +283,9 @@ private:
             if (!records) {
                 records = gateway_.node().read_records(id);
             }
-            db_.transaction([&] { store_cap_charges(db_, id, *records, batch.leaves.size()); });
+            db_.transaction([&](Transaction& tx) {
+                store_cap_charges(tx, id, *records, batch.leaves.size());
+            });
         }
     }
 
@@ -289,15 +293,15 @@ private:
     void complete_holds(TimeS last_entry) {
         for (bool has_more = true; has_more;) {
             gateway_.need_running();
-            db_.transaction([&] {
-                lock_facts(db_);
-                const std::string after = reviewed_holds_mark.read_or_default(db_);
+            db_.transaction([&](Transaction& tx) {
+                lock_facts(tx);
+                const std::string after = reviewed_holds_mark.read_or_default(tx);
                 if (after.empty()) {
-                    settle_rides_without_facts(db_);
-                    doubt_skipped_rides(gateway_, last_entry);
+                    settle_rides_without_facts(tx);
+                    doubt_skipped_rides(tx, last_entry);
                 }
-                const std::string next = review_page_of_holds(db_, after);
-                reviewed_holds_mark.write(db_, next);
+                const std::string next = review_page_of_holds(tx, after);
+                reviewed_holds_mark.write(tx, next);
                 has_more = !next.empty();
             });
         }

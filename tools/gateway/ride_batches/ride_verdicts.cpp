@@ -73,11 +73,11 @@ void adopt_own_revocations(Gateway& gateway, const client::Batch& batch) {
             continue;
         }
         const RecordIndexes records = records_in_ranges(list_of(entry.body, "records"));
-        const auto adopt = [&] {
+        const auto adopt = [&](Transaction& tx) {
             const Message text =
                 tr("the revocation of {} rides of batch {}", records.size(), batch.id);
             note_found(gateway, "rides", entry.time, text);
-            return adopt_revocation(db, batch.id, records);
+            return adopt_revocation(tx, batch.id, records);
         };
         if (has_counted_rides(db, batch.id, records)) {
             is_lost_entry(gateway, entry) ? commit_lost_entry(gateway, entry.time, adopt)
@@ -157,26 +157,26 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
     const TimeS correctable_until = is_issued ? batch.correctable_until.value() / ms_per_s : 0;
     const bool has_caps = versions_with_caps(gateway).contains(batch.methodology);
     Database& db = gateway.db();
-    db.transaction([&] {
-        if (!decide_ride_batch(db, id, state, correctable_until)) {
+    db.transaction([&](Transaction& tx) {
+        if (!decide_ride_batch(tx, id, state, correctable_until)) {
             return;  // another instance took over after a lost database session
         }
-        erase_rides(gateway, id, record_indexes(batch.erased));
-        touch_ride_batch(db, batch.corrects.value_or(""));
-        request_cap_checks(db, id);
-        gateway.count("rides_conflict", mark_conflicting_rides(db, id, conflicts));
-        if (!conflicts.empty() && db.one(
+        erase_rides(gateway, tx, id, record_indexes(batch.erased));
+        touch_ride_batch(tx, batch.corrects.value_or(""));
+        request_cap_checks(tx, id);
+        gateway.count("rides_conflict", mark_conflicting_rides(tx, id, conflicts));
+        if (!conflicts.empty() && tx.one(
                                       "SELECT n FROM rides WHERE batch = $1 AND state = 'conflict' "
                                       "AND refused IS NOT NULL LIMIT 1",
                                       {id}
                                   )) {
             alarm_refused_correction(gateway);
         }
-        std::int64_t wrong = mark_sent_rides_wrong(db, id, refused);
+        std::int64_t wrong = mark_sent_rides_wrong(tx, id, refused);
         if (is_issued) {
-            gateway.count("rides_issued", issue_sent_rides(db, id, has_caps));
+            gateway.count("rides_issued", issue_sent_rides(tx, id, has_caps));
         } else {
-            wrong += retry_sent_rides(db, id);
+            wrong += retry_sent_rides(tx, id);
             gateway.alarm(
                 "batch_" + batch.state,
                 id,
@@ -217,8 +217,8 @@ void apply_revocations(Gateway& gateway, const client::Batch& batch) {
     if (has_counted_rides(db, batch.id, revoked)) {
         adopt_own_revocations(gateway, batch);
     }
-    db.transaction([&] {
-        const std::int64_t wrong = refuse_counted_rides(db, batch.id, revoked, batch.leaves.size());
+    db.transaction([&](Transaction& tx) {
+        const std::int64_t wrong = refuse_counted_rides(tx, batch.id, revoked, batch.leaves.size());
         alarm_wrong_rides(gateway, batch.id, wrong);
     });
 }
@@ -227,40 +227,47 @@ RecordIndexes record_indexes(const std::optional<std::vector<std::int64_t>>& lis
     return list ? std::set(list->begin(), list->end()) : RecordIndexes();
 }
 
-void erase_rides(Gateway& gateway, const std::string& batch, const RecordIndexes& records) {
-    Database& db = gateway.db();
+void erase_rides(
+    Gateway& gateway, Transaction& tx, const std::string& batch, const RecordIndexes& records
+) {
     std::set<std::string> accounts;
     for (const std::int64_t n : records) {
-        lock_facts(db);
-        if (const auto ride = db.one(
+        lock_facts(tx);
+        if (const auto ride = tx.one(
                 "SELECT account FROM rides JOIN links ON id = link WHERE batch = $1 AND n = $2",
                 {batch, n}
             )) {
             accounts.insert(ride->text("account"));
         }
-        erase_ride(db, batch, n);
+        erase_ride(tx, batch, n);
     }
     for (const std::string& account : accounts) {
-        purge_facts_of(gateway, account);
+        purge_facts_of(gateway, tx, account);
     }
 }
 
 void add_ride_handlers(Gateway& gateway) {
-    gateway.outbox().on("rides.submitted", [&gateway](const Answer& answer, const JsonValue& note) {
-        const std::string id = text_of(note, "id");
-        if (answer.ok()) {
-            confirm_ride_batch(gateway.db(), id);
-            gateway.count("rides_sent", static_cast<std::int64_t>(number_of(note, "rides")));
-        } else {
-            discard_ride_batch(gateway.db(), id);
+    gateway.outbox().on(
+        "rides.submitted",
+        [&gateway](Transaction& tx, const Answer& answer, const JsonValue& note) {
+            const std::string id = text_of(note, "id");
+            if (answer.ok()) {
+                confirm_ride_batch(tx, id);
+                gateway.count("rides_sent", static_cast<std::int64_t>(number_of(note, "rides")));
+            } else {
+                discard_ride_batch(tx, id);
+            }
         }
-    });
-    gateway.outbox().on("rides.revoked", [&gateway](const Answer& answer, const JsonValue& note) {
-        const std::int64_t rides = finish_ride_revocation(
-            gateway.db(), text_of(note, "id"), text_of(note, "batch"), answer.ok()
-        );
-        gateway.count("rides_revoked", answer.ok() ? rides : 0);
-    });
+    );
+    gateway.outbox().on(
+        "rides.revoked",
+        [&gateway](Transaction& tx, const Answer& answer, const JsonValue& note) {
+            const std::int64_t rides = finish_ride_revocation(
+                tx, text_of(note, "id"), text_of(note, "batch"), answer.ok()
+            );
+            gateway.count("rides_revoked", answer.ok() ? rides : 0);
+        }
+    );
 }
 
 void follow_ride_verdicts(Gateway& gateway) {
@@ -288,18 +295,18 @@ bool is_lost_entry(Gateway& gateway, const LedgerEntry& entry) {
 }
 
 void commit_lost_entry(
-    Gateway& gateway, TimeS time, const std::function<std::vector<LostChange>()>& adopt
+    Gateway& gateway, TimeS time, const std::function<std::vector<LostChange>(Transaction&)>& adopt
 ) {
     derive_due(gateway);  // later, the backup's own statements would count as new
     gateway.need_running();
     Database& db = gateway.db();
-    db.transaction([&] {
+    db.transaction([&](Transaction& tx) {
         found_lost_entry(gateway, time);
-        lock_facts(db);
-        doubt_rides(db, time, adopt());
-        const TimeS newest = lost_entry_mark.read_or_default(db);
-        lost_entry_mark.write(db, std::max(newest, time));
-        reviewed_holds_mark.clear(db);
+        lock_facts(tx);
+        doubt_rides(tx, time, adopt(tx));
+        const TimeS newest = lost_entry_mark.read_or_default(tx);
+        lost_entry_mark.write(tx, std::max(newest, time));
+        reviewed_holds_mark.clear(tx);
     });
 }
 

@@ -13,7 +13,7 @@ namespace tanji::gateway {
 // Registers what happens when the ledger answers a batch or a revocation.
 void add_ride_handlers(Gateway& gateway);
 
-// The scenes' methodology versions that have caps. REQUIRES: outside a transaction.
+// The scenes' methodology versions that have caps.
 std::set<std::string> versions_with_caps(Gateway& gateway);
 
 // Applies the verdicts and lapses of waiting batches.
@@ -26,7 +26,7 @@ void apply_revocations(Gateway& gateway, const client::Batch& batch);
 bool is_lost_entry(Gateway& gateway, const LedgerEntry& entry);
 // Runs `adopt`, doubts the rides that it returns, and reports the loss, in one transaction.
 void commit_lost_entry(
-    Gateway& gateway, TimeS time, const std::function<std::vector<LostChange>()>& adopt
+    Gateway& gateway, TimeS time, const std::function<std::vector<LostChange>(Transaction&)>& adopt
 );
 // The time of the newest such entry, until a reconciliation has reviewed all holds.
 inline const Mark<TimeS> lost_entry_mark{"rides.lost"};
@@ -36,8 +36,10 @@ inline const Mark<std::string> reviewed_holds_mark{"rides.reviewed"};
 // A batch's `erased` or `released`. Empty if the node has pruned the records, and so omits the
 // list.
 RecordIndexes record_indexes(const std::optional<std::vector<std::int64_t>>& list);
-// Erases the rides of these records, and their facts. REQUIRES: inside a transaction.
-void erase_rides(Gateway& gateway, const std::string& batch, const RecordIndexes& records);
+// Erases the rides of these records, and their facts.
+void erase_rides(
+    Gateway& gateway, Transaction& tx, const std::string& batch, const RecordIndexes& records
+);
 
 // Reports that the ledger took corrected values of a revoked ride for a conflict.
 void alarm_refused_correction(Gateway& gateway);

@@ -94,16 +94,16 @@ void with_deliveries_locked(Database& db, const std::function<void()>& work) {
     db.exclusively("deliveries", true, work);
 }
 
-facts::Stamp take_stamps(Gateway& gateway, std::int64_t count) {
+facts::Stamp take_stamps(Gateway& gateway, Transaction& /*tx*/, std::int64_t count) {
     return advance_mark(
         gateway, next_stamp_mark, clock_ms() * (stamps_per_s / ms_per_s), 2 * count
     );
 }
 
-void insert_delivery(Gateway& gateway, DeliveryRow& delivery) {
+void insert_delivery(Gateway& gateway, Transaction& tx, DeliveryRow& delivery) {
     delivery.id = static_cast<facts::DeliveryId>(advance_mark(gateway, next_delivery_mark, 1, 1));
     delivery.arrived = now();
-    gateway.db().run(
+    tx.run(
         "INSERT INTO deliveries (id, scene, name, name_key, fingerprint, map, arrived, as_of,"
         " is_dated, written, state, encoding)"
         " VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)",
@@ -122,9 +122,9 @@ void insert_delivery(Gateway& gateway, DeliveryRow& delivery) {
     );
 }
 
-void update_delivery(Database& db, const DeliveryRow& delivery, bool marks_due) {
+void update_delivery(Transaction& tx, const DeliveryRow& delivery, bool marks_due) {
     const auto doubts = std::views::transform(delivery.doubts, tools::doubt_word);
-    db.run(
+    tx.run(
         "UPDATE deliveries SET as_of = $2, is_dated = $3, state = $4, reason = $5, replaces = $6,"
         " row_count = $7, decided_by = $8, decided = $9, doubts = $10 WHERE id = $1",
         {delivery.id,
@@ -139,64 +139,66 @@ void update_delivery(Database& db, const DeliveryRow& delivery, bool marks_due) 
          fmt::format("{}", fmt::join(doubts, " "))}
     );
     if (marks_due) {
-        mark_days_of_delivery_due(db, delivery.id);
-        mark_erased_facts_due(db, delivery.id);
+        mark_days_of_delivery_due(tx, delivery.id);
+        mark_erased_facts_due(tx, delivery.id);
     }
 }
 
-std::string exchange_deferred_reports(Database& db, facts::DeliveryId id, const std::string& text) {
-    const Row before = db.one("SELECT reports FROM deliveries WHERE id = $1", {id}).value();
-    db.run("UPDATE deliveries SET reports = $2 WHERE id = $1", {id, text});
+std::string exchange_deferred_reports(
+    Transaction& tx, facts::DeliveryId id, const std::string& text
+) {
+    const Row before = tx.one("SELECT reports FROM deliveries WHERE id = $1", {id}).value();
+    tx.run("UPDATE deliveries SET reports = $2 WHERE id = $1", {id, text});
     return before.text("reports");
 }
 
-void discard_delivery(Database& db, facts::DeliveryId id) {
-    mark_days_of_delivery_due(db, id);
-    discard_erased_facts(db, id);
-    db.run("DELETE FROM delivery_days WHERE delivery = $1", {id});
-    db.run("DELETE FROM delivery_counts WHERE delivery = $1", {id});
-    db.run("DELETE FROM delivery_lines WHERE delivery = $1", {id});
-    db.run("DELETE FROM deliveries WHERE id = $1", {id});
+void discard_delivery(Transaction& tx, facts::DeliveryId id) {
+    mark_days_of_delivery_due(tx, id);
+    discard_erased_facts(tx, id);
+    tx.run("DELETE FROM delivery_days WHERE delivery = $1", {id});
+    tx.run("DELETE FROM delivery_counts WHERE delivery = $1", {id});
+    tx.run("DELETE FROM delivery_lines WHERE delivery = $1", {id});
+    tx.run("DELETE FROM deliveries WHERE id = $1", {id});
 }
 
-void begin_restatement(Database& db, facts::DeliveryId id) {
-    db.run("UPDATE deliveries SET is_restated = 1 WHERE id = $1", {id});
+void begin_restatement(Transaction& tx, facts::DeliveryId id) {
+    tx.run("UPDATE deliveries SET is_restated = 1 WHERE id = $1", {id});
 }
 
-void finish_restatements(Database& db) {
-    db.run("UPDATE deliveries SET is_restated = 0 WHERE is_restated = 1");
+void finish_restatements(Transaction& tx) {
+    tx.run("UPDATE deliveries SET is_restated = 0 WHERE is_restated = 1");
 }
 
 void add_delivery_days(
-    Database& db, facts::DeliveryId id, std::span<const facts::AccountDay> days
+    Transaction& tx, facts::DeliveryId id, std::span<const facts::AccountDay> days
 ) {
     std::vector<SqlValues> rows;
     for (const facts::AccountDay& day : days) {
         rows.push_back({id, day.day, blob_of(day.account)});
     }
     run_in_bulk(
-        db,
+        tx,
         "INSERT INTO delivery_days (delivery, day, account) VALUES {} ON CONFLICT DO NOTHING",
         {},
         rows
     );
     const auto [first, last] = std::ranges::minmax(days, {}, &facts::AccountDay::day);
-    db.run(
+    tx.run(
         "UPDATE deliveries SET first_day = CASE WHEN first_day < $2 THEN first_day ELSE $2 END,"
         " last_day = CASE WHEN last_day > $3 THEN last_day ELSE $3 END WHERE id = $1",
         {id, first.day, last.day}
     );
 }
 
-void remove_delivery_day(Database& db, facts::DeliveryId id, const facts::AccountDay& day) {
-    db.run(
+void remove_delivery_day(Transaction& tx, facts::DeliveryId id, const facts::AccountDay& day) {
+    tx.run(
         "DELETE FROM delivery_days WHERE day = $1 AND account = $2 AND delivery = $3",
         {day.day, blob_of(day.account), id}
     );
 }
 
-std::int64_t remove_page_of_delivery_days(Database& db, facts::DeliveryId id, Day before) {
-    return db.run(
+std::int64_t remove_page_of_delivery_days(Transaction& tx, facts::DeliveryId id, Day before) {
+    return tx.run(
         "DELETE FROM delivery_days WHERE delivery = $1 AND day = (SELECT MIN(day)"
         " FROM delivery_days WHERE delivery = $1 AND day < $2) AND account IN (SELECT account"
         " FROM delivery_days WHERE delivery = $1 AND day < $2 ORDER BY day, account LIMIT 10000)",
@@ -205,9 +207,9 @@ std::int64_t remove_page_of_delivery_days(Database& db, facts::DeliveryId id, Da
 }
 
 void add_to_balance(
-    Database& db, facts::DeliveryId id, bool is_fact, std::string_view outcome, std::int64_t rows
+    Transaction& tx, facts::DeliveryId id, bool is_fact, std::string_view outcome, std::int64_t rows
 ) {
-    db.run(
+    tx.run(
         "INSERT INTO delivery_counts (delivery, is_fact, outcome, n) VALUES ($1, $2, $3, $4)"
         " ON CONFLICT (delivery, is_fact, outcome)"
         " DO UPDATE SET n = delivery_counts.n + excluded.n",
@@ -234,16 +236,16 @@ std::int64_t RefusedRows::count(std::string_view outcome) const {
     return found != counts_.end() ? found->second : 0;
 }
 
-void RefusedRows::save_counts(Database& db, facts::DeliveryId id) const {
+void RefusedRows::save_counts(Transaction& tx, facts::DeliveryId id) const {
     for (const auto& [outcome, rows] : counts_) {
-        add_to_balance(db, id, /*is_fact=*/false, outcome, rows);
+        add_to_balance(tx, id, /*is_fact=*/false, outcome, rows);
     }
 }
 
-void RefusedRows::lower_counts(Database& db, facts::DeliveryId id) const {
+void RefusedRows::lower_counts(Transaction& tx, facts::DeliveryId id) const {
     for (const Row& old :
-         db.all("SELECT outcome FROM delivery_counts WHERE delivery = $1 AND is_fact = 0", {id})) {
-        db.run(
+         tx.all("SELECT outcome FROM delivery_counts WHERE delivery = $1 AND is_fact = 0", {id})) {
+        tx.run(
             "UPDATE delivery_counts SET n = $3 WHERE delivery = $1 AND is_fact = 0 AND outcome = $2"
             " AND n > $3",
             {id, old.text("outcome"), count(old.text("outcome"))}
@@ -251,14 +253,14 @@ void RefusedRows::lower_counts(Database& db, facts::DeliveryId id) const {
     }
 }
 
-void RefusedRows::save_lines(Database& db, facts::DeliveryId id) const {
+void RefusedRows::save_lines(Transaction& tx, facts::DeliveryId id) const {
     std::vector<SqlValues> rows;
     rows.reserve(lines_.size());
     for (const auto& [line, refusal] : lines_) {
         rows.push_back({id, line, refusal.first, refusal.second});
     }
     run_in_bulk(
-        db, "INSERT INTO delivery_lines (delivery, line, outcome, reason) VALUES {}", {}, rows
+        tx, "INSERT INTO delivery_lines (delivery, line, outcome, reason) VALUES {}", {}, rows
     );
 }
 

@@ -69,35 +69,39 @@ inline constexpr facts::Stamp before_inherited = -1;
 // Runs `work` while no other thread or instance reads a file or decides on a delivery.
 void with_deliveries_locked(Database& db, const std::function<void()>& work);
 
-// --- These REQUIRE a transaction, after lock_facts() ---
+// --- These REQUIRE lock_facts() ---
 
 // Stamps order deliveries and requests, so that the newest statement about a ride decides. This
 // reserves `count` stamps that are later than all before, and returns the first. They are two
 // apart, because an inherited fact may have to lie between them.
-facts::Stamp take_stamps(Gateway& gateway, std::int64_t count = 1);
+facts::Stamp take_stamps(Gateway& gateway, Transaction& tx, std::int64_t count = 1);
 // Sets `id` and `arrived`. No id is used twice.
-void insert_delivery(Gateway& gateway, DeliveryRow& delivery);
+void insert_delivery(Gateway& gateway, Transaction& tx, DeliveryRow& delivery);
 // Stores its state, time, row count and decision. With `marks_due`, its account days are derived
 // again.
-void update_delivery(Database& db, const DeliveryRow& delivery, bool marks_due);
+void update_delivery(Transaction& tx, const DeliveryRow& delivery, bool marks_due);
 // Stores what its acceptance has to report (intake/file_delivery.h), and returns the previous text.
-std::string exchange_deferred_reports(Database& db, facts::DeliveryId id, const std::string& text);
+std::string exchange_deferred_reports(
+    Transaction& tx, facts::DeliveryId id, const std::string& text
+);
 // Deletes a delivery. Its statements go when their days are next derived.
-void discard_delivery(Database& db, facts::DeliveryId id);
+void discard_delivery(Transaction& tx, facts::DeliveryId id);
 // Staff have accepted the delivery as the newest, so its rides are valued again with today's tables
 // of distances. The flag lasts until no day is due, when finish_restatements() clears it.
-void begin_restatement(Database& db, facts::DeliveryId id);
-void finish_restatements(Database& db);
+void begin_restatement(Transaction& tx, facts::DeliveryId id);
+void finish_restatements(Transaction& tx);
 
 // `delivery_days` lists the account days in which a delivery states facts, so that a decision on it
 // derives only those. Adding also extends its first and last day. REQUIRES: `days` is not empty.
-void add_delivery_days(Database& db, facts::DeliveryId id, std::span<const facts::AccountDay> days);
-void remove_delivery_day(Database& db, facts::DeliveryId id, const facts::AccountDay& day);
+void add_delivery_days(
+    Transaction& tx, facts::DeliveryId id, std::span<const facts::AccountDay> days
+);
+void remove_delivery_day(Transaction& tx, facts::DeliveryId id, const facts::AccountDay& day);
 // Returns how many it removed.
-std::int64_t remove_page_of_delivery_days(Database& db, facts::DeliveryId id, Day before);
+std::int64_t remove_page_of_delivery_days(Transaction& tx, facts::DeliveryId id, Day before);
 // `rows` is negative when facts have left this outcome.
 void add_to_balance(
-    Database& db, facts::DeliveryId id, bool is_fact, std::string_view outcome, std::int64_t rows
+    Transaction& tx, facts::DeliveryId id, bool is_fact, std::string_view outcome, std::int64_t rows
 );
 
 // --- Balances ---
@@ -113,11 +117,10 @@ public:
     void add_count(std::string_view outcome, std::int64_t rows);
     std::int64_t count(std::string_view outcome) const;
 
-    // These REQUIRE a transaction.
-    void save_counts(Database& db, facts::DeliveryId id) const;
+    void save_counts(Transaction& tx, facts::DeliveryId id) const;
     // For a file that was read again: rows may have become facts, but none is refused anew.
-    void lower_counts(Database& db, facts::DeliveryId id) const;
-    void save_lines(Database& db, facts::DeliveryId id) const;
+    void lower_counts(Transaction& tx, facts::DeliveryId id) const;
+    void save_lines(Transaction& tx, facts::DeliveryId id) const;
 
 private:
     Balance counts_;

@@ -1,6 +1,6 @@
 // The owner of `fact_days_due`: the queue of account days whose rides have to be derived again. A
 // day enters in the transaction that makes its rides outdated, and leaves in the one that derives
-// them, so a crash loses no change. All that writes REQUIRES a transaction, after lock_facts().
+// them, so a crash loses no change. All that writes REQUIRES lock_facts().
 
 #pragma once
 
@@ -21,14 +21,14 @@ Blob blob_of(const UserId& account);
 facts::AccountDay account_day_of(const Row& row);
 std::vector<facts::AccountDay> account_days_of(const std::vector<Row>& rows);
 
-void mark_day_due(Database& db, const facts::AccountDay& day);
-void mark_days_of_delivery_due(Database& db, facts::DeliveryId id);
-void mark_days_with_attention_due(Database& db, Attention attention, Day before);
+void mark_day_due(Transaction& tx, const facts::AccountDay& day);
+void mark_days_of_delivery_due(Transaction& tx, facts::DeliveryId id);
+void mark_days_with_attention_due(Transaction& tx, Attention attention, Day before);
 
 bool has_due_days(Database& db);
 // Removes and returns the first days, by day and account.
-std::vector<facts::AccountDay> take_due_days(Database& db, std::size_t limit);
+std::vector<facts::AccountDay> take_due_days(Transaction& tx, std::size_t limit);
 // For a day whose last fact is deleted, so that the queue does not keep its account.
-void drop_due_day(Database& db, const facts::AccountDay& day);
+void drop_due_day(Transaction& tx, const facts::AccountDay& day);
 
 }  // namespace tanji::gateway

@@ -214,15 +214,15 @@ std::multimap<std::int64_t, ErasedRecord> doubted_revocations(Database& db) {
     return doubted;
 }
 
-void store_erased_facts(Database& db, std::span<const ErasedFact> facts) {
+void store_erased_facts(Transaction& tx, std::span<const ErasedFact> facts) {
     std::set<std::string> revocable;
     for (const ErasedRecord& record :
-         erased_records(db, as_rows(std::views::transform(facts, &ErasedFact::tag)))) {
+         erased_records(tx, as_rows(std::views::transform(facts, &ErasedFact::tag)))) {
         revocable.insert(record.tag);
     }
     for (const ErasedFact& fact : facts) {
         if (revocable.contains(fact.tag)) {
-            db.run(
+            tx.run(
                 "INSERT INTO erased_facts (part, version, delivery, tag, card, effect, stamp,"
                 " is_due) VALUES ($1, $2, $3, $4, $5, $6, $7, $8)"
                 " ON CONFLICT (part, version, delivery, tag)"
@@ -240,35 +240,35 @@ void store_erased_facts(Database& db, std::span<const ErasedFact> facts) {
     }
 }
 
-void mark_erased_facts_due(Database& db, facts::DeliveryId id) {
-    db.run("UPDATE erased_facts SET is_due = 1 WHERE delivery = $1", {id});
-    end_doubts_if_withdrawn(db, id);
+void mark_erased_facts_due(Transaction& tx, facts::DeliveryId id) {
+    tx.run("UPDATE erased_facts SET is_due = 1 WHERE delivery = $1", {id});
+    end_doubts_if_withdrawn(tx, id);
 }
 
-void discard_erased_facts(Database& db, facts::DeliveryId id) {
-    db.run(
+void discard_erased_facts(Transaction& tx, facts::DeliveryId id) {
+    tx.run(
         "DELETE FROM erased_facts WHERE delivery = $1"
         " AND EXISTS (SELECT id FROM deliveries WHERE id = $1 AND state <> 'live')",
         {id}
     );
 }
 
-bool review_erased_rides(Database& db) {
+bool review_erased_rides(Transaction& tx) {
     const std::vector<SqlValues> tags = distinct_tags(
-        db.all("UPDATE erased_facts SET is_due = 0 WHERE tag IN"
+        tx.all("UPDATE erased_facts SET is_due = 0 WHERE tag IN"
                " (SELECT tag FROM erased_facts WHERE is_due = 1 LIMIT 1000) RETURNING tag")
     );
-    for (const ErasedRecord& record : records_taken_back(db, tags, {})) {
+    for (const ErasedRecord& record : records_taken_back(tx, tags, {})) {
         if (!record.is_doubted) {
-            queue_revocation(db, record);
+            queue_revocation(tx, record);
         }
     }
-    delete_facts_without_record(db, tags);
+    delete_facts_without_record(tx, tags);
     return !tags.empty();
 }
 
-void delete_old_erased_rides(Database& db) {
-    delete_facts_without_record(db, as_rows(delete_old_erased_records(db)));
+void delete_old_erased_rides(Transaction& tx) {
+    delete_facts_without_record(tx, as_rows(delete_old_erased_records(tx)));
 }
 
 }  // namespace tanji::gateway

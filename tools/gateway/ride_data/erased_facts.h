@@ -64,16 +64,16 @@ std::vector<ErasedRecord> erased_records_in(Database& db, facts::DeliveryId id);
 // The revocations that wait for a person, by the last delivery that states their rides.
 std::multimap<std::int64_t, ErasedRecord> doubted_revocations(Database& db);
 
-// --- These REQUIRE a transaction, after lock_facts() ---
+// --- These REQUIRE lock_facts() ---
 
 // Skips the facts of rides that have no record to revoke.
-void store_erased_facts(Database& db, std::span<const ErasedFact> facts);
-void mark_erased_facts_due(Database& db, facts::DeliveryId id);
+void store_erased_facts(Transaction& tx, std::span<const ErasedFact> facts);
+void mark_erased_facts_due(Transaction& tx, facts::DeliveryId id);
 // For a delivery that is about to be deleted. If it is live, its statements count on.
-void discard_erased_facts(Database& db, facts::DeliveryId id);
+void discard_erased_facts(Transaction& tx, facts::DeliveryId id);
 // Queues the revocations for a page of the due rides. False if none was due.
-bool review_erased_rides(Database& db);
+bool review_erased_rides(Transaction& tx);
 // Deletes all about the erased rides that can no longer be revoked.
-void delete_old_erased_rides(Database& db);
+void delete_old_erased_rides(Transaction& tx);
 
 }  // namespace tanji::gateway

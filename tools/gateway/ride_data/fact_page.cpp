@@ -80,8 +80,8 @@ void connect_versions(std::span<Fact* const> facts) {
 
 }  // namespace
 
-void lock_facts(Database& db) {
-    db.lock("facts");
+void lock_facts(Transaction& tx) {
+    tx.lock("facts");
 }
 
 std::vector<Fact> facts_in(const Row& row) {
@@ -441,7 +441,7 @@ void FactPage::count(const Fact& fact, std::int64_t sign, std::string_view outco
     }
 }
 
-void FactPage::save_days() {
+void FactPage::save_days(Transaction& tx) {
     std::vector<SqlValues> written;
     std::map<facts::DeliveryId, std::vector<AccountDay>> newly_stated;
     for (auto& [place, stored] : days_) {
@@ -469,11 +469,11 @@ void FactPage::save_days() {
             }
         }
         for (const facts::DeliveryId id : stored.deliveries) {
-            remove_delivery_day(db_, id, place);
+            remove_delivery_day(tx, id, place);
         }
         if (facts.empty() && !stored.bytes.empty()) {
-            db_.run("DELETE FROM fact_days WHERE day = $1 AND account = $2", {place.day, account});
-            drop_due_day(db_, place);
+            tx.run("DELETE FROM fact_days WHERE day = $1 AND account = $2", {place.day, account});
+            drop_due_day(tx, place);
         } else if (Bytes bytes = encode_facts(facts); !facts.empty() && bytes != stored.bytes) {
             written.push_back(
                 {place.day, account, std::to_underlying(attention), Blob{std::move(bytes)}}
@@ -481,7 +481,7 @@ void FactPage::save_days() {
         }
     }
     run_in_bulk(
-        db_,
+        tx,
         "INSERT INTO fact_days (day, account, attention, facts) VALUES {}"
         " ON CONFLICT (day, account) DO UPDATE"
         " SET attention = excluded.attention, facts = excluded.facts",
@@ -489,11 +489,11 @@ void FactPage::save_days() {
         written
     );
     for (const auto& [id, days] : newly_stated) {
-        add_delivery_days(db_, id, days);
+        add_delivery_days(tx, id, days);
     }
 }
 
-void FactPage::save_rides() {
+void FactPage::save_rides(Transaction& tx) {
     // In the order of accounts, in which the daily run then updates them.
     std::vector<std::pair<const std::string*, const StoredRide*>> changed;
     changed.reserve(changed_.size());
@@ -519,55 +519,55 @@ void FactPage::save_rides() {
             .checksum = each->checksum(),
         });
     }
-    store_wanted_rides(db_, rides);
+    store_wanted_rides(tx, rides);
     rides.clear();
     for (const std::string& tag : rebased_) {
         if (const StoredRide& each = *ride(tag); !changed_.contains(tag)) {
             rides.push_back({.tag = tag, .basis = each.known.basis, .checksum = each.checksum()});
         }
     }
-    rebase_rides(db_, rides);
+    rebase_rides(tx, rides);
     const auto is_contested = [](const auto& each) {
         return each.second.is_contested.value_or(false);
     };
     if ((!changed_.empty() || !hold_changes_.empty()) &&
-        (std::ranges::any_of(hold_changes_, is_contested) || has_ride_holds(db_))) {
+        (std::ranges::any_of(hold_changes_, is_contested) || has_ride_holds(tx))) {
         std::vector<std::string> tags;
         std::ranges::set_union(changed_, std::views::keys(hold_changes_), std::back_inserter(tags));
-        review_ride_holds(db_, tags, hold_changes_);
+        review_ride_holds(tx, tags, hold_changes_);
     }
 }
 
-void FactPage::save() {
+void FactPage::save(Transaction& tx) {
     facts_of(std::move(groups().front()));  // connects the versions
-    save_days();
-    save_rides();
-    store_erased_facts(db_, erased_);
-    rejects_.save(db_);
+    save_days(tx);
+    save_rides(tx);
+    store_erased_facts(tx, erased_);
+    rejects_.save(tx);
     for (const auto& [key, change] : tally_) {
         if (change != 0 && exists(key.first)) {
-            add_to_balance(db_, key.first, /*is_fact=*/true, key.second, change);
+            add_to_balance(tx, key.first, /*is_fact=*/true, key.second, change);
         }
     }
 }
 
 void delete_old_facts(Gateway& gateway, Day day) {
     Database& db = gateway.db();
-    const auto in_pages = [&](const std::function<std::int64_t()>& delete_page) {
+    const auto in_pages = [&](const std::function<std::int64_t(Transaction&)>& delete_page) {
         for (std::int64_t deleted = 1; deleted > 0 && !gateway.is_stopping();) {
-            db.transaction([&] {
-                lock_facts(db);
+            db.transaction([&](Transaction& tx) {
+                lock_facts(tx);
                 // The floor never falls, because a longer retention period restores no fact.
-                facts_floor_mark.write(db, std::max(facts_floor(gateway), day));
-                deleted = delete_page();
+                facts_floor_mark.write(tx, std::max(facts_floor(gateway), day));
+                deleted = delete_page(tx);
             });
         }
     };
     // The daily retry has deleted the rejected facts, unless it failed.
-    db.transaction([&] {
-        lock_facts(db);
+    db.transaction([&](Transaction& tx) {
+        lock_facts(tx);
         RejectCounts rejects;
-        for (const Row& row : db.all(
+        for (const Row& row : tx.all(
                  "DELETE FROM fact_days WHERE attention > 0 AND attention = $1 AND day < $2"
                  " RETURNING day, account, facts",
                  {std::to_underlying(Attention::rejected), day}
@@ -576,11 +576,11 @@ void delete_old_facts(Gateway& gateway, Day day) {
                 rejects.add(fact, -1);
             }
         }
-        rejects.save(db);
+        rejects.save(tx);
     });
     // For `(day, account) IN`, SQLite would scan the whole day for each page.
-    in_pages([&] {
-        return db.run(
+    in_pages([&](Transaction& tx) {
+        return tx.run(
             "DELETE FROM fact_days WHERE day = (SELECT MIN(day) FROM fact_days WHERE day < $1)"
             " AND account IN (SELECT account FROM fact_days"
             " WHERE day < $1 ORDER BY day, account LIMIT 10000)",
@@ -590,11 +590,11 @@ void delete_old_facts(Gateway& gateway, Day day) {
     const TimeS before = start_of_day(day, tools::ledger_zone());
     for (const DeliveryRow& old :
          find_deliveries(db, "WHERE first_day < $1 OR arrived < $2", {day, before})) {
-        in_pages([&] { return remove_page_of_delivery_days(db, old.id, day); });
+        in_pages([&](Transaction& tx) { return remove_page_of_delivery_days(tx, old.id, day); });
         if (old.arrived < before && old.last_day.value_or(0) < day && !gateway.is_stopping()) {
-            db.transaction([&] {
-                lock_facts(db);
-                discard_delivery(db, old.id);
+            db.transaction([&](Transaction& tx) {
+                lock_facts(tx);
+                discard_delivery(tx, old.id);
             });
         }
     }

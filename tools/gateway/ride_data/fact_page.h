@@ -41,8 +41,8 @@ Attention attention_of(std::string_view outcome);
 // Whether a rejected fact becomes a ride once staff supply what it lacks.
 bool is_repairable(std::string_view outcome);
 
-// Serialises the transactions that write facts or end links. REQUIRES: inside a transaction.
-void lock_facts(Database& db);
+// Serialises the transactions that write facts or end links.
+void lock_facts(Transaction& tx);
 
 // The facts of a row of `fact_days`. Throws a DatabaseError if they are damaged.
 std::vector<facts::Fact> facts_in(const Row& row);
@@ -95,7 +95,7 @@ struct PageResult {
     std::int64_t expired = 0;  // repairable rides whose reporting deadline has now passed
 };
 
-// REQUIRES: a page that is saved lives inside one transaction, after lock_facts().
+// REQUIRES: a page is loaded in the transaction that saves it, after lock_facts().
 class FactPage final : private facts::Context {
 public:
     using Deliveries = std::map<facts::DeliveryId, facts::Delivery>;
@@ -141,7 +141,7 @@ public:
         RideValuer& valuer, std::vector<facts::Fact> facts
     );
 
-    void save();
+    void save(Transaction& tx);
 
 private:
     using Tally = std::map<std::pair<facts::DeliveryId, std::string>, std::int64_t>;
@@ -184,8 +184,8 @@ private:
     // groups stay in the processor's cache.
     std::vector<std::set<UserId>> groups() const;
     void count(const facts::Fact& fact, std::int64_t sign, std::string_view outcome = {});
-    void save_days();
-    void save_rides();
+    void save_days(Transaction& tx);
+    void save_rides(Transaction& tx);
 
     // fact_rules.cpp: what happens to facts and rides
     bool has_consent(const facts::Fact& fact) const;
@@ -234,14 +234,14 @@ private:
     RejectCounts rejects_;
 };
 
-// Applies the ending or erasure of an account's links to its facts. REQUIRES: inside a transaction.
-void purge_facts_of(Gateway& gateway, const std::string& account);
-// Derives the account's rides ahead of the queue of due days. REQUIRES: outside a transaction.
+// Applies the ending or erasure of an account's links to its facts.
+void purge_facts_of(Gateway& gateway, Transaction& tx, const std::string& account);
+// Derives the account's rides ahead of the queue of due days.
 void derive_rides_of(Gateway& gateway, const UserId& account);
 
-// Both join the transaction that opens or finishes a recovery of the database.
-void begin_repeats(Gateway& gateway);
-void end_repeats(Gateway& gateway);
+// For the beginning and the end of a recovery of the database.
+void begin_repeats(Gateway& gateway, Transaction& tx);
+void end_repeats(Gateway& gateway, Transaction& tx);
 
 // Deletes the facts that ended before `day`, and the deliveries that have no later ones.
 void delete_old_facts(Gateway& gateway, Day day);

@@ -41,19 +41,19 @@ facts::Stamp stamp_after(const LostValues& lost) {
 
 }  // namespace
 
-void begin_repeats(Gateway& gateway) {
-    if (!repeats_ended_mark.is_cleared(gateway.db())) {
+void begin_repeats(Gateway& gateway, Transaction& tx) {
+    if (!repeats_ended_mark.is_cleared(tx)) {
         // A reverted gateway takes corrections until the loss is detected, and the repeats must not
         // undo them. So the period begins where the surviving data has certainly ended.
         const TimeS data_ends = open_restore(gateway).value().from + unnoticed_absence_s;
-        repeats_began_mark.write(gateway.db(), std::min(present_stamp(), data_ends * stamps_per_s));
-        repeats_ended_mark.clear(gateway.db());
+        repeats_began_mark.write(tx, std::min(present_stamp(), data_ends * stamps_per_s));
+        repeats_ended_mark.clear(tx);
     }
 }
 
-void end_repeats(Gateway& gateway) {
+void end_repeats(Gateway& gateway, Transaction& tx) {
     if (open_restore(gateway)) {
-        repeats_ended_mark.write(gateway.db(), present_stamp());
+        repeats_ended_mark.write(tx, present_stamp());
     }
 }
 

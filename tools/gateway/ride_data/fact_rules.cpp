@@ -495,12 +495,12 @@ std::map<std::size_t, std::string> FactPage::find_lowering(
     return lowering;
 }
 
-void purge_facts_of(Gateway& gateway, const std::string& account) {
-    lock_facts(gateway.db());
+void purge_facts_of(Gateway& gateway, Transaction& tx, const std::string& account) {
+    lock_facts(tx);
     FactPage page(gateway);
-    page.load(days_with_facts(gateway.db(), UserId::from_hex(account).value_or(UserId())));
+    page.load(days_with_facts(tx, UserId::from_hex(account).value_or(UserId())));
     page.purge();
-    page.save();
+    page.save(tx);
 }
 
 void derive_rides_of(Gateway& gateway, const UserId& account) {
@@ -509,12 +509,12 @@ void derive_rides_of(Gateway& gateway, const UserId& account) {
         return;
     }
     RideValuer valuer(gateway);
-    db.transaction([&] {
-        lock_facts(db);
+    db.transaction([&](Transaction& tx) {
+        lock_facts(tx);
         FactPage page(gateway);
-        page.load(days_with_facts(db, account));
+        page.load(days_with_facts(tx, account));
         page.derive(valuer);
-        page.save();
+        page.save(tx);
     });
 }
 

@@ -19,11 +19,11 @@ void RejectCounts::add(const facts::Fact& fact, std::int64_t sign) {
     }
 }
 
-void RejectCounts::save(Database& db) const {
+void RejectCounts::save(Transaction& tx) const {
     for (const auto& [key, change] : changes_) {
         const auto& [reason, scene, station] = key;
         if (change != 0) {
-            db.run(
+            tx.run(
                 "INSERT INTO reject_counts (reason, scene, station, n) VALUES ($1, $2, $3, $4)"
                 " ON CONFLICT (reason, scene, station)"
                 " DO UPDATE SET n = reject_counts.n + excluded.n",
@@ -31,7 +31,7 @@ void RejectCounts::save(Database& db) const {
             );
         }
         if (change < 0) {
-            db.run(
+            tx.run(
                 "DELETE FROM reject_counts WHERE reason = $1 AND scene = $2 AND station = $3"
                 " AND n <= 0",
                 {reason, scene, Blob{station}}
@@ -41,10 +41,10 @@ void RejectCounts::save(Database& db) const {
 }
 
 void store_ride_refusals(Database& db, const std::string& scene, const RideRefusals& refusals) {
-    db.transaction([&] {
-        db.run("DELETE FROM ride_refusals WHERE scene = $1", {scene});
+    db.transaction([&](Transaction& tx) {
+        tx.run("DELETE FROM ride_refusals WHERE scene = $1", {scene});
         for (const auto& [key, rides] : refusals) {
-            db.run(
+            tx.run(
                 "INSERT INTO ride_refusals (scene, day, reason, n) VALUES ($1, $2, $3, $4)",
                 {scene, key.first, key.second, rides}
             );

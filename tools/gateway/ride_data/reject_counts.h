@@ -20,8 +20,8 @@ class RejectCounts {
 public:
     // Ignores a fact that is not rejected.
     void add(const facts::Fact& fact, std::int64_t sign);
-    // REQUIRES: inside a transaction, after lock_facts().
-    void save(Database& db) const;
+    // REQUIRES: lock_facts().
+    void save(Transaction& tx) const;
 
 private:
     // By reason, scene and station.

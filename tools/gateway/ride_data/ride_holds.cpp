@@ -113,17 +113,17 @@ void write_holds(Database& db, const StoredHolds& holds) {
 }
 
 // `unsent` has the tags of rides that the ledger seems to lack, by their journeys.
-void pair_moved_rides(Database& db, const std::map<std::string, std::string>& unsent) {
+void pair_moved_rides(Transaction& tx, const std::map<std::string, std::string>& unsent) {
     std::vector<RidePair> pairs;
     for (const Row& hold : run_in_bulk(
-             db,
+             tx,
              "SELECT tag, moved_to FROM ride_holds WHERE moved_to IN ({})",
              {},
              as_rows(std::views::keys(unsent))
          )) {
         pairs.push_back({unsent.at(hold.text("moved_to")), hold.text("tag")});
     }
-    queue_ride_pairs(db, pairs, PairCause::lost_correction);
+    queue_ride_pairs(tx, pairs, PairCause::lost_correction);
 }
 
 // The tags of new rides that may be lost records under other tags. A gate ride's tag changes with
@@ -174,8 +174,8 @@ bool has_ride_holds(Database& db) {
     return db.one("SELECT tag FROM ride_holds LIMIT 1").has_value();
 }
 
-void doubt_rides(Database& db, TimeS time, std::span<const LostChange> changes) {
-    StoredHolds holds = read_holds(db, as_rows(std::views::transform(changes, &LostChange::tag)));
+void doubt_rides(Transaction& tx, TimeS time, std::span<const LostChange> changes) {
+    StoredHolds holds = read_holds(tx, as_rows(std::views::transform(changes, &LostChange::tag)));
     for (const auto& [tag, before, after] : changes) {
         StoredHold& hold = holds[tag];
         hold.is_doubted = true;
@@ -189,28 +189,27 @@ void doubt_rides(Database& db, TimeS time, std::span<const LostChange> changes) 
             hold.moved_to = journey_of(after);
         }
     }
-    write_holds(db, holds);
+    write_holds(tx, holds);
 }
 
 // `ended + 0` keeps the planner from the index that has all rides.
-void doubt_skipped_rides(Gateway& gateway, TimeS last_entry) {
+void doubt_skipped_rides(Transaction& tx, TimeS last_entry) {
     constexpr std::string_view sql =
         "INSERT INTO ride_holds (tag, is_doubted) SELECT tag, 1 FROM rides"
         " WHERE {} AND COALESCE(wanted, '') <> COALESCE(sent, counted, '')"
         " AND ended + 0 <= $1 ON CONFLICT DO NOTHING";
-    Database& db = gateway.db();
-    db.run(fmt::format(sql, "state = 'new'"), {last_entry});
+    tx.run(fmt::format(sql, "state = 'new'"), {last_entry});
     for (const Row& batch :
-         db.all("SELECT id FROM ride_batches WHERE state IN ('sending', 'submitted')")) {
-        db.run(fmt::format(sql, "batch = $2 AND state = 'sent'"), {last_entry, batch.text("id")});
+         tx.all("SELECT id FROM ride_batches WHERE state IN ('sending', 'submitted')")) {
+        tx.run(fmt::format(sql, "batch = $2 AND state = 'sent'"), {last_entry, batch.text("id")});
     }
 }
 
-void hold_rides_between(Gateway& gateway, TimeS first, TimeS last) {
-    HeldPeriods periods = held_periods_mark.read_or_default(gateway.db());
+void hold_rides_between(Transaction& tx, TimeS first, TimeS last) {
+    HeldPeriods periods = held_periods_mark.read_or_default(tx);
     periods.emplace_back(first, last);
-    held_periods_mark.write(gateway.db(), periods);
-    gateway.db().run("UPDATE ride_holds SET is_released = 0 WHERE is_released = 1");
+    held_periods_mark.write(tx, periods);
+    tx.run("UPDATE ride_holds SET is_released = 0 WHERE is_released = 1");
 }
 
 bool may_hold_rides(Gateway& gateway) {
@@ -219,7 +218,7 @@ bool may_hold_rides(Gateway& gateway) {
 }
 
 void review_ride_holds(
-    Database& db,
+    Transaction& tx,
     const std::vector<std::string>& tags,
     const std::map<std::string, HoldChange>& changes
 ) {
@@ -228,7 +227,7 @@ void review_ride_holds(
     std::vector<PlannedRide> revealed;
     std::map<std::string, std::string> unsent;
     for (const Row& ride : run_in_bulk(
-             db,
+             tx,
              "SELECT tag, number, wanted, sent, counted, refused, is_doubted, is_contested,"
              " is_released, undone, restated, moved_to, shape, lost, lost_at"
              " FROM rides LEFT JOIN ride_holds USING (tag) WHERE rides.tag IN ({})",
@@ -270,24 +269,24 @@ void review_ride_holds(
             changed[tag] = std::move(hold);
         }
     }
-    reveal_wanted_values(db, revealed);
-    write_holds(db, changed);
-    run_in_bulk(db, "DELETE FROM ride_holds WHERE tag IN ({}) RETURNING tag", {}, ended);
-    pair_moved_rides(db, unsent);
+    reveal_wanted_values(tx, revealed);
+    write_holds(tx, changed);
+    run_in_bulk(tx, "DELETE FROM ride_holds WHERE tag IN ({}) RETURNING tag", {}, ended);
+    pair_moved_rides(tx, unsent);
 }
 
-std::string review_page_of_holds(Database& db, const std::string& after) {
+std::string review_page_of_holds(Transaction& tx, const std::string& after) {
     std::vector<std::string> tags;
     for (const Row& row :
-         db.all("SELECT tag FROM ride_holds WHERE tag > $1 ORDER BY tag LIMIT 5000", {after})) {
+         tx.all("SELECT tag FROM ride_holds WHERE tag > $1 ORDER BY tag LIMIT 5000", {after})) {
         tags.push_back(row.text("tag"));
     }
-    review_ride_holds(db, tags);
+    review_ride_holds(tx, tags);
     return tags.empty() ? "" : tags.back();
 }
 
-void share_ride_holds(Database& db, std::span<const RidePair> pairs) {
-    StoredHolds holds = read_holds(db, as_rows(std::views::transform(pairs, &RidePair::old_tag)));
+void share_ride_holds(Transaction& tx, std::span<const RidePair> pairs) {
+    StoredHolds holds = read_holds(tx, as_rows(std::views::transform(pairs, &RidePair::old_tag)));
     std::vector<std::string> tags;
     for (const auto& [tag, old_tag] : pairs) {
         if (const auto old = holds.find(old_tag); old != holds.end()) {
@@ -296,8 +295,8 @@ void share_ride_holds(Database& db, std::span<const RidePair> pairs) {
             tags.insert(tags.end(), {tag, old_tag});
         }
     }
-    write_holds(db, holds);
-    review_ride_holds(db, tags);
+    write_holds(tx, holds);
+    review_ride_holds(tx, tags);
 }
 
 std::map<std::string, RideHold> held_rides(Gateway& gateway, std::span<const DueRide> due) {
@@ -333,8 +332,8 @@ std::map<std::string, RideHold> held_rides(Gateway& gateway, std::span<const Due
     return held;
 }
 
-void release_rides(Database& db, std::span<const DueRide> due) {
-    StoredHolds holds = read_holds(db, tags_of(due));
+void release_rides(Transaction& tx, std::span<const DueRide> due) {
+    StoredHolds holds = read_holds(tx, tags_of(due));
     for (const DueRide& ride : due) {
         StoredHold& hold = holds[ride.tag];
         hold.is_doubted = hold.is_contested = false;
@@ -344,7 +343,7 @@ void release_rides(Database& db, std::span<const DueRide> due) {
             remove_values(hold.restated, *ride.wanted);
         }
     }
-    write_holds(db, holds);
+    write_holds(tx, holds);
 }
 
 void delete_orphaned_holds(Database& db, TimeS too_late) {

@@ -11,8 +11,7 @@
 //    states, or it ended in the period of a lost batch whose records the node has pruned.
 //
 // Once a ride agrees with the ledger, it is not doubted, and the undone values that its facts have
-// stated are free again. Only a person ends a contest. All that writes REQUIRES a transaction,
-// after lock_facts().
+// stated are free again. Only a person ends a contest. All that writes REQUIRES lock_facts().
 
 #pragma once
 
@@ -50,12 +49,12 @@ bool has_ride_holds(Database& db);
 bool may_hold_rides(Gateway& gateway);
 
 // Doubts the rides of a lost entry of that time, and notes what it has undone.
-void doubt_rides(Database& db, TimeS time, std::span<const LostChange> changes);
+void doubt_rides(Transaction& tx, TimeS time, std::span<const LostChange> changes);
 // The same for the rides that differ from the ledger, and ended by the last lost entry. The lost
 // run would have sent them, unless staff had withdrawn or corrected them.
-void doubt_skipped_rides(Gateway& gateway, TimeS last_entry);
+void doubt_skipped_rides(Transaction& tx, TimeS last_entry);
 // Notes the period of a lost batch whose records are pruned. Released rides can wait again.
-void hold_rides_between(Gateway& gateway, TimeS first, TimeS last);
+void hold_rides_between(Transaction& tx, TimeS first, TimeS last);
 
 // What new statements about a ride do to its hold. Nothing: that flag stays.
 struct HoldChange {
@@ -66,14 +65,14 @@ struct HoldChange {
 // concealed values that are wanted now, and pairs a ride with a record that a lost correction has
 // moved to its times.
 void review_ride_holds(
-    Database& db,
+    Transaction& tx,
     const std::vector<std::string>& tags,
     const std::map<std::string, HoldChange>& changes = {}
 );
 // Reviews a page of all holds. Returns the next page's `after`, or an empty text.
-std::string review_page_of_holds(Database& db, const std::string& after);
+std::string review_page_of_holds(Transaction& tx, const std::string& after);
 // Follows exchange_ride_records(): the record's holds now apply to both rides.
-void share_ride_holds(Database& db, std::span<const RidePair> pairs);
+void share_ride_holds(Transaction& tx, std::span<const RidePair> pairs);
 
 enum class RideHold : std::uint8_t {
     until_finished,  // the first hold only
@@ -84,7 +83,7 @@ enum class RideHold : std::uint8_t {
 // The held ones among a page of due_rides() or contested_rides(), by tag.
 std::map<std::string, RideHold> held_rides(Gateway& gateway, std::span<const DueRide> due);
 // A person has decided that the `wanted` of these rides is right.
-void release_rides(Database& db, std::span<const DueRide> due);
+void release_rides(Transaction& tx, std::span<const DueRide> due);
 
 // Deletes the holds of erased and deleted rides. It needs no lock. Also forgets the
 // shapes of records that were lost before `too_late`, because an erasure cannot find those.

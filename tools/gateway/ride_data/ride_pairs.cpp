@@ -2,7 +2,7 @@
 
 namespace tanji::gateway {
 
-void queue_ride_pairs(Database& db, std::span<const RidePair> pairs, PairCause cause) {
+void queue_ride_pairs(Transaction& tx, std::span<const RidePair> pairs, PairCause cause) {
     constexpr std::size_t page_pairs = 4'096;
     for (std::size_t first = 0; first < pairs.size(); first += page_pairs) {
         std::vector<SqlValues> rows;
@@ -10,7 +10,7 @@ void queue_ride_pairs(Database& db, std::span<const RidePair> pairs, PairCause c
             rows.push_back({pair.tag, pair.old_tag, cause == PairCause::lost_correction});
         }
         run_in_bulk(
-            db,
+            tx,
             "INSERT INTO ride_pairs (tag, old_tag, is_sent) VALUES {} ON CONFLICT DO NOTHING",
             {},
             rows
@@ -36,10 +36,10 @@ std::set<std::string> paired_tags(Database& db, std::span<const SqlValues> tags)
     return paired;
 }
 
-std::vector<RidePair> take_ride_pairs(Database& db) {
+std::vector<RidePair> take_ride_pairs(Transaction& tx) {
     constexpr std::string_view page = "FROM ride_pairs ORDER BY tag LIMIT 5000";
     std::vector<RidePair> pairs;
-    for (const Row& row : db.all(fmt::format(
+    for (const Row& row : tx.all(fmt::format(
              "SELECT p.tag, old_tag FROM (SELECT * {}) AS p CROSS JOIN rides r CROSS JOIN rides o"
              " WHERE r.tag = p.tag AND o.tag = old_tag AND COALESCE(r.sent, r.counted) IS NULL"
              " AND r.state NOT IN ('conflict', 'erased') AND o.state NOT IN ('conflict', 'erased')"
@@ -49,7 +49,7 @@ std::vector<RidePair> take_ride_pairs(Database& db) {
          ))) {
         pairs.push_back({row.text("tag"), row.text("old_tag")});
     }
-    db.run(fmt::format("DELETE FROM ride_pairs WHERE tag IN (SELECT tag {})", page));
+    tx.run(fmt::format("DELETE FROM ride_pairs WHERE tag IN (SELECT tag {})", page));
     return pairs;
 }
 

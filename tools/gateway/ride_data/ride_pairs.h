@@ -4,7 +4,7 @@
 // new ride of a *pair* takes over the old one's record, and is sent as its correction.
 //
 // This table queues the pairs from the decision until a job exchanges their records. Meanwhile the
-// daily run skips both rides. All that writes REQUIRES a transaction, after lock_facts().
+// daily run skips both rides. All that writes REQUIRES lock_facts().
 
 #pragma once
 
@@ -27,12 +27,12 @@ enum class PairCause : std::uint8_t {
     lost_correction,  // the ledger has paired them already, but the database was restored
 };
 // Skips a pair if one of its rides has that role in another.
-void queue_ride_pairs(Database& db, std::span<const RidePair> pairs, PairCause cause);
+void queue_ride_pairs(Transaction& tx, std::span<const RidePair> pairs, PairCause cause);
 
 bool has_ride_pairs(Database& db);
 // Those of the tags that are in a queued pair.
 std::set<std::string> paired_tags(Database& db, std::span<const SqlValues> tags);
 // Removes a page of pairs, and returns those whose rides still fit. REQUIRES: no day is due.
-std::vector<RidePair> take_ride_pairs(Database& db);
+std::vector<RidePair> take_ride_pairs(Transaction& tx);
 
 }  // namespace tanji::gateway

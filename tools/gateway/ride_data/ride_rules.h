@@ -94,10 +94,10 @@ class RideSetup {
 public:
     RideSettings settings;
 
-    // Both throw a Failure if a file is wrong or no node answers. REQUIRES: outside a transaction,
-    // and a scene has this key. In all_rules(), a scene whose map has broken keeps its last
-    // valid map, also across a restart, so that the others go on. One that never had a valid map
-    // is left out until the next start, unless no scene would remain.
+    // Both throw a Failure if a file is wrong or no node answers. REQUIRES: a scene has this key.
+    // In all_rules(), a scene whose map has broken keeps its last valid map, also across a restart,
+    // so that the others go on. One that never had a valid map is left out until the next start,
+    // unless no scene would remain.
     RideRulesPtr rules(Gateway& gateway, const std::string& scene = {});
     std::vector<RideRulesPtr> all_rules(Gateway& gateway);
     // Like all_rules(), but also keeps the last snapshots if no node answers. REQUIRES: that has
@@ -121,11 +121,11 @@ private:
 // version, which then comes last.
 FlagMark withdrawal_mark(const std::string& methodology);
 
-// By the keys of the scenes. REQUIRES: outside a transaction.
+// By the keys of the scenes.
 std::map<std::string, EarningPeriods> earning_periods(Gateway& gateway);
 
 // The reporting deadline of the first scene's methodology, as last loaded if no trusted node
-// answers. REQUIRES: outside a transaction, because it may ask one.
+// answers.
 std::int64_t report_within_days(Gateway& gateway);
 
 }  // namespace tanji::gateway

@@ -18,7 +18,6 @@ namespace tanji::gateway {
 // Not thread-safe.
 class RideValuer {
 public:
-    // REQUIRES: outside a transaction, because it may ask a node.
     explicit RideValuer(Gateway& gateway);
 
     // Null if the settings no longer have this scene.

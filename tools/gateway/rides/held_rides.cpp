@@ -225,17 +225,17 @@ void release_delivery(Gateway& gateway, std::int64_t delivery) {
     Database& db = gateway.db();
     each_held_group(gateway, [&](const RideRules&, HeldGroup group, const auto& rides) {
         if (group.first != RideHold::until_finished && group.second == delivery) {
-            db.transaction([&] {
-                lock_facts(db);
-                release_rides(db, rides);
+            db.transaction([&](Transaction& tx) {
+                lock_facts(tx);
+                release_rides(tx, rides);
             });
         }
     });
-    db.transaction([&] {
-        lock_facts(db);
+    db.transaction([&](Transaction& tx) {
+        lock_facts(tx);
         for (const auto& [id, record] : held_erased_rides(gateway)) {
             if (id == delivery) {
-                queue_revocation(db, record);
+                queue_revocation(tx, record);
             }
         }
     });

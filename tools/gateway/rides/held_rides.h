@@ -1,6 +1,6 @@
 // What `tanji-gateway recover` shows and releases of the rides that are held after a restore
 // (ride_data/ride_holds.h). A ride is listed under the delivery that decides it, or else under the
-// newest that states it, or else under 0. REQUIRES: outside a transaction.
+// newest that states it, or else under 0.
 
 #pragma once
 

@@ -413,13 +413,13 @@ void add_rides(Gateway& gateway, FieldReader& in) {
         {
             .name = "rides",
             .on_restore =
-                [&gateway, &setup](const LostPeriod& lost) {
-                    begin_repeats(gateway);
+                [&gateway, &setup](Transaction& tx, const LostPeriod& lost) {
+                    begin_repeats(gateway, tx);
                     if (!setup.settings.inbox.empty()) {
                         note_files_of_outage(gateway, lost);
                     }
                 },
-            .on_finish = [&gateway] { end_repeats(gateway); },
+            .on_finish = [&gateway](Transaction& tx) { end_repeats(gateway, tx); },
             .reconcile = std::bind_front(reconcile_rides, std::ref(gateway)),
             .report = std::bind_front(report_ride_recovery, std::ref(gateway)),
         }

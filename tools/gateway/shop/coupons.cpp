@@ -117,16 +117,15 @@ void queue_coupon_sale(
     );
 }
 
-// Returns whether the order has a code that is not burned. REQUIRES: inside a transaction.
-bool assign_coupon(Gateway& gateway, const JsonValue& order, bool may_sell) {
-    Database& db = gateway.db();
+// Returns whether the order has a code that is not burned.
+bool assign_coupon(Gateway& gateway, Transaction& tx, const JsonValue& order, bool may_sell) {
     const std::string id = order.text_in("id");
     const std::string offer = order.text_in("offer");
-    db.lock(coupon_purpose);
-    if (const auto own = db.one("SELECT state FROM coupons WHERE redemption = $1", {id})) {
+    tx.lock(coupon_purpose);
+    if (const auto own = tx.one("SELECT state FROM coupons WHERE redemption = $1", {id})) {
         return own->text("state") != "burned";
     }
-    const auto next = db.one(next_coupon_query, {offer});
+    const auto next = tx.one(next_coupon_query, {offer});
     if (!may_sell || !next || required_number(order, "quantity") != 1) {
         return false;
     }
@@ -135,24 +134,26 @@ bool assign_coupon(Gateway& gateway, const JsonValue& order, bool may_sell) {
         return false;
     }
     const Amount points = required_amount(order, "points");
-    db.run(
+    tx.run(
         "UPDATE coupons SET id = $2, redemption = $3, points = $4, assigned = $5,"
         " state = 'sending' WHERE digest = $1",
-        {next->text("digest"), next_number(db, "coupon"), id, points, now()}
+        {next->text("digest"), next_number(tx, "coupon"), id, points, now()}
     );
-    db.run("UPDATE coupon_offers SET taken = taken + 1 WHERE offer = $1", {offer});
+    tx.run("UPDATE coupon_offers SET taken = taken + 1 WHERE offer = $1", {offer});
     queue_coupon_sale(gateway, order, *next, coupon);
     return true;
 }
 
 // The customer may have read the code in a refused confirmation, so nobody else gets it.
-void finish_coupon(Database& db, const std::string& offer, const std::string& order, bool is_sold) {
-    db.lock(coupon_purpose);
-    db.run(
+void finish_coupon(
+    Transaction& tx, const std::string& offer, const std::string& order, bool is_sold
+) {
+    tx.lock(coupon_purpose);
+    tx.run(
         "UPDATE coupons SET state = $2 WHERE redemption = $1", {order, is_sold ? "sent" : "burned"}
     );
     if (!is_sold) {
-        db.run("UPDATE coupon_offers SET burned = burned + 1 WHERE offer = $1", {offer});
+        tx.run("UPDATE coupon_offers SET burned = burned + 1 WHERE offer = $1", {offer});
     }
 }
 
@@ -182,7 +183,9 @@ void serve_coupon_order(Gateway& gateway, CouponOffer& offer, const JsonValue& o
     } else if (wants_coupon(order)) {
         const bool may_sell = !have_coupons_expired(gateway.db(), order.text_in("offer")) &&
                               skip_sold_coupons(gateway, order);
-        gateway.db().transaction([&] { is_served = assign_coupon(gateway, order, may_sell); });
+        gateway.db().transaction([&](Transaction& tx) {
+            is_served = assign_coupon(gateway, tx, order, may_sell);
+        });
         offer.has_served = offer.has_served || is_served;
         if (!is_served) {
             const client::RedemptionRelease release{order.text_in("id"), "no coupon code"};
@@ -305,10 +308,10 @@ std::optional<Row> coupon_by_commitment(Gateway& gateway, const JsonValue& reque
         {offer}
     );
     if (!page.empty()) {
-        db.transaction([&] {
-            db.lock(coupon_purpose);
+        db.transaction([&](Transaction& tx) {
+            tx.lock(coupon_purpose);
             for (const Row& coupon : page) {
-                db.run(
+                tx.run(
                     "UPDATE coupons SET commitment = $2 WHERE digest = $1",
                     {coupon.text("digest"), seal_coupon(gateway, coupon, "").commitment.hex()}
                 );
@@ -368,14 +371,14 @@ void repeat_lost_coupon_sale(Gateway& gateway, const Row& coupon) {
     const bool is_held = order.ok() && order.json.text_in("state") == "reserved" &&
                          required_number(order.json, "hold_until") > clock_ms();
     Database& db = gateway.db();
-    db.transaction([&] {
+    db.transaction([&](Transaction& tx) {
         if (is_held) {
-            db.run("UPDATE coupons SET state = 'sending' WHERE redemption = $1", {id});
+            tx.run("UPDATE coupons SET state = 'sending' WHERE redemption = $1", {id});
             gateway.outbox().forget("coupon confirm " + id);
             const SealedCoupon sealed = seal_coupon(gateway, coupon, order.json.text_in("box"));
             queue_coupon_sale(gateway, order.json, coupon, sealed);
         } else {
-            finish_coupon(db, offer, id, false);
+            finish_coupon(tx, offer, id, false);
             note_loss(
                 gateway,
                 "coupons",
@@ -581,12 +584,12 @@ CREATE INDEX coupons_by_commitment ON coupons (offer, commitment))",
     };
 }
 
-void set_coupon_expiry(Database& db, const std::string& offer, TimeS valid_until) {
-    db.lock(coupon_purpose);
-    const auto first = db.one(
+void set_coupon_expiry(Transaction& tx, const std::string& offer, TimeS valid_until) {
+    tx.lock(coupon_purpose);
+    const auto first = tx.one(
         "SELECT COALESCE(valid_until, $2) AS expiry FROM coupons WHERE offer = $1"
         " AND n >= (SELECT taken FROM coupon_offers WHERE offer = $1) ORDER BY expiry LIMIT 1",
-        {offer, coupon_expiry(offer).read(db).value_or(time_s_max)}
+        {offer, coupon_expiry(offer).read(tx).value_or(time_s_max)}
     );
     if (first && first->integer("expiry") < valid_until) {
         const Message reason =
@@ -594,7 +597,7 @@ void set_coupon_expiry(Database& db, const std::string& offer, TimeS valid_until
                tools::local_time_text((first->integer("expiry") - 1) * ms_per_s));
         throw Problem(409, "codes_expire", reason);
     }
-    coupon_expiry(offer).write(db, valid_until);
+    coupon_expiry(offer).write(tx, valid_until);
 }
 
 std::int64_t store_coupons(
@@ -604,25 +607,25 @@ std::int64_t store_coupons(
     std::optional<TimeS> valid_until
 ) {
     std::int64_t added = 0;
-    db.transaction([&] {
-        db.lock(coupon_purpose);
-        if (valid_until && *valid_until < coupon_expiry(offer).read(db).value_or(time_s_max)) {
-            coupon_expiry(offer).write(db, *valid_until);
+    db.transaction([&](Transaction& tx) {
+        tx.lock(coupon_purpose);
+        if (valid_until && *valid_until < coupon_expiry(offer).read(tx).value_or(time_s_max)) {
+            coupon_expiry(offer).write(tx, *valid_until);
         }
         if (coupons.empty()) {
             return;
         }
-        db.run("INSERT INTO coupon_offers (offer) VALUES ($1) ON CONFLICT DO NOTHING", {offer});
-        const Row before = db.one("SELECT * FROM coupon_offers WHERE offer = $1", {offer}).value();
+        tx.run("INSERT INTO coupon_offers (offer) VALUES ($1) ON CONFLICT DO NOTHING", {offer});
+        const Row before = tx.one("SELECT * FROM coupon_offers WHERE offer = $1", {offer}).value();
         added = 0;
         for (const auto& [digest, code, ending] : coupons) {
-            added += db.run(
+            added += tx.run(
                 "INSERT INTO coupons (digest, offer, n, code, ending, valid_until)"
                 " VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT (digest) DO NOTHING",
                 {digest, offer, before.integer("imported") + added, code, ending, valid_until}
             );
         }
-        db.run(
+        tx.run(
             "UPDATE coupon_offers SET imported = imported + $2, low_at = $3 WHERE offer = $1",
             {offer, added, (coupons_left(before) + added) / 10}
         );
@@ -639,16 +642,16 @@ std::int64_t delete_unsold_coupons(
     // The concatenation makes the database search by digest, and not scan the offer.
     const std::string listed = "DELETE FROM coupons WHERE digest IN ({}) AND offer || '' = $1 AND ";
     std::int64_t deleted = 0;
-    db.transaction([&] {
-        db.lock(coupon_purpose);
+    db.transaction([&](Transaction& tx) {
+        tx.lock(coupon_purpose);
         if (digests.empty()) {
-            deleted = db.run("DELETE FROM coupons WHERE offer = $1 AND " + unsold, {offer});
+            deleted = tx.run("DELETE FROM coupons WHERE offer = $1 AND " + unsold, {offer});
         } else {
-            const auto gaps = run_in_bulk(db, listed + unsold + " RETURNING n", {offer}, digests);
-            close_coupon_gaps(db, offer, gaps);
+            const auto gaps = run_in_bulk(tx, listed + unsold + " RETURNING n", {offer}, digests);
+            close_coupon_gaps(tx, offer, gaps);
             deleted = std::ssize(gaps);
         }
-        db.run(
+        tx.run(
             "UPDATE coupon_offers SET imported = imported - $2,"
             " low_at = (imported - $2 - taken) / 10 WHERE offer = $1 AND $2 > 0",
             {offer, deleted}
@@ -660,10 +663,8 @@ std::int64_t delete_unsold_coupons(
 void add_coupon_job(Gateway& gateway) {
     gateway.outbox().on(
         "coupon_confirmed",
-        [&gateway](const Answer& answer, const JsonValue& note) {
-            finish_coupon(
-                gateway.db(), note.text_in("offer"), note.text_in("redemption"), answer.ok()
-            );
+        [](Transaction& tx, const Answer& answer, const JsonValue& note) {
+            finish_coupon(tx, note.text_in("offer"), note.text_in("redemption"), answer.ok());
         }
     );
     const RecoverySteps steps{

@@ -31,8 +31,8 @@ inline bool are_coupons_low(const Row& offer) {
 inline Mark<TimeS> coupon_expiry(const std::string& offer) {
     return Mark<TimeS>("coupons.valid_until").of(offer);
 }
-// Throws 409 `codes_expire` if an unsold code expires earlier. REQUIRES: inside a transaction.
-void set_coupon_expiry(Database& db, const std::string& offer, TimeS valid_until);
+// Throws 409 `codes_expire` if an unsold code expires earlier.
+void set_coupon_expiry(Transaction& tx, const std::string& offer, TimeS valid_until);
 
 std::vector<std::string_view> coupon_schema();
 

@@ -93,8 +93,8 @@ Json store_details(
     read_offer(gateway, offer);
     Database& db = gateway.db();
     // Stored details with a time in the future come from a wrong clock, so any others replace them.
-    db.transaction([&] {
-        const std::int64_t stored = db.run(
+    db.transaction([&](Transaction& tx) {
+        const std::int64_t stored = tx.run(
             "INSERT INTO offer_details (offer, signed_ms, details) VALUES ($1, $2, $3) "
             "ON CONFLICT (offer) DO UPDATE "
             "SET signed_ms = excluded.signed_ms, details = excluded.details "
@@ -103,9 +103,9 @@ Json store_details(
         );
         need(stored > 0, 409, "details_outdated", tr("newer details of this offer are stored"));
         if (!photo.empty()) {
-            store_photo(db, offer, photo);
+            store_photo(tx, offer, photo);
         } else if (removes_photo) {
-            db.run("DELETE FROM offer_photos WHERE offer = $1 AND image IS NOT NULL", {offer});
+            tx.run("DELETE FROM offer_photos WHERE offer = $1 AND image IS NOT NULL", {offer});
         }
     });
     return details;
@@ -311,10 +311,10 @@ Json take_photo_down(Gateway& gateway, const Call& call) {
     const std::string digest = image_in_path(call);
     Database& db = gateway.db();
     std::int64_t offers = 0;
-    db.transaction([&] {
-        offers = db.run("UPDATE offer_photos SET image = NULL WHERE digest = $1", {digest});
+    db.transaction([&](Transaction& tx) {
+        offers = tx.run("UPDATE offer_photos SET image = NULL WHERE digest = $1", {digest});
         need(offers > 0, 404, "not_found", tr("there is no such image"));
-        db.run("INSERT INTO banned_photos (digest) VALUES ($1) ON CONFLICT DO NOTHING", {digest});
+        tx.run("INSERT INTO banned_photos (digest) VALUES ($1) ON CONFLICT DO NOTHING", {digest});
     });
     return json_object({{"offers", offers}});
 }

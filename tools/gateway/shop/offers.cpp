@@ -102,7 +102,7 @@ Json send_offer_command(
     Call& call,
     std::string_view type,
     const std::function<tools::Draft()>& draft,
-    const std::function<void()>& alongside = {}
+    const std::function<void(Transaction&)>& alongside = {}
 ) {
     need_command_type(gateway, type);
     const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
@@ -115,12 +115,12 @@ Json send_offer_command(
     return answer;
 }
 
-std::function<void()> storing_expiry(
-    Gateway& gateway, const std::string& offer, std::optional<TimeS> valid_until
+std::function<void(Transaction&)> storing_expiry(
+    const std::string& offer, std::optional<TimeS> valid_until
 ) {
-    return [&gateway, offer, valid_until] {
+    return [offer, valid_until](Transaction& tx) {
         if (valid_until) {
-            set_coupon_expiry(gateway.db(), offer, *valid_until);
+            set_coupon_expiry(tx, offer, *valid_until);
         }
     };
 }
@@ -153,7 +153,7 @@ Json publish_own_offer(Gateway& gateway, Call& call, const std::string& programm
     need_end_before_expiry(terms, valid_until);
     const auto draft = [&] { return publish.draft(gateway.node().rules()); };
     return send_offer_command(
-        gateway, call, "offer.publish", draft, storing_expiry(gateway, offer, valid_until)
+        gateway, call, "offer.publish", draft, storing_expiry(offer, valid_until)
     );
 }
 
@@ -201,7 +201,7 @@ Json change_own_offer(Gateway& gateway, Call& call) {
     Json answer = nullptr;
     gateway.db().exclusively("offers", true, [&] {
         answer = send_offer_command(
-            gateway, call, "offer.revise", revision, storing_expiry(gateway, offer, valid_until)
+            gateway, call, "offer.revise", revision, storing_expiry(offer, valid_until)
         );
     });
     return answer;

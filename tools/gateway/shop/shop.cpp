@@ -235,10 +235,10 @@ Json reserve_at_counter(Gateway& gateway, Call& call) {
 // Counters and webhooks begin with the first start, and then also cover downtime.
 void begin_sales(Gateway& gateway) {
     const std::uint64_t size = number_of(gateway.node().read("/v1/ledger"), "size");
-    gateway.db().transaction([&] {
-        gateway.db().lock(sales_mark.name());
-        if (!sales_mark.read(gateway.db())) {
-            sales_mark.write(gateway.db(), size - 1);
+    gateway.db().transaction([&](Transaction& tx) {
+        tx.lock(sales_mark.name());
+        if (!sales_mark.read(tx)) {
+            sales_mark.write(tx, size - 1);
         }
     });
 }
@@ -271,15 +271,15 @@ void follow_sales(Gateway& gateway) {
         }
         const TreeSize last = number_of(sales.back(), "leaf_index");
         bool is_next_page = false;
-        gateway.db().transaction([&] {
+        gateway.db().transaction([&](Transaction& tx) {
             // After a lost database session or a failover, the cursor may have moved.
-            gateway.db().lock(sales_mark.name());
-            is_next_page = sales_mark.read(gateway.db()) == after;
+            tx.lock(sales_mark.name());
+            is_next_page = sales_mark.read(tx) == after;
             if (is_next_page) {
                 for (const JsonValue& sale : sales) {
                     announce_sale(gateway, sale);
                 }
-                sales_mark.write(gateway.db(), last);
+                sales_mark.write(tx, last);
             }
         });
         after = last;

@@ -98,9 +98,9 @@ std::string grant_id_of_case(Gateway& gateway, const Row& row) {
     );
 }
 
-// REQUIRES: inside a transaction.
 void give_goodwill(
     Gateway& gateway,
+    Transaction& tx,
     const Call& call,
     const GrantTerms& terms,
     const Row& row,
@@ -131,7 +131,7 @@ void give_goodwill(
              : exceeds_account ? "account"
                                : "clerk"},
         });
-        need_approval(gateway, call, {.kind = "goodwill", .preview = preview, .account = account});
+        need_approval(tx, call, {.kind = "goodwill", .preview = preview, .account = account});
     }
     gateway.count(goodwill_counter(gateway, account, today()), points);
     Grant grant;
@@ -141,7 +141,7 @@ void give_goodwill(
     grant.reason = "goodwill";
     grant.time = now();
     Amount room = terms.month_budget;  // the goodwill limits already bound the waiting points
-    const std::string_view result = give_grant(gateway, terms, grant, room);
+    const std::string_view result = give_grant(gateway, tx, terms, grant, room);
     if (result != "accepted" && result != "known") {
         throw Problem(409, "grant_refused", tr("no goodwill is possible: {}", result));
     }
@@ -165,13 +165,13 @@ Json answer_case(Gateway& gateway, Call& call) {
     };
     in.finish();
     Database& db = gateway.db();
-    db.transaction([&] {
-        db.lock("goodwill " + row.text("account"));
-        need_open_case(claim_case_for_answer(db, id));
+    db.transaction([&](Transaction& tx) {
+        tx.lock("goodwill " + row.text("account"));
+        need_open_case(claim_case_for_answer(tx, id));
         if (terms) {
-            give_goodwill(gateway, call, *terms, row, answer);
+            give_goodwill(gateway, tx, call, *terms, row, answer);
         } else {
-            close_case(db, id, "answered", clerk);
+            close_case(tx, id, "answered", clerk);
         }
         add_message(gateway, answer);
     });
@@ -192,22 +192,20 @@ std::optional<bool> is_goodwill_paid(Gateway& gateway, const Row& row) {
     return state == issued || state == duplicate;
 }
 
-// REQUIRES: inside a transaction.
-void settle_goodwill(Gateway& gateway, std::int64_t id) {
-    Database& db = gateway.db();
-    if (!lock_case(db, id)) {
+void settle_goodwill(Gateway& gateway, Transaction& tx, std::int64_t id) {
+    if (!lock_case(tx, id)) {
         return;
     }
-    const auto row = db.one("SELECT * FROM cases WHERE id = $1 AND outcome = 'paying'", {id});
+    const auto row = tx.one("SELECT * FROM cases WHERE id = $1 AND outcome = 'paying'", {id});
     if (const auto is_paid = row ? is_goodwill_paid(gateway, *row) : std::nullopt) {
         const std::string& account = row.value().text("account");
         const auto answer =
-            db.one("SELECT at, points FROM messages WHERE case_id = $1 AND kind = 'pending'", {id});
+            tx.one("SELECT at, points FROM messages WHERE case_id = $1 AND kind = 'pending'", {id});
         if (answer && !*is_paid) {
             const Day day = day_of(answer->integer("at"));
             gateway.count(goodwill_counter(gateway, account, day), -answer->integer("points"));
         }
-        settle_case_goodwill(db, id, account, *is_paid);
+        settle_case_goodwill(tx, id, account, *is_paid);
     }
 }
 
@@ -217,7 +215,9 @@ void follow_goodwill(Gateway& gateway) {
     for (const Row& row :
          gateway.db().all("SELECT * FROM cases WHERE outcome = 'paying' ORDER BY id LIMIT 1000")) {
         if (is_goodwill_paid(gateway, row).has_value()) {
-            gateway.db().transaction([&] { settle_goodwill(gateway, row.integer("id")); });
+            gateway.db().transaction([&](Transaction& tx) {
+                settle_goodwill(gateway, tx, row.integer("id"));
+            });
         }
     }
 }
@@ -234,10 +234,10 @@ void repeat_lost_goodwill(Gateway& gateway) {
     }
     const GrantTermsPtr terms = need_grant_terms(gateway);
     Database& db = gateway.db();
-    db.transaction([&] {
-        db.lock(lost_goodwill_mark.name());
+    db.transaction([&](Transaction& tx) {
+        tx.lock(lost_goodwill_mark.name());
         need_reconciled(gateway, "grants");
-        for (const Row& row : db.all(
+        for (const Row& row : tx.all(
                  "SELECT cases.*, points FROM cases JOIN messages ON case_id = cases.id"
                  " WHERE outcome = 'compensated' AND closed >= $1 AND messages.kind = 'answer'",
                  {lost_goodwill_since(gateway)}
@@ -250,17 +250,17 @@ void repeat_lost_goodwill(Gateway& gateway) {
                 .time = row.integer("closed"),
             };
             Amount room = grant.points;
-            give_grant(gateway, *terms, grant, room);
+            give_grant(gateway, tx, *terms, grant, room);
         }
-        lost_goodwill_mark.clear(db);
+        lost_goodwill_mark.clear(tx);
     });
 }
 
 void add_goodwill_job(Gateway& gateway) {
-    const auto on_rewind = [&gateway](const LedgerCut& cut) {
-        gateway.db().lock(lost_goodwill_mark.name());
+    const auto on_rewind = [&gateway](Transaction& tx, const LedgerCut& cut) {
+        tx.lock(lost_goodwill_mark.name());
         const TimeS since = std::max<TimeS>(cut.time - clock_tolerance_ms / ms_per_s, 0);
-        lost_goodwill_mark.write(gateway.db(), std::min(since, lost_goodwill_since(gateway)));
+        lost_goodwill_mark.write(tx, std::min(since, lost_goodwill_since(gateway)));
     };
     add_recovery_steps(gateway, {.name = "goodwill", .on_rewind = on_rewind});
     gateway.every_round("goodwill", [&gateway] {

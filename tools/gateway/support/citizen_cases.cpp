@@ -77,9 +77,9 @@ Json open_own_case(Gateway& gateway, const Call& call) {
         gateway.mac({"case", user.account, fields.kind, subject, text}).substr(0, link_id_digits);
     Database& db = gateway.db();
     Json opened = nullptr;
-    db.transaction([&] {
-        const OpenedCase one = open_citizen_case(gateway, reference, fields, text);
-        const auto open = db.all(
+    db.transaction([&](Transaction& tx) {
+        const OpenedCase one = open_citizen_case(gateway, tx, reference, fields, text);
+        const auto open = tx.all(
             "SELECT id FROM cases WHERE account = $1 AND source = 'citizen' AND closed IS NULL "
             "AND kind <> 'rebind'",
             {user.account}
@@ -91,7 +91,7 @@ Json open_own_case(Gateway& gateway, const Call& call) {
             tr("You have {} open requests. Please wait for an answer first", own_open_cases_max)
         );
         opened =
-            own_case_json(gateway, db.one("SELECT * FROM cases WHERE id = $1", {one.id}).value());
+            own_case_json(gateway, tx.one("SELECT * FROM cases WHERE id = $1", {one.id}).value());
     });
     return opened;
 }

@@ -96,19 +96,19 @@ Json take_disputes(Gateway& gateway, const PeerCall& call) {
     }
     in.finish();
     Database& db = gateway.db();
-    db.transaction([&] {
-        db.lock("cases");
+    db.transaction([&](Transaction& tx) {
+        tx.lock("cases");
         std::set<std::string> fresh = accounts;
-        for (const Row& row : open_disputes(db, "peer")) {
+        for (const Row& row : open_disputes(tx, "peer")) {
             if (row.text("peer") == call.from && fresh.erase(row.text("account")) == 0) {
-                delete_peer_case(db, call.from, reference_of_case(row));
+                delete_peer_case(tx, call.from, reference_of_case(row));
             }
         }
         for (const std::string& account : fresh) {
             const NewCase fields{
                 .source = {}, .kind = "recovery_disputed", .topic = {}, .account = account
             };
-            open_peer_case(db, call.from, random_id(), fields);
+            open_peer_case(tx, call.from, random_id(), fields);
         }
     });
     return json_object({});

@@ -79,8 +79,8 @@ Json forward_case(Gateway& gateway, Call& call) {
                                    : "no_gateway";
     const std::int64_t id = row.integer("id");
     const std::int64_t clerk = call.staff.value().number;
-    gateway.db().transaction([&] {
-        if (set_case_holder(gateway.db(), id, result == "forwarded" ? peer : "")) {
+    gateway.db().transaction([&](Transaction& tx) {
+        if (set_case_holder(tx, id, result == "forwarded" ? peer : "")) {
             add_message(gateway, {.kind = result, .case_id = id, .author = clerk, .peer = peer});
         } else {  // the case was erased meanwhile
             forget_case_at(gateway, peer, row);
@@ -97,9 +97,9 @@ Json take_case_reply(Gateway& gateway, const PeerCall& call) {
     const Message text = read_reply_text(in);
     in.finish();
     Database& db = gateway.db();
-    db.transaction([&] {
-        const std::int64_t id = release_forwarded_case(db, topic);
-        const auto last = db.one(
+    db.transaction([&](Transaction& tx) {
+        const std::int64_t id = release_forwarded_case(tx, topic);
+        const auto last = tx.one(
             "SELECT * FROM messages WHERE case_id = $1 AND peer = $2 ORDER BY id DESC LIMIT 1",
             {id, call.from}
         );
@@ -151,8 +151,8 @@ Json reply_to_case(Gateway& gateway, Call& call) {
     const char* const outcome = answer.ok() ? "replied" : "obsolete";
     const std::int64_t id = row.integer("id");
     const std::int64_t clerk = call.staff.value().number;
-    gateway.db().transaction([&] {
-        need_open_case(close_case(gateway.db(), id, outcome, clerk));
+    gateway.db().transaction([&](Transaction& tx) {
+        need_open_case(close_case(tx, id, outcome, clerk));
         add_message(gateway, {.kind = outcome, .case_id = id, .author = clerk, .text = text});
     });
     return json_object({{"outcome", outcome}});
@@ -162,7 +162,7 @@ Json forget_peer_case(Gateway& gateway, const PeerCall& call) {
     FieldReader in(call.message);
     const std::string reference = in.hex("case", link_id_digits);
     in.finish();
-    gateway.db().transaction([&] { delete_peer_case(gateway.db(), call.from, reference); });
+    gateway.db().transaction([&](Transaction& tx) { delete_peer_case(tx, call.from, reference); });
     return json_object({});
 }
 

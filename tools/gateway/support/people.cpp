@@ -69,13 +69,13 @@ Json find_person(Gateway& gateway, Call& call) {
     const std::int64_t staff = call.staff.value().number;
     std::string account = is_code ? "" : search_account(gateway, typed);
     Database& db = gateway.db();
-    db.transaction([&] {
-        db.lock(fmt::format("searches {}", staff));
-        db.run(
+    db.transaction([&](Transaction& tx) {
+        tx.lock(fmt::format("searches {}", staff));
+        tx.run(
             "DELETE FROM search_misses WHERE staff = $1 AND at <= $2",
             {staff, credential_time() - search_miss_life_s}
         );
-        const auto misses = db.all(
+        const auto misses = tx.all(
             "SELECT at FROM search_misses WHERE staff = $1 AND id LIKE $2", {staff, kind + "%"}
         );
         need(
@@ -89,7 +89,7 @@ Json find_person(Gateway& gateway, Call& call) {
             account = use_support_code(gateway, query, staff);
         }
         if (account.empty()) {
-            db.run(
+            tx.run(
                 "INSERT INTO search_misses (staff, id, at) VALUES ($1, $2, $3)",
                 {staff, kind + random_id(), credential_time()}
             );
@@ -221,20 +221,22 @@ void freeze_for_staff(
         return Submission{
             .body = gateway.node().command(id, freeze.draft()),
             .completion = {.handler = "staff_froze", .note = note},
-            .alongside = [&] { gateway.limit(counter, 1, max); },
+            .alongside = [&](Transaction& tx) { gateway.limit(tx, counter, 1, max); },
         };
     });
 }
 
-// The holder's phone can still read the message. REQUIRES: inside a transaction.
-void end_stolen_logins(Gateway& gateway, const Call& call, const std::string& account) {
+// The holder's phone can still read the message.
+void end_stolen_logins(
+    Gateway& gateway, Transaction& tx, const Call& call, const std::string& account
+) {
     const auto logins = logins_of(gateway, need_user(user_of_account(gateway, account)));
     audit_details(gateway, call, fmt::format("logins={}", logins.size()));
     if (logins.empty()) {
         return;
     }
-    drop_other_logins(gateway.db(), account);
-    drop_first_login(gateway.db(), account);
+    drop_other_logins(tx, account);
+    drop_first_login(tx, account);
     add_message(
         gateway,
         {.kind = "login_ended",
@@ -266,18 +268,20 @@ Json freeze_person(Gateway& gateway, Call& call) {
         uncharged = 1;
     }
     if (is_login_stolen) {
-        gateway.db().transaction([&] {
-            gateway.limit(counter, uncharged, gateway.state<PeopleSettings>().freezes_a_day);
-            end_stolen_logins(gateway, call, account);
+        gateway.db().transaction([&](Transaction& tx) {
+            gateway.limit(tx, counter, uncharged, gateway.state<PeopleSettings>().freezes_a_day);
+            end_stolen_logins(gateway, tx, call, account);
         });
     }
     return json_object({});
 }
 
-void end_staff_freeze(Gateway& gateway, const Answer& answer, const JsonValue& note) {
-    gateway.refund_if_refused(answer, member_of(note, "charges"));
+void end_staff_freeze(
+    Gateway& gateway, Transaction& tx, const Answer& answer, const JsonValue& note
+) {
+    gateway.refund_if_refused(tx, answer, member_of(note, "charges"));
     if (gateway.has("wallet")) {
-        note_sent_freeze(gateway.db(), text_of(note, "account"), answer);
+        note_sent_freeze(tx, text_of(note, "account"), answer);
     }
     if (answer.ok()) {
         add_message(

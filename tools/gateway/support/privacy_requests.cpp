@@ -21,11 +21,15 @@ namespace {
 // Withdraws one link, or all if `only` is empty, and returns how many. It needs approval, because
 // providers then delete the unsent rides.
 std::size_t withdraw_links_of(
-    Gateway& gateway, const Call& call, const std::string& account, const std::string& only
+    Gateway& gateway,
+    Transaction& tx,
+    const Call& call,
+    const std::string& account,
+    const std::string& only
 ) {
     std::vector<std::string> ids;
     for (const UserLink& link : find_user_links(
-             gateway.db(), "WHERE account = $1 AND $2 IN ('', id) ORDER BY id", {account, only}
+             tx, "WHERE account = $1 AND $2 IN ('', id) ORDER BY id", {account, only}
          )) {
         if (link_states().allows(link.state, LinkState::withdrawn)) {
             ids.push_back(link.id);
@@ -34,28 +38,28 @@ std::size_t withdraw_links_of(
     if (!ids.empty()) {
         const Json preview = json_object({{"links", ids}});
         need_approval(
-            gateway, call, {.kind = "consent_withdrawal", .preview = preview, .account = account}
+            tx, call, {.kind = "consent_withdrawal", .preview = preview, .account = account}
         );
     }
     for (const std::string& id : ids) {
-        withdraw_link(gateway, id);
+        withdraw_link(gateway, tx, id);
     }
     return ids.size();
 }
 
 // Returns whether the account had a number. It needs approval, because a clerk can end the login
 // alone, and the holder's way back is a rebinding, which rests on the number.
-bool withdraw_phone_of(Gateway& gateway, const Call& call, const std::string& account) {
+bool withdraw_phone_of(
+    Gateway& gateway, Transaction& tx, const Call& call, const std::string& account
+) {
     const std::string hint = phone_hint(gateway, account);
     if (hint.empty()) {
         return false;
     }
     const Json preview = json_object({{"phone", hint}});
-    need_approval(
-        gateway, call, {.kind = "phone_deletion", .preview = preview, .account = account}
-    );
-    cancel_rebinding(gateway, account);
-    return delete_phone(gateway, account);
+    need_approval(tx, call, {.kind = "phone_deletion", .preview = preview, .account = account});
+    cancel_rebinding(gateway, tx, account);
+    return delete_phone(gateway, tx, account);
 }
 
 Json record_withdrawal(Gateway& gateway, Call& call) {
@@ -67,22 +71,22 @@ Json record_withdrawal(Gateway& gateway, Call& call) {
         consent == "links" && in.has("link") ? in.hex("link", link_id_digits) : "";
     in.finish();
     std::size_t ended = 0;
-    gateway.db().transaction([&] {
+    gateway.db().transaction([&](Transaction& tx) {
         NewMessage message{
             .kind = "withdrawn", .account = account, .author = call.staff.value().number
         };
         if (consent == "phone") {
-            ended = withdraw_phone_of(gateway, call, account) ? 1 : 0;
+            ended = withdraw_phone_of(gateway, tx, call, account) ? 1 : 0;
             message.text =
                 tr("Customer service has deleted your phone number. If you did not ask for this, "
                    "contact us");
         } else if (consent == "pooling") {
-            ended = withdraw_pooling(gateway.db(), account) ? 1 : 0;
+            ended = withdraw_pooling(tx, account) ? 1 : 0;
             message.text =
                 tr("Customer service has ended the pooling of your credits. If you did not ask for "
                    "this, contact us");
         } else {
-            ended = withdraw_links_of(gateway, call, account, link);
+            ended = withdraw_links_of(gateway, tx, call, account, link);
             message.text =
                 tr("Customer service has unlinked your card or meter. If you did not ask for this, "
                    "contact us");

@@ -60,8 +60,8 @@ Json approve_rebinding(Gateway& gateway, Call& call) {
     const std::string freeze = fmt::format("rebinding freeze {} {}", account, case_id);
     const auto view = read_account(gateway, account);
     std::optional<Rebinding> rebinding;
-    gateway.db().transaction([&] {
-        rebinding = lock_rebinding(gateway, account);
+    gateway.db().transaction([&](Transaction& tx) {
+        rebinding = lock_rebinding(gateway, tx, account);
         need_proven_number(
             rebinding && rebinding->state == "asked" && rebinding->case_id == case_id
         );
@@ -70,13 +70,11 @@ Json approve_rebinding(Gateway& gateway, Call& call) {
             {"phone", phone_hint(gateway, account)},
             {"identified_by", identified_by},
         });
-        need_approval(
-            gateway, call, {.kind = "rebind_login", .preview = preview, .account = account}
-        );
-        need_open_case(close_case(gateway.db(), case_id, "rebinding", call.staff.value().number));
-        begin_rebinding_wait(gateway, *rebinding);
+        need_approval(tx, call, {.kind = "rebind_login", .preview = preview, .account = account});
+        need_open_case(close_case(tx, case_id, "rebinding", call.staff.value().number));
+        begin_rebinding_wait(gateway, tx, *rebinding);
         if (view) {
-            note_earlier_freeze(gateway, *view);
+            note_earlier_freeze(gateway, tx, *view);
         }
         gateway.outbox().queue(freeze, rebinding_freeze(gateway, *rebinding, freeze));
     });
@@ -90,7 +88,7 @@ void add_rebinding(Gateway& gateway, FieldReader& /*section*/) {
     }
     gateway.outbox().on(
         "rebinding freeze",
-        [&gateway](const Answer& answer, const JsonValue& note) {
+        [&gateway](Transaction&, const Answer& answer, const JsonValue& note) {
             if (!answer.ok() && answer.code() != "account_frozen") {
                 const std::uint64_t id = number_of(note, "case");
                 const Message text = tr(

@@ -70,7 +70,7 @@ Json request_suspension_change(
         return Submission{
             .body = gateway.node().command(id, change.draft()),
             .completion = {.handler = "suspension", .note = note},
-            .alongside = [&] { need_approval(gateway, call, request); },
+            .alongside = [&](Transaction& tx) { need_approval(tx, call, request); },
         };
     });
     return json_object({});
@@ -91,7 +91,9 @@ Json reinstate_person(Gateway& gateway, Call& call) {
     return request_suspension_change(gateway, call, user, "");
 }
 
-void end_suspension_change(Gateway& gateway, const Answer& answer, const JsonValue& note) {
+void end_suspension_change(
+    Gateway& gateway, Transaction& tx, const Answer& answer, const JsonValue& note
+) {
     const std::string account = text_of(note, "account");
     const std::string reason = text_of(note, "reason");
     if (!answer.ok()) {
@@ -108,12 +110,12 @@ void end_suspension_change(Gateway& gateway, const Answer& answer, const JsonVal
         .author = static_cast<std::int64_t>(number_of(note, "staff")),
     };
     if (reason.empty()) {
-        reinstate_user(gateway, account);
+        reinstate_user(tx, account);
         message.text = tr(
             "The suspension of your account has been lifted. Link your cards again to earn points"
         );
     } else {
-        suspend_user(gateway, account, reason, static_cast<TimeS>(number_of(note, "until")));
+        suspend_user(gateway, tx, account, reason, static_cast<TimeS>(number_of(note, "until")));
         message.text =
             tr("The operator has suspended your account. You keep your points, but cannot earn or "
                "spend any. To object, contact customer service");

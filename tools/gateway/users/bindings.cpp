@@ -80,12 +80,14 @@ std::vector<Row> added_logins_of(Gateway& gateway, const User& user) {
 }
 
 // If a person got two accounts before the unionid was known, the first to log in keeps it.
-void store_union_login(Gateway& gateway, const Session& session, const User& user) {
+void store_union_login(
+    Gateway& gateway, Transaction& tx, const Session& session, const User& user
+) {
     const std::string& login = session.union_login;
     if (login.empty() || (began_with_wechat(user) && session.login != user.login)) {
         return;
     }
-    gateway.db().lock("login " + login);
+    tx.lock("login " + login);
     if (!user_of_login(gateway, login)) {
         store_other_login(gateway, login, user.account, "");
     }
@@ -141,26 +143,30 @@ std::optional<User> recognise_login(Gateway& gateway, const Session& session) {
         user.has_value() == user_of_login(gateway, session.union_login).has_value()) {
         return user;
     }
-    gateway.db().transaction([&] {
-        gateway.db().lock("login " + session.login);
+    gateway.db().transaction([&](Transaction& tx) {
+        tx.lock("login " + session.login);
         if (user = user_of_login(gateway, session.login); user) {
-            store_union_login(gateway, session, *user);
+            store_union_login(gateway, tx, session, *user);
         } else if (user = user_of_login(gateway, session.union_login); user) {
-            replace_wechat_login(gateway.db(), *user, session.login);
+            replace_wechat_login(tx, *user, session.login);
         }
     });
     return user_of_login(gateway, session.login);
 }
 
 bool bind_login(
-    Gateway& gateway, const Session& session, const std::string& account, const std::string& adder
+    Gateway& gateway,
+    Transaction& tx,
+    const Session& session,
+    const std::string& account,
+    const std::string& adder
 ) {
     const std::string& login = session.login;
-    gateway.db().lock("login " + login);
+    tx.lock("login " + login);
     if (const auto known = user_of_login(gateway, login)) {
         return known->account == account;
     }
-    const bool is_first = set_first_login(gateway.db(), account, login);
+    const bool is_first = set_first_login(tx, account, login);
     if (!is_first && (adder.empty() || count_lost_phones(gateway, account, 0) > 0)) {
         return false;
     }
@@ -179,12 +185,12 @@ bool bind_login(
         const User added{.account = account, .name = user.name, .login = login};
         gateway.outbox().webhook("login.added", random_id(), user_json(added));
     }
-    store_union_login(gateway, session, user);
+    store_union_login(gateway, tx, session, user);
     return true;
 }
 
 void note_key_of_first_login(
-    Database& db, const client::AccountView& view, const std::string& key
+    Transaction& tx, const client::AccountView& view, const std::string& key
 ) {
     need(
         !view.change || (view.change->kind != "disputed" && is_lasting_key(view, key)),
@@ -192,7 +198,7 @@ void note_key_of_first_login(
         "change_open",
         tr("You cannot add a login while your account is frozen, or a change of it is pending")
     );
-    set_login_key(db, view.account, key, view.as_of);
+    set_login_key(tx, view.account, key, view.as_of);
 }
 
 // A recovery ends all keys, and so leaves the login that asked for it.
@@ -214,18 +220,21 @@ std::string key_of_session(Gateway& gateway, const Session& session, const User&
 }
 
 void drop_logins_of_ended_keys(
-    Gateway& gateway, const User& user, const std::optional<client::AccountView>& view
+    Gateway& gateway,
+    Transaction& tx,
+    const User& user,
+    const std::optional<client::AccountView>& view
 ) {
-    if (!view && is_doubtful_account(gateway.db(), user.account)) {
+    if (!view && is_doubtful_account(tx, user.account)) {
         return;  // it may be opened again with the same key
     }
     // The user is read again, because the holder may have bound their own login meanwhile.
     if (view && has_first_login_ended(gateway, user, *view) &&
         user_of_account(gateway, user.account).value_or(user).login == user.login) {
-        drop_first_login(gateway.db(), user.account);
-        drop_other_logins(gateway.db(), user.account);  // so that one of them can become the first
+        drop_first_login(tx, user.account);
+        drop_other_logins(tx, user.account);  // so that one of them can become the first
         if (!phone_digest(gateway, user.account).empty()) {
-            delete_phone(gateway, user.account);  // only that login can have verified it
+            delete_phone(gateway, tx, user.account);  // only that login can have verified it
         }
     }
     for (const Row& row : added_logins_of(gateway, user)) {
@@ -236,9 +245,9 @@ void drop_logins_of_ended_keys(
 }
 
 void drop_added_logins(Gateway& gateway, const User& user) {
-    gateway.db().transaction([&] {
+    gateway.db().transaction([&](Transaction& tx) {
         count_lost_phones(gateway, user.account, 1);
-        gateway.db().run(
+        tx.run(
             "DELETE FROM other_logins WHERE account=$1 AND way<>$2",
             {user.account, began_with_wechat(user) ? "union" : ""}
         );

@@ -16,7 +16,7 @@ void need_unfrozen(const std::optional<client::AccountView>& account);
 void need_unsuspended(const User& user, const std::optional<client::AccountView>& account = {});
 
 // need_unfrozen() for the withdrawal of a consent. It exempts the counter, and the first login
-// unless that is contested or the account disputed. REQUIRES: outside a transaction.
+// unless that is contested or the account disputed.
 void need_right_to_withdraw(Gateway& gateway, const Call& call, const User& user);
 
 // Whether the caller may talk to staff, and read what was said. In a frozen account only the first

@@ -77,16 +77,18 @@ void stop_waiting_rebinding(
 }
 
 // Returns false if the login has another account.
-bool change_login(Gateway& gateway, const std::string& login, const std::string& account) {
+bool change_login(
+    Gateway& gateway, Transaction& tx, const std::string& login, const std::string& account
+) {
     const User before = need_user(user_of_account(gateway, account));
-    gateway.db().lock("login " + login);
+    tx.lock("login " + login);
     if (user_of_login(gateway, login).value_or(before).account != account) {
         return false;
     }
-    drop_other_logins(gateway.db(), account);
-    drop_first_login(gateway.db(), account);
-    set_first_login(gateway.db(), account, login);
-    end_login_contest(gateway, account);
+    drop_other_logins(tx, account);
+    drop_first_login(tx, account);
+    set_first_login(tx, account, login);
+    end_login_contest(gateway, tx, account);
     const Message text = tr("Your account has a new login. Its earlier logins no longer work");
     notify_of_rebinding(gateway, before, "done", now(), text);
     return true;
@@ -127,9 +129,9 @@ Json request_rebinding(Gateway& gateway, const Call& call) {
         tr("No account can be moved with this number. Contact the operator")
     );
     need_unsuspended(need_user(user_of_account(gateway, account)));
-    db.transaction([&] {
-        const auto last = lock_rebinding(gateway, account);
-        db.lock("login " + session.login);
+    db.transaction([&](Transaction& tx) {
+        const auto last = lock_rebinding(gateway, tx, account);
+        tx.lock("login " + session.login);
         if (is_pending_rebinding(find_rebinding(gateway, session.login))) {
             return;
         }
@@ -139,14 +141,16 @@ Json request_rebinding(Gateway& gateway, const Call& call) {
             "rebinding_pending",
             tr("Another login has already asked for this account. Contact the operator")
         );
-        gateway.limit("rebindings:" + phone_digest(gateway, account), 1, rebinding_requests_a_day);
-        db.run("DELETE FROM rebindings WHERE account=$1 OR login=$2", {account, session.login});
-        db.run(
+        gateway.limit(
+            tx, "rebindings:" + phone_digest(gateway, account), 1, rebinding_requests_a_day
+        );
+        tx.run("DELETE FROM rebindings WHERE account=$1 OR login=$2", {account, session.login});
+        tx.run(
             "INSERT INTO rebindings (account, login, state, case_id, at) "
             "VALUES ($1, $2, 'asked', $3, $4)",
             {account, session.login, open_rebinding_case(gateway, account), now()}
         );
-        request_user_review(db, account);  // which repeats the next step, if that fails
+        request_user_review(tx, account);  // which repeats the next step, if that fails
     });
     if (const auto view = read_account(gateway, account)) {
         dispute_contested_recovery(gateway, *view);
@@ -162,31 +166,31 @@ Json cancel_own_rebinding(Gateway& gateway, const Call& call) {
     const bool is_first_login = !login.empty() && !user.rests_on_key(login);
     call.fields().finish();
     bool was_waiting = false;
-    gateway.db().transaction([&] {
-        const auto rebinding = lock_rebinding(gateway, user.account);
+    gateway.db().transaction([&](Transaction& tx) {
+        const auto rebinding = lock_rebinding(gateway, tx, user.account);
         was_waiting = rebinding && rebinding->state == "waiting";
         if (!was_waiting) {
             return;
         }
         need(
-            is_first_login || !earlier_freeze_mark(gateway, user.account).is_set(gateway.db()),
+            is_first_login || !earlier_freeze_mark(gateway, user.account).is_set(tx),
             409,
             "account_frozen",
             tr("This phone cannot cancel the change, because the account was already frozen. Sign "
                "in with your login, or call customer service")
         );
-        cancel_rebinding(gateway, user.account);
+        cancel_rebinding(gateway, tx, user.account);
     });
     return json_object({{"cancelled", was_waiting}});
 }
 
 // The case closed with the approval. A decision from before then was about something else.
-void overrule_rebinding(Gateway& gateway, const std::string& account, TimeS decided) {
-    auto rebinding = lock_rebinding(gateway, account);
+void overrule_rebinding(
+    Gateway& gateway, Transaction& tx, const std::string& account, TimeS decided
+) {
+    auto rebinding = lock_rebinding(gateway, tx, account);
     if (!rebinding || rebinding->state != "waiting" ||
-        gateway.db().one(
-            "SELECT id FROM cases WHERE id=$1 AND closed>$2", {rebinding->case_id, decided}
-        )) {
+        tx.one("SELECT id FROM cases WHERE id=$1 AND closed>$2", {rebinding->case_id, decided})) {
         return;
     }
     set_rebinding_state(gateway, *rebinding, "cancelled");
@@ -245,11 +249,11 @@ void restart_rebinding_waits(Gateway& gateway) {
     // A wait that ends this late has just been restarted by another instance.
     const TimeS restarted = now() + rebinding_wait_seconds - 300;
     for (const Row& row : db.all("SELECT account FROM rebindings WHERE state='waiting'")) {
-        db.transaction([&] {
-            auto rebinding = lock_rebinding(gateway, row.text("account"));
+        db.transaction([&](Transaction& tx) {
+            auto rebinding = lock_rebinding(gateway, tx, row.text("account"));
             if (rebinding && rebinding->state == "waiting" && rebinding->at < restarted &&
                 user_of_account(gateway, rebinding->account)) {
-                begin_rebinding_wait(gateway, *rebinding);
+                begin_rebinding_wait(gateway, tx, *rebinding);
             }
         });
     }
@@ -296,12 +300,14 @@ std::optional<Rebinding> find_rebinding(Gateway& gateway, std::string_view accou
     };
 }
 
-std::optional<Rebinding> lock_rebinding(Gateway& gateway, const std::string& account) {
-    gateway.db().lock("rebinding " + account);
+std::optional<Rebinding> lock_rebinding(
+    Gateway& gateway, Transaction& tx, const std::string& account
+) {
+    tx.lock("rebinding " + account);
     return find_rebinding(gateway, account);
 }
 
-void begin_rebinding_wait(Gateway& gateway, Rebinding& rebinding) {
+void begin_rebinding_wait(Gateway& gateway, Transaction& /*tx*/, Rebinding& rebinding) {
     set_rebinding_state(gateway, rebinding, "waiting");
     notify_of_rebinding(
         gateway,
@@ -317,17 +323,17 @@ bool is_pending_rebinding(const std::optional<Rebinding>& rebinding) {
     return rebinding && (rebinding->state == "asked" || rebinding->state == "waiting");
 }
 
-void note_earlier_freeze(Gateway& gateway, const client::AccountView& view) {
-    earlier_freeze_mark(gateway, view.account).set(gateway.db(), view.state == "frozen");
+void note_earlier_freeze(Gateway& gateway, Transaction& tx, const client::AccountView& view) {
+    earlier_freeze_mark(gateway, view.account).set(tx, view.state == "frozen");
 }
 
-void cancel_rebinding(Gateway& gateway, const std::string& account) {
-    auto rebinding = lock_rebinding(gateway, account);
+void cancel_rebinding(Gateway& gateway, Transaction& tx, const std::string& account) {
+    auto rebinding = lock_rebinding(gateway, tx, account);
     if (!is_pending_rebinding(rebinding)) {
         return;
     }
     if (rebinding->state == "asked") {
-        close_case(gateway.db(), rebinding->case_id, "cancelled", 0);
+        close_case(tx, rebinding->case_id, "cancelled", 0);
         set_rebinding_state(gateway, *rebinding, "cancelled");
     } else {
         const Message text =
@@ -357,8 +363,8 @@ void report_other_recovery(Gateway& gateway, const client::AccountView& view) {
         .account = view.account,
         .due = view.change->at / ms_per_s,
     };
-    gateway.db().transaction([&] {
-        const std::int64_t id = open_case(gateway.db(), fields).id;
+    gateway.db().transaction([&](Transaction& tx) {
+        const std::int64_t id = open_case(tx, fields).id;
         const Message text =
             tr("case {}: a second person claims an account whose recovery is pending. Stop that "
                "recovery in time if it is a thief's",
@@ -388,8 +394,8 @@ bool is_login_contested(Gateway& gateway, const client::AccountView& view) {
             contested_login_mark(gateway, view.account).is_set(gateway.db()));
 }
 
-void need_uncontested_login(Gateway& gateway, const client::AccountView& view) {
-    lock_rebinding(gateway, view.account);
+void need_uncontested_login(Gateway& gateway, Transaction& tx, const client::AccountView& view) {
+    lock_rebinding(gateway, tx, view.account);
     need(
         !is_login_contested(gateway, view),
         409,
@@ -411,8 +417,8 @@ void follow_decisions(Gateway& gateway, const JsonValue::Array& notices) {
             !was_claimed_twice(gateway, account)) {
             continue;
         }
-        gateway.db().transaction([&] {
-            overrule_rebinding(gateway, account, required_number(notice, "time") / ms_per_s);
+        gateway.db().transaction([&](Transaction& tx) {
+            overrule_rebinding(gateway, tx, account, required_number(notice, "time") / ms_per_s);
             if (is_recovery) {
                 end_contested_logins(gateway, account);
             }
@@ -428,12 +434,12 @@ void finish_rebindings(Gateway& gateway) {
         "SELECT account FROM rebindings WHERE state='waiting' AND at<=$1 LIMIT 100", {now()}
     );
     for (const Row& row : due) {
-        gateway.db().transaction([&] {
-            auto rebinding = lock_rebinding(gateway, row.text("account"));
+        gateway.db().transaction([&](Transaction& tx) {
+            auto rebinding = lock_rebinding(gateway, tx, row.text("account"));
             if (!rebinding || rebinding->state != "waiting" || rebinding->at > now()) {
                 return;
             }
-            if (change_login(gateway, rebinding->login, rebinding->account)) {
+            if (change_login(gateway, tx, rebinding->login, rebinding->account)) {
                 disown_brought_keys(gateway, rebinding->account);
                 set_rebinding_state(gateway, *rebinding, "done");
             } else {
@@ -446,15 +452,15 @@ void finish_rebindings(Gateway& gateway) {
     }
 }
 
-void end_login_contest(Gateway& gateway, const std::string& account) {
-    if (const FlagMark mark = contested_login_mark(gateway, account); mark.is_set(gateway.db())) {
-        mark.set(gateway.db(), false);
+void end_login_contest(Gateway& gateway, Transaction& tx, const std::string& account) {
+    if (const FlagMark mark = contested_login_mark(gateway, account); mark.is_set(tx)) {
+        mark.set(tx, false);
     }
 }
 
-void forget_login_changes(Gateway& gateway, const std::string& account) {
-    gateway.db().run("DELETE FROM rebindings WHERE account=$1", {account});
-    gateway.db().run("DELETE FROM recovered_keys WHERE account=$1", {account});
+void forget_login_changes(Transaction& tx, const std::string& account) {
+    tx.run("DELETE FROM rebindings WHERE account=$1", {account});
+    tx.run("DELETE FROM recovered_keys WHERE account=$1", {account});
 }
 
 void note_recovery_key(
@@ -479,7 +485,9 @@ void note_recovered_keys(Gateway& gateway, const client::AccountView& view) {
     }
 }
 
-void drop_overruled_logins(Gateway& gateway, const User& user, const client::AccountView& view) {
+void drop_overruled_logins(
+    Gateway& gateway, Transaction& tx, const User& user, const client::AccountView& view
+) {
     // Any other end of a dispute leaves the account frozen.
     if (!user.is_disputed || view.state != "open") {
         return;
@@ -489,14 +497,13 @@ void drop_overruled_logins(Gateway& gateway, const User& user, const client::Acc
         won.insert(gateway.mac({"recovered key", key.public_key}));
     }
     std::set<std::string> brought;
-    for (const Row& row : gateway.db().all(
-             "SELECT digest FROM recovered_keys WHERE account=$1 AND until=0", {user.account}
-         )) {
+    for (const Row& row :
+         tx.all("SELECT digest FROM recovered_keys WHERE account=$1 AND until=0", {user.account})) {
         brought.insert(row.text("digest"));
     }
     if (won != brought) {
-        drop_other_logins(gateway.db(), user.account);
-        drop_first_login(gateway.db(), user.account);
+        drop_other_logins(tx, user.account);
+        drop_first_login(tx, user.account);
     }
 }
 
@@ -517,10 +524,14 @@ bool may_replace_login(Gateway& gateway, const std::string& account) {
 }
 
 void replace_login_by_key(
-    Gateway& gateway, const std::string& login, const std::string& account, const std::string& key
+    Gateway& gateway,
+    Transaction& tx,
+    const std::string& login,
+    const std::string& account,
+    const std::string& key
 ) {
-    cancel_rebinding(gateway, account);
-    const auto used = gateway.db().run(
+    cancel_rebinding(gateway, tx, account);
+    const auto used = tx.run(
         "UPDATE recovered_keys SET until=0 WHERE account=$1 AND digest=$2 AND until>$3",
         {account, gateway.mac({"recovered key", key}), now()}
     );
@@ -531,7 +542,7 @@ void replace_login_by_key(
         tr("Only a key that the operator has recovered in the last 30 days can replace the login")
     );
     need(
-        change_login(gateway, login, account),
+        change_login(gateway, tx, login, account),
         409,
         "account_exists",
         tr("This login already has an account")
@@ -556,7 +567,8 @@ void add_login_changes(Gateway& gateway) {
         gateway,
         {
             .name = "rebindings",
-            .on_restore = [&gateway](const LostPeriod&) { restart_rebinding_waits(gateway); },
+            .on_restore =
+                [&gateway](Transaction&, const LostPeriod&) { restart_rebinding_waits(gateway); },
             .report = std::bind_front(report_held_rebindings, std::ref(gateway)),
         }
     );

@@ -33,20 +33,21 @@ struct Rebinding {
 bool is_pending_rebinding(const std::optional<Rebinding>& rebinding);
 // The last rebinding of an account, or the one that a login has asked for.
 std::optional<Rebinding> find_rebinding(Gateway& gateway, std::string_view account_or_login);
-// Reads the rebinding after concurrent changes of this account's login have ended. REQUIRES: inside
-// a transaction, like the next six functions.
-std::optional<Rebinding> lock_rebinding(Gateway& gateway, const std::string& account);
+// Reads the rebinding after concurrent changes of this account's login have ended.
+std::optional<Rebinding> lock_rebinding(
+    Gateway& gateway, Transaction& tx, const std::string& account
+);
 // Notifies the holder, and starts the three days.
-void begin_rebinding_wait(Gateway& gateway, Rebinding& rebinding);
+void begin_rebinding_wait(Gateway& gateway, Transaction& tx, Rebinding& rebinding);
 // Stores whether an approval has found the account frozen, so that its keys cannot cancel.
-void note_earlier_freeze(Gateway& gateway, const client::AccountView& view);
+void note_earlier_freeze(Gateway& gateway, Transaction& tx, const client::AccountView& view);
 // Does nothing if none is pending.
-void cancel_rebinding(Gateway& gateway, const std::string& account);
+void cancel_rebinding(Gateway& gateway, Transaction& tx, const std::string& account);
 // Throws 409 `login_contested` if is_login_contested().
-void need_uncontested_login(Gateway& gateway, const client::AccountView& view);
+void need_uncontested_login(Gateway& gateway, Transaction& tx, const client::AccountView& view);
 // Call it when a freeze has ended, because then staff or a registrar have decided.
-void end_login_contest(Gateway& gateway, const std::string& account);
-void forget_login_changes(Gateway& gateway, const std::string& account);
+void end_login_contest(Gateway& gateway, Transaction& tx, const std::string& account);
+void forget_login_changes(Transaction& tx, const std::string& account);
 
 // Whether a rebinding is pending, or the freeze of a stopped one lasts.
 bool is_login_contested(Gateway& gateway, const client::AccountView& view);
@@ -56,10 +57,10 @@ Submission rebinding_freeze(Gateway& gateway, const Rebinding& rebinding, const 
 // ends with it, and the gateway's key cannot stop it, so staff get a case.
 void report_other_recovery(Gateway& gateway, const client::AccountView& view);
 // Freezes the account if both a rebinding and the old login's recovery are pending. That disputes
-// the recovery, which would otherwise race the staff. REQUIRES: outside a transaction.
+// the recovery, which would otherwise race the staff.
 void dispute_contested_recovery(Gateway& gateway, const client::AccountView& view);
-// Carries out the decisions among these notices, and can be repeated. REQUIRES: outside a
-// transaction, and before the cursor passes them.
+// Carries out the decisions among these notices, and can be repeated. REQUIRES: before the cursor
+// passes them.
 void follow_decisions(Gateway& gateway, const JsonValue::Array& notices);
 // Changes the logins whose wait is over. REQUIRES: all notices have just been followed.
 void finish_rebindings(Gateway& gateway);
@@ -72,17 +73,22 @@ void note_recovery_key(
 // Marks the other keys of the account's pending recovery as recovered by the command key.
 void note_recovered_keys(Gateway& gateway, const client::AccountView& view);
 // Ends the logins of a user whose dispute a ruling has just ended, unless their recoveries brought
-// exactly the keys that won. Otherwise the loser could recover again. REQUIRES: inside a
-// transaction.
-void drop_overruled_logins(Gateway& gateway, const User& user, const client::AccountView& view);
+// exactly the keys that won. Otherwise the loser could recover again.
+void drop_overruled_logins(
+    Gateway& gateway, Transaction& tx, const User& user, const client::AccountView& view
+);
 
 // Whether the command key has recovered the account after that time, with a key that is valid.
 bool has_recovered_key(Gateway& gateway, const client::AccountView& view, TimeMs after);
 bool may_replace_login(Gateway& gateway, const std::string& account);
-// Throws 403 `key_not_recovered` or 409 `account_exists`. REQUIRES: inside a transaction; the key
-// is valid, and has signed for the login's token.
+// Throws 403 `key_not_recovered` or 409 `account_exists`. REQUIRES: the key is valid, and has
+// signed for the login's token.
 void replace_login_by_key(
-    Gateway& gateway, const std::string& login, const std::string& account, const std::string& key
+    Gateway& gateway,
+    Transaction& tx,
+    const std::string& login,
+    const std::string& account,
+    const std::string& key
 );
 
 void add_login_changes(Gateway& gateway);

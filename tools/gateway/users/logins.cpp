@@ -482,13 +482,13 @@ client::AccountView account_for_key(
         return *view;
     }
     if (view) {
-        gateway.db().transaction([&] {
+        gateway.db().transaction([&](Transaction& tx) {
             constexpr std::string_view sql =
                 "INSERT INTO used_attempts (expires, id) VALUES ($1, $2) ON CONFLICT DO NOTHING";
-            gateway.db().run(sql, {hour_end, refusal + random_id()});
+            tx.run(sql, {hour_end, refusal + random_id()});
             for (const auto& other : view->keys.value()) {
                 if (view->has_valid_key(other.public_key)) {
-                    gateway.db().run(sql, {hour_end, account + other.public_key});
+                    tx.run(sql, {hour_end, account + other.public_key});
                 }
             }
         });
@@ -531,19 +531,19 @@ Session key_login(Gateway& gateway, FieldReader& in) {
     if (!other.login.empty() && !user_of_login(gateway, other.login)) {
         need_unfrozen(view);  // it could become the first login
     }
-    gateway.db().transaction([&] {
+    gateway.db().transaction([&](Transaction& tx) {
         use_attempt(gateway, attempt);
-        add_older_user(gateway.db(), view);
-        drop_logins_of_ended_keys(gateway, need_user(user_of_account(gateway, account)), view);
+        add_older_user(tx, view);
+        drop_logins_of_ended_keys(gateway, tx, need_user(user_of_account(gateway, account)), view);
         if (replaces) {
-            replace_login_by_key(gateway, other.login, account, key);
+            replace_login_by_key(gateway, tx, other.login, account, key);
         }
         if (!other.login.empty() && !user_of_login(gateway, other.login) &&
             need_user(user_of_account(gateway, account)).login.empty()) {
-            note_key_of_first_login(gateway.db(), view, key);
+            note_key_of_first_login(tx, view, key);
         }
         need(
-            other.login.empty() || bind_login(gateway, other, account, may_add ? key : ""),
+            other.login.empty() || bind_login(gateway, tx, other, account, may_add ? key : ""),
             409,
             "account_exists",
             tr("This login has another account, or the account has another login")
@@ -569,7 +569,9 @@ Json log_in(Gateway& gateway, const Call& call) {
     auto user = way == "key" ? std::nullopt : recognise_login(gateway, session);
     if (user && user->rests_on_key(session.login)) {  // its key may have ended without a notice
         const auto view = read_account(gateway, user->account);
-        gateway.db().transaction([&] { drop_logins_of_ended_keys(gateway, *user, view); });
+        gateway.db().transaction([&](Transaction& tx) {
+            drop_logins_of_ended_keys(gateway, tx, *user, view);
+        });
         session.is_in_doubt = view && may_end_soon(*view, key_of_session(gateway, session, *user));
         user = user_of_login(gateway, session.login);
     }

@@ -8,7 +8,7 @@
 
 namespace tanji::gateway {
 
-// Asks for the review of those accounts, once for each database. REQUIRES: outside a transaction.
+// Asks for the review of those accounts, once for each database.
 void review_older_freezes(Gateway& gateway);
 
 }  // namespace tanji::gateway

@@ -32,8 +32,8 @@ Json issue_login_ticket(Gateway& gateway, const Call& call) {
     const std::string subject = in.text("subject", 255);
     const std::string number = read_phone(in);
     in.finish();
-    gateway.db().transaction([&] {
-        gateway.limit("login_tickets:" + call.key->name, 1, call.key->limits.at("tickets"));
+    gateway.db().transaction([&](Transaction& tx) {
+        gateway.limit(tx, "login_tickets:" + call.key->name, 1, call.key->limits.at("tickets"));
     });
     const std::string content = fmt::format(
         "{}{} {}\n{}\n{}\n{}",
@@ -95,8 +95,8 @@ std::string counter_for(const Session& session, std::string_view counter) {
 }
 
 // The request has no API key, so the refusal itself names the partner for the alarm.
-void limit_partner_signups(Gateway& gateway, const ApiKey& partner) try {
-    gateway.limit("partner_signups:" + partner.name, 1, partner.limits.at("users"));
+void limit_partner_signups(Gateway& gateway, Transaction& tx, const ApiKey& partner) try {
+    gateway.limit(tx, "partner_signups:" + partner.name, 1, partner.limits.at("users"));
 } catch (Problem& problem) {
     problem.detail = with_subject(partner.name, problem.detail);
     throw;

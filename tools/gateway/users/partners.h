@@ -28,8 +28,8 @@ void refuse_partner_login(const Session& session);
 // The name of a daily counter. A partner has its own, so that it cannot use up the limit of others.
 std::string counter_for(const Session& session, std::string_view counter);
 // Counts a sign-up or a changed number against the key's `users_a_day`, because each takes a
-// number. Throws 429 `daily_limit_reached`. REQUIRES: inside a transaction.
-void limit_partner_signups(Gateway& gateway, const ApiKey& partner);
+// number. Throws 429 `daily_limit_reached`.
+void limit_partner_signups(Gateway& gateway, Transaction& tx, const ApiKey& partner);
 
 // Uses the ticket up. Nothing if it is forged, used or expired, or its API key has ended.
 std::optional<Session> redeem_login_ticket(Gateway& gateway, std::string_view ticket);

@@ -62,15 +62,19 @@ TimeS end_of_hold(Gateway& gateway, std::string_view number, std::string_view na
 }
 
 void store_phone(
-    Gateway& gateway, const std::string& account, const std::string& number, bool is_proven
+    Gateway& gateway,
+    Transaction& tx,
+    const std::string& account,
+    const std::string& number,
+    bool is_proven
 ) {
-    gateway.db().lock("phone of " + account);
+    tx.lock("phone of " + account);
     const std::string digest = digest_of_phone(gateway, number);
     if (const std::string old = phone_digest(gateway, account); !old.empty() && old != digest) {
         hold_number_of(gateway, account, old);
     }
-    gateway.db().run("UPDATE phones SET digest=NULL, number=NULL WHERE digest=$1", {digest});
-    gateway.db().run(
+    tx.run("UPDATE phones SET digest=NULL, number=NULL WHERE digest=$1", {digest});
+    tx.run(
         "INSERT INTO phones (account, digest, number, is_proven) VALUES ($1, $2, $3, $4) "
         "ON CONFLICT (account) DO UPDATE SET digest=excluded.digest, number=excluded.number, "
         "is_proven=excluded.is_proven",
@@ -97,7 +101,7 @@ Json set_own_phone(Gateway& gateway, const Call& call) {
     need_phone(session);
     const auto view = read_account(gateway, user_of_token(gateway, call).account);
     need_unfrozen(view);
-    gateway.db().transaction([&] {
+    gateway.db().transaction([&](Transaction& tx) {
         const User user = user_of_token(gateway, call);
         need(
             session.login == user.login,
@@ -106,14 +110,16 @@ Json set_own_phone(Gateway& gateway, const Call& call) {
             tr("Use the login with which you opened the account")
         );
         if (view) {
-            need_uncontested_login(gateway, *view);
+            need_uncontested_login(gateway, tx, *view);
         }
-        need_free_phone(gateway, session.phone, user.account, session.login, TypedNumber::yields);
+        need_free_phone(
+            gateway, tx, session.phone, user.account, session.login, TypedNumber::yields
+        );
         const ApiKey* const partner = vouching_key(gateway, session);
         if (partner != nullptr && account_of_phone(gateway, session.phone) != user.account) {
-            limit_partner_signups(gateway, *partner);
+            limit_partner_signups(gateway, tx, *partner);
         }
-        store_phone(gateway, user.account, session.phone, true);
+        store_phone(gateway, tx, user.account, session.phone, true);
     });
     return json_object({{"phone", last_digits(session.phone)}});
 }
@@ -184,6 +190,7 @@ void need_phone(const Session& session) {
 
 void need_free_phone(
     Gateway& gateway,
+    Transaction& tx,
     const std::string& number,
     std::string_view account,
     std::string_view login,
@@ -191,9 +198,9 @@ void need_free_phone(
 ) {
     const bool is_partners = !partner_of(login).empty();
     const std::string reservation = phone_reservation(gateway, number);
-    gateway.db().lock(reservation);
+    tx.lock(reservation);
     // One statement, because a reservation can turn into an account's number at any time.
-    const auto other = gateway.db().one(
+    const auto other = tx.one(
         "SELECT is_proven FROM phones WHERE digest=$1 AND account<>$2 AND is_proven>=$4 "
         "UNION ALL SELECT NULL FROM openings WHERE login=$3",
         {digest_of_phone(gateway, number),
@@ -231,43 +238,51 @@ void need_no_hold(Gateway& gateway, std::string_view number, std::string_view na
 }
 
 void reserve_phone(
-    Gateway& gateway, const Session& session, std::string_view account, TypedNumber typed
+    Gateway& gateway,
+    Transaction& tx,
+    const Session& session,
+    std::string_view account,
+    TypedNumber typed
 ) {
-    need_free_phone(gateway, session.phone, account, session.login, typed);
+    need_free_phone(gateway, tx, session.phone, account, session.login, typed);
     if (partner_of(session.login).empty()) {
         need_no_hold(gateway, session.phone);
     } else if (end_of_hold(gateway, session.phone, {}) > now()) {
         throw phone_taken_for_partner();
     }
     // This succeeds, because need_free_phone() has found no reservation, and keeps its lock.
-    reserve_opening(gateway.db(), phone_reservation(gateway, session.phone));
+    reserve_opening(tx, phone_reservation(gateway, session.phone));
 }
 
 void end_phone_reservation(
-    Gateway& gateway, const std::string& number, const std::string& account
+    Gateway& gateway, Transaction& tx, const std::string& number, const std::string& account
 ) {
-    release_opening(gateway.db(), phone_reservation(gateway, number));
+    release_opening(tx, phone_reservation(gateway, number));
     if (!account.empty()) {
-        store_phone(gateway, account, number, true);
+        store_phone(gateway, tx, account, number, true);
     }
 }
 
 void record_at_counter(
-    Gateway& gateway, const std::string& account, const std::string& number, bool has_seen_id
+    Gateway& gateway,
+    Transaction& tx,
+    const std::string& account,
+    const std::string& number,
+    bool has_seen_id
 ) {
     if (!number.empty() && account_of_phone(gateway, number) != account) {
-        need_free_phone(gateway, number, "");
-        gateway.db().lock("phone of " + account);
+        need_free_phone(gateway, tx, number, "");
+        tx.lock("phone of " + account);
         need(
             phone_hint(gateway, account).empty(),
             409,
             "user_exists",
             tr("A user of this name exists, with another phone number")
         );
-        store_phone(gateway, account, number, false);
+        store_phone(gateway, tx, account, number, false);
     }
     if (has_seen_id) {
-        gateway.db().run(
+        tx.run(
             "INSERT INTO phones (account, id_seen) VALUES ($1, $2) "
             "ON CONFLICT (account) DO UPDATE SET id_seen=COALESCE(phones.id_seen, $2)",
             {account, now()}
@@ -275,12 +290,12 @@ void record_at_counter(
     }
 }
 
-bool delete_phone(Gateway& gateway, const std::string& account) {
-    gateway.db().lock("phone of " + account);
+bool delete_phone(Gateway& gateway, Transaction& tx, const std::string& account) {
+    tx.lock("phone of " + account);
     if (const std::string digest = phone_digest(gateway, account); !digest.empty()) {
         hold_number_of(gateway, account, digest);
     }
-    const std::int64_t deleted = gateway.db().run(
+    const std::int64_t deleted = tx.run(
         "UPDATE phones SET digest=NULL, number=NULL, is_proven=0 "
         "WHERE account=$1 AND digest IS NOT NULL",
         {account}
@@ -288,9 +303,9 @@ bool delete_phone(Gateway& gateway, const std::string& account) {
     return deleted > 0;
 }
 
-void release_phone(Gateway& gateway, const User& user) {
+void release_phone(Gateway& gateway, Transaction& tx, const User& user) {
     const std::string number = phone_digest(gateway, user.account);
-    delete_phone(gateway, user.account);
+    delete_phone(gateway, tx, user.account);
     if (!user.name.empty() && gateway.state<PhoneCheck>().is_required) {
         hold_digest(gateway, gateway.mac({"held", user.name}));
     }
@@ -305,7 +320,7 @@ void release_phone(Gateway& gateway, const User& user) {
             hold_digest(gateway, number, since);
         }
     }
-    gateway.db().run("DELETE FROM phones WHERE account=$1", {user.account});
+    tx.run("DELETE FROM phones WHERE account=$1", {user.account});
 }
 
 void add_phone_check(Gateway& gateway, FieldReader& in) {

@@ -38,9 +38,10 @@ void need_phone(const Session& session);
 // the person says that this account is not theirs, because two accounts cannot be merged.
 enum class TypedNumber : std::uint8_t { refuses, yields };
 // Throws 409 `phone_taken` if another account has the number, or is being opened with it. No number
-// yields to a partner's login. REQUIRES: inside a transaction, like the following functions.
+// yields to a partner's login.
 void need_free_phone(
     Gateway& gateway,
+    Transaction& tx,
     const std::string& number,
     std::string_view account,
     std::string_view login = {},
@@ -51,19 +52,29 @@ void need_no_hold(Gateway& gateway, std::string_view number, std::string_view na
 // Keeps the session's number for an opening or claim that the ledger has yet to answer. Throws like
 // need_free_phone() and need_no_hold().
 void reserve_phone(
-    Gateway& gateway, const Session& session, std::string_view account, TypedNumber typed
+    Gateway& gateway,
+    Transaction& tx,
+    const Session& session,
+    std::string_view account,
+    TypedNumber typed
 );
 // Ends the reservation. The account gets the number, unless it is empty.
-void end_phone_reservation(Gateway& gateway, const std::string& number, const std::string& account);
+void end_phone_reservation(
+    Gateway& gateway, Transaction& tx, const std::string& number, const std::string& account
+);
 // Records what the counter has checked. It adds a number, and never replaces one.
 void record_at_counter(
-    Gateway& gateway, const std::string& account, const std::string& number, bool has_seen_id
+    Gateway& gateway,
+    Transaction& tx,
+    const std::string& account,
+    const std::string& number,
+    bool has_seen_id
 );
 // Deletes the account's number, and starts a verified one's waiting time. False if it had none.
-bool delete_phone(Gateway& gateway, const std::string& account);
+bool delete_phone(Gateway& gateway, Transaction& tx, const std::string& account);
 // The number, login and name of a suspended user are held for a year.
-// REQUIRES: inside the transaction that deletes a closed account's user.
-void release_phone(Gateway& gateway, const User& user);
+// Call it when a closed account's user is deleted.
+void release_phone(Gateway& gateway, Transaction& tx, const User& user);
 
 // Reads `phone` and `phone_wait_days` of [wallet.login].
 void add_phone_check(Gateway& gateway, FieldReader& in);

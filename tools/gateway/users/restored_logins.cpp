@@ -66,30 +66,30 @@ void end_logins_of_lost_period(Gateway& gateway) {
         return;
     }
     const std::set<std::string> accounts = accounts_with_doubted_logins(gateway, *since);
-    db.transaction([&] {
-        db.lock("recovery");
+    db.transaction([&](Transaction& tx) {
+        tx.lock("recovery");
         for (const std::string& account : accounts) {
-            end_doubted_logins(gateway, account);
+            end_doubted_logins(gateway, tx, account);
         }
         if (last_restore(gateway) == lost) {
-            doubted_logins_mark.clear(db);
+            doubted_logins_mark.clear(tx);
         }
     });
 }
 
 }  // namespace
 
-void end_doubted_logins(Gateway& gateway, const std::string& account) {
-    const auto rebinding = lock_rebinding(gateway, account);
+void end_doubted_logins(Gateway& gateway, Transaction& tx, const std::string& account) {
+    const auto rebinding = lock_rebinding(gateway, tx, account);
     const auto user = user_of_account(gateway, account);
     if (!user || logins_of(gateway, *user).empty()) {
         return;
     }
     if (rebinding && rebinding->state == "waiting") {
-        cancel_rebinding(gateway, account);  // without its login, the holder could not stop it
+        cancel_rebinding(gateway, tx, account);  // without its login, the holder could not stop it
     }
-    drop_other_logins(gateway.db(), account);
-    drop_first_login(gateway.db(), account);
+    drop_other_logins(tx, account);
+    drop_first_login(tx, account);
     const Message text =
         tr("After a system fault, your account's logins have ended, in case one was stolen. Sign "
            "in again on your phone. If the account is frozen, contact customer service");
@@ -97,10 +97,10 @@ void end_doubted_logins(Gateway& gateway, const std::string& account) {
 }
 
 void add_restored_logins(Gateway& gateway) {
-    const auto doubt = [&gateway](const LostPeriod& lost) {
+    const auto doubt = [](Transaction& tx, const LostPeriod& lost) {
         if (lost.from != 0) {  // otherwise no login has survived
-            const TimeS earlier = doubted_logins_mark.read(gateway.db()).value_or(lost.from);
-            doubted_logins_mark.write(gateway.db(), std::min(earlier, lost.from));
+            const TimeS earlier = doubted_logins_mark.read(tx).value_or(lost.from);
+            doubted_logins_mark.write(tx, std::min(earlier, lost.from));
         }
     };
     add_recovery_steps(gateway, {.name = "logins", .on_restore = doubt});

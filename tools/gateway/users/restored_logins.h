@@ -11,11 +11,11 @@ namespace tanji::gateway {
 
 void add_restored_logins(Gateway& gateway);
 
-// Ends all logins of the account, and tells its holder. REQUIRES: inside a transaction.
-void end_doubted_logins(Gateway& gateway, const std::string& account);
+// Ends all logins of the account, and tells its holder.
+void end_doubted_logins(Gateway& gateway, Transaction& tx, const std::string& account);
 
 // Does that once after each restore, and throws while no node answers. Call it before a login
-// counts, and before a job updates the users. REQUIRES: outside a transaction.
+// counts, and before a job updates the users.
 void end_restored_logins(Gateway& gateway);
 
 }  // namespace tanji::gateway

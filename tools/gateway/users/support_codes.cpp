@@ -10,15 +10,15 @@ Json make_support_code(Gateway& gateway, const Call& call) {
     Database& db = gateway.db();
     const TimeS expires = credential_time() + support_code_life_s;
     std::string code;
-    db.transaction([&] {
-        db.lock("support codes");
+    db.transaction([&](Transaction& tx) {
+        tx.lock("support codes");
         std::string digest;
         do {
             const std::uint64_t random = std::stoull(random_id().substr(0, 16), nullptr, 16);
             code = fmt::format("{:08}", random % 100'000'000);
             digest = gateway.mac({"support code", code});
-        } while (db.one("SELECT account FROM support_codes WHERE code = $1", {digest}));
-        db.run(
+        } while (tx.one("SELECT account FROM support_codes WHERE code = $1", {digest}));
+        tx.run(
             "INSERT INTO support_codes (account, code, expires) VALUES ($1, $2, $3) ON CONFLICT "
             "(account) DO UPDATE SET code = excluded.code, expires = excluded.expires",
             {user.account, digest, expires}

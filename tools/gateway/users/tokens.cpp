@@ -103,7 +103,9 @@ void check_token(Gateway& gateway, const Call& call) {
     if (may_end_soon(*view, key_of_session(gateway, session, *user))) {
         make_key_check_due(gateway, record.content);
     }
-    gateway.db().transaction([&] { drop_logins_of_ended_keys(gateway, *user, view); });
+    gateway.db().transaction([&](Transaction& tx) {
+        drop_logins_of_ended_keys(gateway, tx, *user, view);
+    });
     const bool is_valid = session.key.empty() ? user_of_login(gateway, session.login).has_value()
                                               : view->has_valid_key(session.key);
     if (!is_valid) {

@@ -46,7 +46,7 @@ Json user_json(const User& user);
 // What the node shows of an account. Nothing unless it is a user's, in this member's custody.
 std::optional<client::AccountView> read_account(Gateway& gateway, const std::string& account);
 // Whether the ledger has gone back to before this user's account was opened. Its first login or the
-// counter may then open it again, under the same ID. REQUIRES: outside a transaction.
+// counter may then open it again, under the same ID.
 bool is_lost_account(Gateway& gateway, const std::string& account);
 
 // Reads the field `envelope`, which must have exactly one signature.
@@ -93,13 +93,19 @@ std::vector<std::string> identity_providers(Gateway& gateway);
 std::optional<User> recognise_login(Gateway& gateway, const Session& session);
 // Returns false if the login has another account, or the account another login. The key
 // `adder`, unless empty, adds a login of an issuer or AppID of which the account has none, except
-// on the day on which a phone was reported lost. REQUIRES: inside a transaction.
+// on the day on which a phone was reported lost.
 bool bind_login(
-    Gateway& gateway, const Session& session, const std::string& account, const std::string& adder
+    Gateway& gateway,
+    Transaction& tx,
+    const Session& session,
+    const std::string& account,
+    const std::string& adder
 );
 // Call it before `key` binds an account's first login. Throws 409 `change_open` if that key is
-// ending or disputed. REQUIRES: inside the same transaction.
-void note_key_of_first_login(Database& db, const client::AccountView& view, const std::string& key);
+// ending or disputed.
+void note_key_of_first_login(
+    Transaction& tx, const client::AccountView& view, const std::string& key
+);
 // Whether the user's `login_key` has ended or is ending, while a key from before that login stays.
 bool is_login_key_removed(const User& user, const client::AccountView& view);
 // The key with which the session ends. Empty if it rests on none.
@@ -107,9 +113,11 @@ std::string key_of_session(Gateway& gateway, const Session& session, const User&
 // Lets new keys log in, however many other keys were refused in this hour.
 void forget_refused_logins(Database& db, const std::string& account);
 // Removes the logins whose key is no longer valid in `view`, which read_account() returned.
-// REQUIRES: inside a transaction.
 void drop_logins_of_ended_keys(
-    Gateway& gateway, const User& user, const std::optional<client::AccountView>& view
+    Gateway& gateway,
+    Transaction& tx,
+    const User& user,
+    const std::optional<client::AccountView>& view
 );
 // Removes all added logins when a phone is reported lost, because its finder could have added one.
 void drop_added_logins(Gateway& gateway, const User& user);

@@ -18,8 +18,7 @@ std::string openid_of(Gateway& gateway, const User& user);
 // The setting `wechat.check_texts`.
 bool checks_texts(Gateway& gateway);
 // Whether WeChat lets other users see this text. `openid` is its author's, or empty. Without a
-// verdict, it raises an alarm and throws 503 `text_check_unavailable`. REQUIRES: outside a
-// transaction.
+// verdict, it raises an alarm and throws 503 `text_check_unavailable`.
 bool passes_text_check(Gateway& gateway, const std::string& text, const std::string& openid);
 
 }  // namespace tanji::gateway

@@ -113,8 +113,8 @@ void draw_month(Gateway& gateway, const std::string& month) {
     const Json records = draw_records(
         gateway, ledger::draw_seed(*check_vrf(key.public_key(), text, proof)), batches
     );
-    db.transaction([&] {
-        db.run(
+    db.transaction([&](Transaction& tx) {
+        tx.run(
             "UPDATE samples SET records = $2, proof = $3 WHERE month = $1 AND records IS NULL",
             {month, records.text(), proof.hex()}
         );
@@ -166,10 +166,8 @@ Json show_sample(Gateway& gateway, const std::string& month) {
 
 void lift_stop(Gateway& gateway, const std::string& month, const Row& sample) {
     need(!sample.is_null("result"), 409, "sample_missing", tr("report this sample's result first"));
-    gateway.db().transaction([&] {
-        if (gateway.db().run(
-                "UPDATE samples SET stops = 0 WHERE month = $1 AND stops = 1", {month}
-            ) > 0) {
+    gateway.db().transaction([&](Transaction& tx) {
+        if (tx.run("UPDATE samples SET stops = 0 WHERE month = $1 AND stops = 1", {month}) > 0) {
             gateway.outbox().queue_chat(
                 "sample lifted " + month, tr("people lifted the stop after the sample of {}", month)
             );
@@ -209,15 +207,15 @@ void store_result(Gateway& gateway, const std::string& month, const Row& sample,
          {"unchecked", unchecked},
          {"report", report}}
     );
-    gateway.db().transaction([&] {
-        const std::int64_t stored = gateway.db().run(
+    gateway.db().transaction([&](Transaction& tx) {
+        const std::int64_t stored = tx.run(
             "UPDATE samples SET result = $2, stops = COALESCE(stops, $3) WHERE month = $1 "
             "AND (result IS NULL OR result = $2)",
             {month, result.text(), wrong.empty() ? 0 : 1}
         );
         need(stored > 0, 409, "sample_reported", tr("this sample already has another result"));
         for (const std::string& name : wrong) {
-            gateway.db().run(
+            tx.run(
                 "INSERT INTO verdict_wrong (tag) VALUES ($1) ON CONFLICT DO NOTHING", {tags[name]}
             );
         }

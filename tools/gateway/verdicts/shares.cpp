@@ -28,18 +28,18 @@ void each_share(ByteView bytes, const auto& take) {
 
 // `erased` is sorted.
 void delete_erased(
-    Database& db, const std::string& batch, const std::vector<std::int64_t>& erased
+    Transaction& tx, const std::string& batch, const std::vector<std::int64_t>& erased
 ) {
     Shares kept;
-    for (const Row& row : db.all("SELECT * FROM verdict_parts WHERE batch = $1", {batch})) {
+    for (const Row& row : tx.all("SELECT * FROM verdict_parts WHERE batch = $1", {batch})) {
         each_share(row.text("shares"), [&](std::int64_t person, const Share& share) {
             if (!std::ranges::binary_search(erased, share.record)) {
                 kept.days[row.integer("day")][person] = share;
             }
         });
     }
-    kept.save(db, batch);
-    store_erased_count(db, batch, erased.size());
+    kept.save(tx, batch);
+    store_erased_count(tx, batch, erased.size());
 }
 
 // Deletes the shares of an issued batch's erased records.
@@ -54,7 +54,7 @@ void follow_erasures(Gateway& gateway, const Row& row) {
         batch.ok() ? client::read_batch(batch.json, gateway.node().rules()).erased : std::nullopt;
     if (erased && std::ssize(*erased) != row.integer("erased")) {
         std::ranges::sort(*erased);
-        db.transaction([&] { delete_erased(db, id, *erased); });
+        db.transaction([&](Transaction& tx) { delete_erased(tx, id, *erased); });
     } else if (!erased &&
                today() - day_of(row.integer("submitted")) >= unconfirmed_shares_kept_days) {
         // Later weeks are compared with these figures.
@@ -97,9 +97,9 @@ void forget_figures(Database& db, const std::string& batch) {
     );
 }
 
-void Shares::save(Database& db, const std::string& batch) const {
-    forget_figures(db, batch);
-    db.run("DELETE FROM verdict_parts WHERE batch = $1", {batch});
+void Shares::save(Transaction& tx, const std::string& batch) const {
+    forget_figures(tx, batch);
+    tx.run("DELETE FROM verdict_parts WHERE batch = $1", {batch});
     for (const auto& [day, people] : days) {
         Bytes bytes;
         for (const auto& [person, share] : people) {
@@ -107,12 +107,12 @@ void Shares::save(Database& db, const std::string& batch) const {
             append_u64(bytes, static_cast<std::uint64_t>(share.ug));
             append_u32(bytes, static_cast<std::uint32_t>(share.record + 1));
         }
-        db.run(
+        tx.run(
             "INSERT INTO verdict_parts (batch, day, shares) VALUES ($1, $2, $3)",
             {batch, day, Blob{bytes}}
         );
     }
-    forget_figures(db, batch);
+    forget_figures(tx, batch);
 }
 
 DayShares shares_on(Database& db, const SceneDay& of, bool with_checked) {
@@ -162,10 +162,10 @@ void read_shares_again(Gateway& gateway, const client::Batch& batch, const std::
     Shares shares{provider};
     const auto take = [&](const JsonValue& line) { shares.add_line(gateway, line, 1); };
     const bool is_known = batch.state == "revoked" || each_record_line(gateway, batch.id, take);
-    gateway.db().transaction([&] {
-        store_followed_leaves(gateway.db(), batch);
+    gateway.db().transaction([&](Transaction& tx) {
+        store_followed_leaves(tx, batch);
         if (is_known) {
-            shares.save(gateway.db(), batch.id);
+            shares.save(tx, batch.id);
         }
     });
 }

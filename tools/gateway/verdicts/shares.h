@@ -24,8 +24,8 @@ struct Shares {
     void add(const Gateway& gateway, const std::string& account, TimeS end, Share share);
     // Adds or subtracts (`sign` -1) a line of each_record_line(), if its record still counts.
     void add_line(const Gateway& gateway, const JsonValue& line, int sign);
-    // Replaces those of a batch. REQUIRES: inside a transaction; `verdict_batches` has the batch.
-    void save(Database& db, const std::string& batch) const;
+    // Replaces those of a batch. REQUIRES: `verdict_batches` has the batch.
+    void save(Transaction& tx, const std::string& batch) const;
 };
 
 // A provider's day, in one scene or in all.

@@ -24,9 +24,9 @@ bool is_issued_row(const std::optional<Row>& row) {
 }
 
 void forget_verdict_batch(Database& db, const std::string& id) {
-    db.transaction([&] {
-        Shares().save(db, id);
-        delete_verdict_batch(db, id);
+    db.transaction([&](Transaction& tx) {
+        Shares().save(tx, id);
+        delete_verdict_batch(tx, id);
     });
 }
 
@@ -136,15 +136,15 @@ private:
         const TreeSize seen = std::min(listed.value_or(0), cut_.value().size);
         const bool was_by_people =
             row ? row->is_null("month") : std::cmp_less(batch.leaves.at(0), seen);
-        db_.transaction([&] {
-            forget_verdict_batch(db_, batch.id);
+        db_.transaction([&](Transaction& tx) {
+            forget_verdict_batch(tx, batch.id);
             if (batch.state != "submitted") {
                 return;
             }
-            add_waiting_batch(db_, batch.id, provider, batch.submitted_at.value() / ms_per_s);
+            add_waiting_batch(tx, batch.id, provider, batch.submitted_at.value() / ms_per_s);
             if (was_by_people) {
                 note_loss(gateway_, "verdicts", tr("your staff's verdict on batch {}", batch.id));
-                stop_for_lost_verdict(db_, batch.id);
+                stop_for_lost_verdict(tx, batch.id);
             }
         });
     }
@@ -242,21 +242,21 @@ void settle_verdict(
     }
     const bool may_have_waited =
         row || is_own || issued <= last_restore(gateway).value_or(LostPeriod()).until;
-    db.transaction([&] {
+    db.transaction([&](Transaction& tx) {
         // After a lost database session, another instance may be settling it too.
-        db.lock("verdict " + id);
-        if (is_issued_row(db.one(verdict_row_query, {id}))) {
+        tx.lock("verdict " + id);
+        if (is_issued_row(tx.one(verdict_row_query, {id}))) {
             return;
         }
         add_waiting_batch(
-            db, id, required_text(reply.json, "provider"), batch.submitted_at.value() / ms_per_s
+            tx, id, required_text(reply.json, "provider"), batch.submitted_at.value() / ms_per_s
         );
         const auto month =
             is_own ? std::optional(require_sample(gateway, day_of(issued))) : std::nullopt;
-        issue_verdict_batch(db, batch, month, drawable_ug);
-        forget_figures(db, id);
+        issue_verdict_batch(tx, batch, month, drawable_ug);
+        forget_figures(tx, id);
         if (!may_have_waited) {
-            exempt_from_totals(db, batch);
+            exempt_from_totals(tx, batch);
         }
         if (is_own) {
             gateway.count("batches_signed");

@@ -97,8 +97,8 @@ public:
             }
             if (!has_role(own, "verifier")) {
                 // Its people cannot decide either, so they get no alarm.
-                db_.transaction([&] {
-                    hold_verdict(db_, batch.id, VerdictState::left, "other_verifier");
+                db_.transaction([&](Transaction& tx) {
+                    hold_verdict(tx, batch.id, VerdictState::left, "other_verifier");
                 });
             } else if (const auto why = why_left(batch, own, provider)) {
                 left[why->reason].first = why->text;
@@ -171,13 +171,13 @@ private:
     // today.
     void stop(const std::vector<std::string>& ids, VerdictState state, const VerdictStop& why) {
         constexpr std::size_t named_max = 5;
-        db_.transaction([&] {
+        db_.transaction([&](Transaction& tx) {
             std::int64_t stopped = 0;
             std::size_t added = 0;
             std::string names;
             for (const std::string& id : ids) {
-                stopped += hold_verdict(db_, id, state, why.reason) ? 1 : 0;
-                if (claim_verdict_alarm(db_, id, today()) && ++added <= named_max + 1) {
+                stopped += hold_verdict(tx, id, state, why.reason) ? 1 : 0;
+                if (claim_verdict_alarm(tx, id, today()) && ++added <= named_max + 1) {
                     names += (added > 1 ? ", " : "") + (added > named_max ? "…" : id);
                 }
             }
@@ -406,9 +406,9 @@ private:
         if (!examined.impossible.empty()) {
             report.add("impossible", examined.impossible);
         }
-        db_.transaction([&] {
-            store_recomputation(db_, id, examined.drawable_ug, report.text(), examined.scene);
-            examined.shares.save(db_, id);
+        db_.transaction([&](Transaction& tx) {
+            store_recomputation(tx, id, examined.drawable_ug, report.text(), examined.scene);
+            examined.shares.save(tx, id);
             if (why) {
                 stop({id}, VerdictState::stopped, *why);
             } else if (!examined.impossible.empty()) {

@@ -61,9 +61,9 @@ std::int64_t accounts_changed(const BoardHistogram& before, BoardHistogram after
     return std::max(entered, left);
 }
 
-// A histogram of fewer than k accounts removes the board. REQUIRES: inside a transaction.
+// A histogram of fewer than k accounts removes the board.
 void publish_board(
-    Database& db, const std::string& month, const BoardHistogram& histogram, std::int64_t k
+    Transaction& tx, const std::string& month, const BoardHistogram& histogram, std::int64_t k
 ) {
     std::vector<SqlValues> steps;
     std::vector<Json> best;
@@ -80,15 +80,15 @@ void publish_board(
         steps.push_back({month, step, people, reached});
     }
     const std::string oldest = recent_months(board_months).back();
-    db.run("DELETE FROM boards WHERE month = $1 OR month < $2", {month, oldest});
-    db.run("DELETE FROM board_steps WHERE month = $1 OR month < $2", {month, oldest});
+    tx.run("DELETE FROM boards WHERE month = $1 OR month < $2", {month, oldest});
+    tx.run("DELETE FROM board_steps WHERE month = $1 OR month < $2", {month, oldest});
     if (reached >= k) {
-        db.run(
+        tx.run(
             "INSERT INTO boards (month, updated, best) VALUES ($1, $2, $3)",
             {month, now(), Json(best).text()}
         );
         run_in_bulk(
-            db, "INSERT INTO board_steps (month, step, people, reached) VALUES {}", {}, steps
+            tx, "INSERT INTO board_steps (month, step, people, reached) VALUES {}", {}, steps
         );
     }
 }
@@ -107,7 +107,7 @@ void update_boards(Gateway& gateway) {
         tools::Remote remote = gateway.node().anonymous();
         const auto of_ledger = static_cast<std::int64_t>(tools::load_genesis(remote).k_anonymity);
         if (const std::int64_t k = std::max(ranked_people_min, of_ledger); changed >= k) {
-            db.transaction([&] { publish_board(db, month, histogram, k); });
+            db.transaction([&](Transaction& tx) { publish_board(tx, month, histogram, k); });
         }
     }
 }

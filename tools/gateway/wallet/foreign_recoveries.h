@@ -10,8 +10,8 @@
 
 namespace tanji::gateway {
 
-// Throws if the node does not answer, and can be repeated. REQUIRES: outside a transaction, and
-// before the cursor passes these notices.
+// Throws if the node does not answer, and can be repeated. REQUIRES: before the cursor passes these
+// notices.
 void stop_foreign_recoveries(Gateway& gateway, const JsonValue::Array& notices);
 
 }  // namespace tanji::gateway

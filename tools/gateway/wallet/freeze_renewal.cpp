@@ -40,7 +40,7 @@ bool send_renewal(
     Gateway& gateway,
     const std::string& account,
     const client::Draft& draft,
-    const std::function<void()>& alongside = {}
+    const std::function<void(Transaction&)>& alongside = {}
 ) try {
     const std::string id = random_id();
     gateway.outbox().execute("renewal " + id, account, Reach::trusted_nodes, [&] {
@@ -83,8 +83,8 @@ TimeS renew_freeze(Gateway& gateway, const User& user, const client::AccountView
             .account = user.account, .instruction = instruction, .until = until * ms_per_s
         };
         // With its end in the user's row, adopt_suspension() does not take it for a sanction.
-        send_renewal(gateway, user.account, bridge.draft(), [&] {
-            store_user_suspension(gateway.db(), user.account, user.suspension, until);
+        send_renewal(gateway, user.account, bridge.draft(), [&](Transaction& tx) {
+            store_user_suspension(tx, user.account, user.suspension, until);
         });
     }
     return end;

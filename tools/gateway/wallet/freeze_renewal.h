@@ -10,7 +10,6 @@
 namespace tanji::gateway {
 
 // Sends the freeze or suspension that is due. Returns when the account must be frozen next, or 0.
-// REQUIRES: outside a transaction.
 TimeS renew_freeze(Gateway& gateway, const User& user, const client::AccountView& view);
 
 // Stores what renew_freeze() has returned, or 0 after a thaw, ruling or recovery.

@@ -44,25 +44,28 @@ bool is_freeze_explained(const client::AccountView& view) {
 }  // namespace
 
 TimeS follow_freeze(
-    Gateway& gateway, const client::AccountView& view, bool is_renewed, TimeS next_review
+    Gateway& gateway,
+    Transaction& tx,
+    const client::AccountView& view,
+    bool is_renewed,
+    TimeS next_review
 ) {
-    Database& db = gateway.db();
     // A mark is never deleted, so its name hides the account.
     const auto mark = Mark<TimeS>("frozen since").of(gateway.mac({"frozen since", view.account}));
-    const TimeS since = mark.read_or_default(db);
+    const TimeS since = mark.read_or_default(tx);
     if (view.state != "frozen" && !is_renewed) {
         if (since != 0) {
-            mark.write(db, 0);
-            if (const auto row = find_long_freeze(db, view.account)) {
-                close_case(db, row->integer("id"), "done", 0);
+            mark.write(tx, 0);
+            if (const auto row = find_long_freeze(tx, view.account)) {
+                close_case(tx, row->integer("id"), "done", 0);
             }
         }
         return next_review;
     }
     if (!is_freeze_explained(view)) {
         if (since == 0) {
-            mark.write(db, now());
-        } else if (now() >= since + long_freeze_s && !find_long_freeze(db, view.account)) {
+            mark.write(tx, now());
+        } else if (now() >= since + long_freeze_s && !find_long_freeze(tx, view.account)) {
             report_long_freeze(gateway, view.account);
         }
     }

@@ -9,9 +9,13 @@
 namespace tanji::gateway {
 
 // Opens or closes the case. `is_renewed` covers the gaps between freezes under older rules. Returns
-// `next_review`, or an earlier time while the account is frozen. REQUIRES: inside a transaction.
+// `next_review`, or an earlier time while the account is frozen.
 TimeS follow_freeze(
-    Gateway& gateway, const client::AccountView& view, bool is_renewed, TimeS next_review
+    Gateway& gateway,
+    Transaction& tx,
+    const client::AccountView& view,
+    bool is_renewed,
+    TimeS next_review
 );
 
 }  // namespace tanji::gateway

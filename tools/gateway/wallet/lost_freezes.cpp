@@ -67,20 +67,27 @@ bool try_all_clear(NodeClient& node, const std::string& account) {
 void add_lost_freezes(Gateway& gateway) {
     // A part of its own, so that the previous release still starts on this database.
     gateway.on_start([&gateway] { gateway.db().upgrade("seen_freezes", {seen_freeze_table}); });
-    gateway.outbox().on("lost freeze", [&gateway](const Answer& answer, const JsonValue& note) {
-        const std::string account = text_of(note, "account");
-        if (answer.code() == "command_expired") {
-            gateway.db().run("UPDATE seen_freezes SET is_doubted=1 WHERE account=$1", {account});
-        } else if (answer.ok() && user_of_account(gateway, account)) {
-            const Message text =
-                tr("A system fault has undone recent steps that protected your account, so it is "
-                   "frozen again. Recover it on your phone, or contact customer service");
-            add_message(gateway, {.kind = "request_lost", .account = account, .text = text});
+    gateway.outbox().on(
+        "lost freeze",
+        [&gateway](Transaction& tx, const Answer& answer, const JsonValue& note) {
+            const std::string account = text_of(note, "account");
+            if (answer.code() == "command_expired") {
+                tx.run("UPDATE seen_freezes SET is_doubted=1 WHERE account=$1", {account});
+            } else if (answer.ok() && user_of_account(gateway, account)) {
+                const Message text = tr(
+                    "A system fault has undone recent steps that protected your account, so it is "
+                    "frozen again. Recover it on your phone, or contact customer service"
+                );
+                add_message(gateway, {.kind = "request_lost", .account = account, .text = text});
+            }
         }
-    });
-    gateway.outbox().on("reported loss", [&gateway](const Answer& answer, const JsonValue& note) {
-        note_sent_freeze(gateway.db(), text_of(note, "account"), answer);
-    });
+    );
+    gateway.outbox().on(
+        "reported loss",
+        [](Transaction& tx, const Answer& answer, const JsonValue& note) {
+            note_sent_freeze(tx, text_of(note, "account"), answer);
+        }
+    );
     gateway.daily("old_freezes", [&gateway] {
         gateway.db().run(
             "DELETE FROM seen_freezes WHERE at<$1 AND is_doubted=0",
@@ -142,15 +149,15 @@ void repeat_lost_freezes(Gateway& gateway, const std::string& cursor) {
             .completion = {.handler = "lost freeze", .note = json_object({{"account", account}})},
         };
         const bool is_taken = was_recovered_since(gateway, account, row.integer("at"));
-        db.transaction([&] {
+        db.transaction([&](Transaction& tx) {
             if (is_taken) {
-                end_doubted_logins(gateway, account);
+                end_doubted_logins(gateway, tx, account);
                 const Message text =
                     tr("a recovery that had been stopped took effect. The account is frozen, and "
                        "its logins have ended, so its holder needs a rebinding");
                 note_loss(gateway, "account", text);
             }
-            db.run("UPDATE seen_freezes SET leaf=NULL, is_doubted=0 WHERE account=$1", {account});
+            tx.run("UPDATE seen_freezes SET leaf=NULL, is_doubted=0 WHERE account=$1", {account});
             gateway.outbox().queue("lost freeze " + id, submission);
         });
     }

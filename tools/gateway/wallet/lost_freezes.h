@@ -22,7 +22,7 @@ void doubt_freezes_from(Database& db, TreeSize leaf);
 bool may_lack_freeze(Database& db, const std::string& account);
 
 // Sends the doubted freezes that the notices after the cursor do not show, and returns once the
-// ledger has answered them all. REQUIRES: outside a transaction.
+// ledger has answered them all.
 void repeat_lost_freezes(Gateway& gateway, const std::string& cursor);
 // Lets a successor's nodes take the commands of this operator's accounts again. REQUIRES: the lost
 // freezes were repeated on the ledger with this ID.

@@ -47,34 +47,34 @@ std::string recounted_up_to(Gateway& gateway) {
 }
 
 // Collects issued rides and changes of `earned`, and writes them in bulk, with the same result as
-// one by one. REQUIRES: one transaction, which ends with flush().
+// one by one. REQUIRES: flush() comes before the commit.
 class Earnings {
 public:
     explicit Earnings(Gateway& gateway) : gateway_(gateway) {}
 
     // Whether it is the account's first ride depends on the grams that came before it.
-    void add_ride(const std::string& account, TimeMs issued, Amount counted) {
+    void add_ride(Transaction& tx, const std::string& account, TimeMs issued, Amount counted) {
         if (grams_.contains(account)) {
-            flush();
+            flush(tx);
         }
         riders_[{issued, counted}].push_back(account);
     }
 
     // A month never falls below zero, so only changes in one direction can be added up.
-    void add_grams(const std::string& account, const JsonValue& part) {
+    void add_grams(Transaction& tx, const std::string& account, const JsonValue& part) {
         const std::string month = (text_of(part, "month") + text_of(part, "day")).substr(0, 7);
         const Amount change = required_amount(part, "grams");
         if (const Amount sum = grams_[account][month]; sum != 0 && (sum < 0) != (change < 0)) {
-            flush();
+            flush(tx);
         }
         Amount& sum = grams_[account][month];
         sum = checked_add(sum, change).value();
     }
 
     // A correction of a month that was erased lowers the total that was kept.
-    void flush() {
+    void flush(Transaction& tx) {
         for (const auto& [ride, accounts] : std::exchange(riders_, {})) {
-            note_issued_rides(gateway_, accounts, ride.first, ride.second);
+            note_issued_rides(gateway_, tx, accounts, ride.first, ride.second);
         }
         std::vector<SqlValues> rows;
         for (const auto& [account, months] : std::exchange(grams_, {})) {
@@ -82,19 +82,18 @@ public:
                 rows.push_back({account, month, change});
             }
         }
-        Database& db = gateway_.db();
         for (const Row& sum : run_in_bulk(
-                 db,
+                 tx,
                  "INSERT INTO earned (account, month, grams) VALUES {} ON CONFLICT (account, month)"
                  " DO UPDATE SET grams=earned.grams+excluded.grams RETURNING account, month, grams",
                  {},
                  rows
              )) {
             if (const std::string& account = sum.text("account"); sum.integer("grams") <= 0) {
-                db.run(
+                tx.run(
                     "DELETE FROM earned WHERE account=$1 AND month=$2", {account, sum.text("month")}
                 );
-                lower_kept_grams(db, account, -sum.integer("grams"));
+                lower_kept_grams(tx, account, -sum.integer("grams"));
             }
         }
     }
@@ -108,19 +107,20 @@ private:
 // Replaces the months with the node's. Of the months behind its history horizon, the node knows
 // only the sum. Our rows for them stay as far as they fit into that sum, and the rest gets the
 // month ''.
-void replace_months(Gateway& gateway, const std::string& account, const JsonValue& earned) {
-    Database& db = gateway.db();
+void replace_months(
+    Gateway& gateway, Transaction& tx, const std::string& account, const JsonValue& earned
+) {
     const JsonValue& pruned = member_of(earned, "pruned");
-    const std::vector<Row> old = db.all(
+    const std::vector<Row> old = tx.all(
         "SELECT month, grams FROM earned WHERE account=$1 AND month<>'' AND month<=$2 ORDER BY "
         "month",
         {account, text_of(pruned, "through")}
     );
-    db.run("DELETE FROM earned WHERE account=$1", {account});
+    tx.run("DELETE FROM earned WHERE account=$1", {account});
     std::int64_t left = pruned.is_null() ? 0 : required_amount(pruned, "grams");
     const auto keep = [&](const std::string& month, std::int64_t grams) {
         if (grams > 0) {
-            db.run(
+            tx.run(
                 "INSERT INTO earned (account, month, grams) VALUES ($1, $2, $3)",
                 {account, month, grams}
             );
@@ -133,24 +133,24 @@ void replace_months(Gateway& gateway, const std::string& account, const JsonValu
     keep("", left);
     Earnings earnings(gateway);
     for (const JsonValue& month : required_list(earned, "months")) {
-        earnings.add_grams(account, month);
+        earnings.add_grams(tx, account, month);
     }
-    earnings.flush();
+    earnings.flush(tx);
 }
 
 // Deletes the user's history, and keeps only the total of grams. Does nothing if this erasure was
 // already carried out.
-void erase_user(Gateway& gateway, const User& user, TimeMs requested_at) {
-    if (!record_user_erasure(gateway.db(), user.account, requested_at)) {
+void erase_user(Gateway& gateway, Transaction& tx, const User& user, TimeMs requested_at) {
+    if (!record_user_erasure(tx, user.account, requested_at)) {
         return;
     }
-    gateway.db().run("DELETE FROM earned WHERE account=$1", {user.account});
-    leave_all_groups(gateway, user.account);
-    delete_cases_of_account(gateway, user.account);
-    delete_support_code(gateway.db(), user.account);
-    forget_in_campaigns(gateway, user.account);
-    drop_union_login(gateway.db(), user.account);
-    forget_rides_of(gateway, user.account, requested_at / ms_per_s);
+    tx.run("DELETE FROM earned WHERE account=$1", {user.account});
+    leave_all_groups(gateway, tx, user.account);
+    delete_cases_of_account(gateway, tx, user.account);
+    delete_support_code(tx, user.account);
+    forget_in_campaigns(tx, user.account);
+    drop_union_login(tx, user.account);
+    forget_rides_of(gateway, tx, user.account, requested_at / ms_per_s);
     gateway.outbox().webhook(
         "account.erased", fmt::format("{} {}", user.account, requested_at), user_json(user)
     );
@@ -166,21 +166,23 @@ void forget_closed_accounts(Gateway& gateway) {
         gateway.need_running();
         const auto view = read_account(gateway, row.text("account"));
         if (view && view->state == "closed") {
-            gateway.db().transaction([&] { forget_rides_of(gateway, view->account, now()); });
+            gateway.db().transaction([&](Transaction& tx) {
+                forget_rides_of(gateway, tx, view->account, now());
+            });
         }
     }
 }
 
-void delete_user(Gateway& gateway, const User& user) {
-    remember_welcome(gateway, user);
-    delete_office_data(gateway, user);
-    leave_all_groups(gateway, user.account);
-    gateway.db().run("DELETE FROM earned WHERE account=$1", {user.account});
-    delete_claim_code(gateway.db(), user.account);
-    delete_pooling_data(gateway.db(), user.account);
-    drop_other_logins(gateway.db(), user.account);
-    forget_rides_of(gateway, user.account, now());
-    delete_user_row(gateway.db(), user.account);
+void delete_user(Gateway& gateway, Transaction& tx, const User& user) {
+    remember_welcome(gateway, tx, user);
+    delete_office_data(gateway, tx, user);
+    leave_all_groups(gateway, tx, user.account);
+    tx.run("DELETE FROM earned WHERE account=$1", {user.account});
+    delete_claim_code(tx, user.account);
+    delete_pooling_data(tx, user.account);
+    drop_other_logins(tx, user.account);
+    forget_rides_of(gateway, tx, user.account, now());
+    delete_user_row(tx, user.account);
     gateway.outbox().webhook("account.closed", user.account, user_json(user));
 }
 
@@ -227,23 +229,25 @@ void tell_of_unlinking(Gateway& gateway, const std::string& account) {
     }
 }
 
-void note_change_of_keys(Gateway& gateway, const std::string& account, const std::string& kind) {
+void note_change_of_keys(
+    Gateway& gateway, Transaction& tx, const std::string& account, const std::string& kind
+) {
     if (kind == "settled") {
-        note_user_ruling(gateway.db(), account);
+        note_user_ruling(tx, account);
     }
     if (kind == "recovery" || kind == "settled" || kind == "thawed") {
         store_freeze_end(gateway, account, 0);
     }
     if (kind == "closing" || kind == "recovery" || kind == "objected" || kind == "settled" ||
         kind == "frozen" || kind == "thawed") {
-        request_user_review(gateway.db(), account);
+        request_user_review(tx, account);
     }
     if (kind == "added") {
-        forget_refused_logins(gateway.db(), account);
+        forget_refused_logins(tx, account);
     }
     if (kind == "closing") {
         tell_of_unlinking(gateway, account);
-        end_links_of(gateway, account);
+        end_links_of(gateway, tx, account);
     }
 }
 
@@ -254,14 +258,13 @@ void void_claim_code_if_frozen(Gateway& gateway, const JsonValue& notice) {
     }
 }
 
-void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
-    Database& db = gateway.db();
+void apply_notice(Gateway& gateway, Transaction& tx, const JsonValue& notice, NoticePage& page) {
     const std::string account = required_text(notice, "account");
     const std::string kind = required_text(notice, "kind");
     const std::optional<Row> row = page.users[account];
     if (!row) {
         if (kind == "erased") {  // of a closed account, whose ended links are still known
-            forget_rides_of(gateway, account, required_number(notice, "time") / ms_per_s);
+            forget_rides_of(gateway, tx, account, required_number(notice, "time") / ms_per_s);
         }
         return;
     }
@@ -272,31 +275,31 @@ void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
     const bool is_counted = !row->is_null("counted_to") && leaf < row->integer("counted_to");
     if (kind == "earned" && required_text(notice, "cause") == "issue") {
         if (row->is_null("counted_to")) {  // only the recount can tell whether it is the first ride
-            request_user_review(db, account);
+            request_user_review(tx, account);
         } else {
             const Amount counted = is_counted ? required_amount(notice, "grams") : 0;
-            page.earnings.add_ride(account, required_number(notice, "time"), counted);
+            page.earnings.add_ride(tx, account, required_number(notice, "time"), counted);
         }
     }
     if (kind == "earned" && !awaits_recount && !is_counted) {
         const bool may_change_undated =
             required_text(notice, "cause") != "issue" && !row->is_null("undated");
         if (flag_of(notice, "recount") || may_change_undated) {
-            request_user_recount(db, account);
-            page.read_users(db, {account});
+            request_user_recount(tx, account);
+            page.read_users(tx, {account});
         } else {
             for (const JsonValue& day : required_list(notice, "days")) {
-                page.earnings.add_grams(account, day);
+                page.earnings.add_grams(tx, account, day);
             }
         }
     } else if (kind == "erased") {
-        page.earnings.flush();
-        erase_user(gateway, user, required_number(notice, "time"));
-        page.read_users(db, {account});
+        page.earnings.flush(tx);
+        erase_user(gateway, tx, user, required_number(notice, "time"));
+        page.read_users(tx, {account});
     }
     void_claim_code_if_frozen(gateway, notice);
-    note_seen_freeze(db, user, notice, leaf);
-    note_change_of_keys(gateway, account, kind);
+    note_seen_freeze(tx, user, notice, leaf);
+    note_change_of_keys(gateway, tx, account, kind);
     tell_holder(gateway, user, notice);
     if (gateway.outbox().wants("notice." + kind)) {
         // A ledger that went back uses its leaf indexes again. An expiry's ID has none.
@@ -306,8 +309,7 @@ void apply_notice(Gateway& gateway, const JsonValue& notice, NoticePage& page) {
     }
 }
 
-// REQUIRES: inside a transaction.
-void apply_notices(Gateway& gateway, const JsonValue::Array& notices) {
+void apply_notices(Gateway& gateway, Transaction& tx, const JsonValue::Array& notices) {
     std::vector<const JsonValue*> relevant;
     std::set<std::string> accounts;
     for (const JsonValue& notice : notices) {
@@ -318,18 +320,18 @@ void apply_notices(Gateway& gateway, const JsonValue::Array& notices) {
         }
     }
     NoticePage page{.earnings = Earnings(gateway), .recounted = recounted_up_to(gateway)};
-    page.read_users(gateway.db(), accounts);
+    page.read_users(tx, accounts);
     for (const JsonValue* const notice : relevant) {
-        apply_notice(gateway, *notice, page);
+        apply_notice(gateway, tx, *notice, page);
     }
-    page.earnings.flush();
+    page.earnings.flush(tx);
 }
 
 // Locks the cursor, and throws if it has moved. The job's own lock ends with its database session,
-// so another instance may have taken over. REQUIRES: inside a transaction.
-void hold_notice_cursor(Gateway& gateway, const std::string& after) {
-    gateway.db().lock("notices");
-    const bool is_unmoved = notice_cursor_mark.read(gateway.db()).value_or("now") == after;
+// so another instance may have taken over.
+void hold_notice_cursor(Transaction& tx, const std::string& after) {
+    tx.lock("notices");
+    const bool is_unmoved = notice_cursor_mark.read(tx).value_or("now") == after;
     need(is_unmoved, 503, "job_overtaken", tr("another instance has taken over the job"));
 }
 
@@ -339,14 +341,14 @@ void rewind_notices(Gateway& gateway, const std::optional<LedgerCut>& cut) {
         return;
     }
     Database& db = gateway.db();
-    db.transaction([&] {
-        db.lock("notices");
-        const std::string cursor = notice_cursor_mark.read_or_default(db);
+    db.transaction([&](Transaction& tx) {
+        tx.lock("notices");
+        const std::string cursor = notice_cursor_mark.read_or_default(tx);
         if (!cursor.empty() && leaf_of_cursor(cursor) >= cut->size) {
-            notice_cursor_mark.write(db, cursor_at_leaf(cursor, cut->size));
+            notice_cursor_mark.write(tx, cursor_at_leaf(cursor, cut->size));
         }
-        recount_mark.write(db, "0");
-        doubt_freezes_from(db, cut->size);
+        recount_mark.write(tx, "0");
+        doubt_freezes_from(tx, cut->size);
     });
     const Hash ledger = gateway.node().ledger().ledger;
     repeat_lost_freezes(gateway, notice_cursor_mark.read(db).value_or("now"));
@@ -372,10 +374,10 @@ void follow_notices(Gateway& gateway) {
                 tr("The node has pruned unread notices. Their webhooks are lost, and all accounts "
                    "are read again")
             );
-            gateway.db().transaction([&] {
-                hold_notice_cursor(gateway, after);
-                notice_cursor_mark.write(gateway.db(), next);
-                recount_mark.write(gateway.db(), "0");
+            gateway.db().transaction([&](Transaction& tx) {
+                hold_notice_cursor(tx, after);
+                notice_cursor_mark.write(tx, next);
+                recount_mark.write(tx, "0");
             });
             return;
         }
@@ -386,10 +388,10 @@ void follow_notices(Gateway& gateway) {
         if (const std::string next = required_text(page.json, "next"); next != after) {
             stop_foreign_recoveries(gateway, required_list(page.json, "notices"));
             follow_decisions(gateway, required_list(page.json, "notices"));
-            gateway.db().transaction([&] {
-                hold_notice_cursor(gateway, after);
-                apply_notices(gateway, required_list(page.json, "notices"));
-                notice_cursor_mark.write(gateway.db(), next);
+            gateway.db().transaction([&](Transaction& tx) {
+                hold_notice_cursor(tx, after);
+                apply_notices(gateway, tx, required_list(page.json, "notices"));
+                notice_cursor_mark.write(tx, next);
             });
         }
         if (is_caught_up) {  // otherwise an unread decision may have cancelled one
@@ -399,16 +401,14 @@ void follow_notices(Gateway& gateway) {
 }
 
 // The case lasts as long as the dispute, and shows staff no details of the person.
-// support/disputes.h refers it to the registrars. REQUIRES: inside the transaction that then
-// stores `is_disputed`.
-void keep_dispute_case(Gateway& gateway, const std::string& account, bool is_disputed) {
-    Database& db = gateway.db();
+// support/disputes.h refers it to the registrars. REQUIRES: the caller then stores `is_disputed`.
+void keep_dispute_case(Transaction& tx, const std::string& account, bool is_disputed) {
     const std::string topic = "alarm recovery_disputed " + account;
-    const auto before = db.one("SELECT is_disputed FROM users WHERE account=$1", {account});
+    const auto before = tx.one("SELECT is_disputed FROM users WHERE account=$1", {account});
     if (!before || (before->integer("is_disputed") == 0 && !is_disputed)) {
         return;
     }
-    const auto row = db.one("SELECT id FROM cases WHERE topic=$1 AND closed IS NULL", {topic});
+    const auto row = tx.one("SELECT id FROM cases WHERE topic=$1 AND closed IS NULL", {topic});
     if (is_disputed && !row) {
         const NewCase fields{
             .source = "alarm",
@@ -417,9 +417,9 @@ void keep_dispute_case(Gateway& gateway, const std::string& account, bool is_dis
             .account = account,
             .due = now() + ruling_due_seconds,
         };
-        open_case(db, fields);
+        open_case(tx, fields);
     } else if (!is_disputed && row) {
-        close_case(db, row->integer("id"), "done", 0);
+        close_case(tx, row->integer("id"), "done", 0);
     }
 }
 
@@ -469,30 +469,33 @@ Recount read_recount(Gateway& gateway, const client::AccountView& view) {
 
 // The bonus is due even if the ride was counted before, because the ledger may have lost its grant.
 // But without `started`, a counted ride of the campaign's first day may have preceded its approval.
-void note_first_ride(Gateway& gateway, const std::string& account, TimeMs issued) {
+void note_first_ride(Gateway& gateway, Transaction& tx, const std::string& account, TimeMs issued) {
     const Day day = day_of(issued / ms_per_s);
-    const auto campaign = campaign_between(gateway.db(), "sign-up", day, day);
+    const auto campaign = campaign_between(tx, "sign-up", day, day);
     const bool had_begun =
         campaign && (!campaign->is_null("started") || campaign->integer("first_day") < day);
     note_issued_rides(
-        gateway, {account}, issued, had_begun ? std::numeric_limits<Amount>::max() : 0
+        gateway, tx, {account}, issued, had_begun ? std::numeric_limits<Amount>::max() : 0
     );
 }
 
 // Only the holder's key can repeat an erasure or closure that the ledger has lost.
 void store_recount(
-    Gateway& gateway, const User& user, const client::AccountView& view, const Recount& recount
+    Gateway& gateway,
+    Transaction& tx,
+    const User& user,
+    const client::AccountView& view,
+    const Recount& recount
 ) {
-    Database& db = gateway.db();
-    erase_user(gateway, user, view.erasure_asked_at.value_or(0));
+    erase_user(gateway, tx, user, view.erasure_asked_at.value_or(0));
     if (recount.first_issue != 0) {
-        note_first_ride(gateway, user.account, recount.first_issue);
+        note_first_ride(gateway, tx, user.account, recount.first_issue);
     }
-    replace_months(gateway, user.account, recount.earned);
+    replace_months(gateway, tx, user.account, recount.earned);
     finish_user_recount(
-        db, user.account, required_number(member_of(recount.earned, "as_of"), "size")
+        tx, user.account, required_number(member_of(recount.earned, "as_of"), "size")
     );
-    confirm_account(db, user.account);
+    confirm_account(tx, user.account);
     if (recount.is_erasure_lost) {
         const Message text =
             tr("A system fault has lost your request to erase your records from the ledger. Please "
@@ -537,49 +540,49 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
     }
     const TimeS freeze_end = view ? renew_freeze(gateway, user, *view) : 0;
     TimeS next_review = next_review_of(std::max(closes, recovers), freeze_end);
-    db.transaction([&] {
-        hold_notice_cursor(gateway, cursor);
+    db.transaction([&](Transaction& tx) {
+        hold_notice_cursor(tx, cursor);
         if (recounts && view) {
-            store_recount(gateway, user, *view, recount);
+            store_recount(gateway, tx, user, *view, recount);
         } else if (recounts) {
-            request_user_recount(db, user.account);
-            const bool is_reopened = was_doubtful && !is_doubtful_account(db, user.account);
+            request_user_recount(tx, user.account);
+            const bool is_reopened = was_doubtful && !is_doubtful_account(tx, user.account);
             next_review = now() + (is_reopened ? 0 : unreadable_pause_seconds);
         }
-        keep_dispute_case(gateway, user.account, is_disputed);
+        keep_dispute_case(tx, user.account, is_disputed);
         if (view) {
-            next_review = follow_freeze(gateway, *view, freeze_end != 0, next_review);
+            next_review = follow_freeze(gateway, tx, *view, freeze_end != 0, next_review);
         }
         finish_user_review(
-            db,
+            tx,
             user.account,
             {.closes_at = closes,
              .recovers_at = recovers,
              .is_disputed = is_disputed,
              .next_review_at = next_review}
         );
-        drop_logins_of_ended_keys(gateway, user, view);
-        forget_refused_logins(db, user.account);  // a recovered key may have become valid
+        drop_logins_of_ended_keys(gateway, tx, user, view);
+        forget_refused_logins(tx, user.account);  // a recovered key may have become valid
         if (is_recovered) {
             note_recovered_keys(gateway, *view);
         }
         if (closes != 0) {
-            end_links_of(gateway, user.account);
+            end_links_of(gateway, tx, user.account);
         }
         // Otherwise no ruling has ended the dispute: it has lapsed under older rules, or is lost.
-        if (view && freeze_end == 0 && !may_lack_freeze(db, user.account)) {
-            drop_overruled_logins(gateway, user, *view);
+        if (view && freeze_end == 0 && !may_lack_freeze(tx, user.account)) {
+            drop_overruled_logins(gateway, tx, user, *view);
         }
         if (view && view->state == "open" && freeze_end == 0) {
-            end_login_contest(gateway, user.account);
+            end_login_contest(gateway, tx, user.account);
         }
         if (view) {
-            adopt_suspension(gateway, *view);
-            forget_seen_suspension(db, *view);
+            adopt_suspension(gateway, tx, *view);
+            forget_seen_suspension(tx, *view);
             store_freeze_end(gateway, user.account, freeze_end);
         }
         if (view && view->state == "closed") {
-            delete_user(gateway, user);
+            delete_user(gateway, tx, user);
         }
     });
 }
@@ -626,13 +629,13 @@ void follow_unread_freezes(Gateway& gateway) {
     }
 }
 
-void delete_office_data(Gateway& gateway, const User& user) {
-    release_phone(gateway, user);
-    forget_login_changes(gateway, user.account);
-    delete_cases_of_account(gateway, user.account);
-    delete_messages_of_account(gateway.db(), user.account);
-    delete_support_code(gateway.db(), user.account);
-    forget_in_campaigns(gateway, user.account);
+void delete_office_data(Gateway& gateway, Transaction& tx, const User& user) {
+    release_phone(gateway, tx, user);
+    forget_login_changes(tx, user.account);
+    delete_cases_of_account(gateway, tx, user.account);
+    delete_messages_of_account(tx, user.account);
+    delete_support_code(tx, user.account);
+    forget_in_campaigns(tx, user.account);
 }
 
 void add_notice_jobs(Gateway& gateway) {

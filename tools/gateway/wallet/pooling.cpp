@@ -88,7 +88,7 @@ Json end_pooling(Gateway& gateway, const Call& call) {
     const User user = user_of_token(gateway, call);
     call.fields().finish();
     need_right_to_withdraw(gateway, call, user);
-    gateway.db().transaction([&] { withdraw_pooling(gateway.db(), user.account); });
+    gateway.db().transaction([&](Transaction& tx) { withdraw_pooling(tx, user.account); });
     return pooling_of(gateway, user);
 }
 
@@ -150,16 +150,16 @@ Json store_assignments(Gateway& gateway, const Call& call) {
         return assignment_row(gateway, account, envelope);
     });
     Database& db = gateway.db();
-    db.transaction([&] {
-        db.lock("pooling " + user.account);
+    db.transaction([&](Transaction& tx) {
+        tx.lock("pooling " + user.account);
         const auto kept =
-            db.one("SELECT COUNT(*) AS n FROM pool_commands WHERE account=$1", {user.account});
+            tx.one("SELECT COUNT(*) AS n FROM pool_commands WHERE account=$1", {user.account});
         if (kept->integer("n") >= assignments_kept_max ||
             !flag_of(json_of(pooling_of(gateway, user)), "due")) {
             return;
         }
         for (const SqlValues& row : rows) {
-            db.run(
+            tx.run(
                 "INSERT INTO pool_commands (id, account, grams, expires, envelope, received, "
                 "is_answered) VALUES ($1, $2, $3, $4, $5, $6, 0) ON CONFLICT DO NOTHING",
                 row
@@ -233,7 +233,7 @@ Json record_assignments(Gateway& gateway, const Call& call) {
         outcomes[each.hex("id", 32)] = each.boolean("applied", false);
     }
     in.finish();
-    gateway.db().transaction([&] {
+    gateway.db().transaction([&](Transaction&) {
         for (const auto& [id, is_applied] : outcomes) {
             record_assignment(gateway, id, is_applied);
         }
@@ -255,12 +255,12 @@ Json record_assignments(Gateway& gateway, const Call& call) {
 
 }  // namespace
 
-bool withdraw_pooling(Database& db, const std::string& account) {
-    db.lock("pooling " + account);
-    db.run("UPDATE pool_commands SET envelope=NULL WHERE account=$1", {account});
+bool withdraw_pooling(Transaction& tx, const std::string& account) {
+    tx.lock("pooling " + account);
+    tx.run("UPDATE pool_commands SET envelope=NULL WHERE account=$1", {account});
     const char* const sql =
         "UPDATE pool_consents SET terms=NULL WHERE account=$1 AND terms IS NOT NULL";
-    return db.run(sql, {account}) > 0;
+    return tx.run(sql, {account}) > 0;
 }
 
 void delete_pooling_data(Database& db, const std::string& account) {
@@ -298,8 +298,8 @@ void add_pooling(Gateway& gateway, FieldReader& in) {
     route("GET /v1/pooling/assignments?after", "pool", list_assignments);
     route("POST /v1/pooling/outcomes", "pool", record_assignments);
     // A restore may have lost a withdrawal, and a rewind the credits. Consenting phones sign again.
-    const auto delete_waiting = [&gateway](const auto& /*loss*/) {
-        gateway.db().run("UPDATE pool_commands SET envelope=NULL WHERE envelope IS NOT NULL");
+    const auto delete_waiting = [](Transaction& tx, const auto& /*loss*/) {
+        tx.run("UPDATE pool_commands SET envelope=NULL WHERE envelope IS NOT NULL");
     };
     add_recovery_steps(
         gateway, {.name = "pooling", .on_restore = delete_waiting, .on_rewind = delete_waiting}

@@ -77,9 +77,9 @@ void compute_group_sums(Gateway& gateway) {
         if (page.empty()) {
             return;
         }
-        gateway.db().transaction([&] {
+        gateway.db().transaction([&](Transaction& tx) {
             for (const Row& row : page) {
-                gateway.db().run(
+                tx.run(
                     "UPDATE user_groups SET month=$2, grams=$3 WHERE id=$1",
                     {row.text("id"), month, row.integer("grams")}
                 );
@@ -92,7 +92,9 @@ void compute_group_sums(Gateway& gateway) {
 // Only verdicts count towards the limit, because apps repeat a request while WeChat is down.
 void need_allowed_group_name(Gateway& gateway, const User& user, const std::string& name) {
     const std::string counter = "group_names:" + user.account;
-    gateway.db().transaction([&] { gateway.limit(counter, 0, group_names_of_user_a_day); });
+    gateway.db().transaction([&](Transaction& tx) {
+        gateway.limit(tx, counter, 0, group_names_of_user_a_day);
+    });
     const bool passes = passes_text_check(gateway, name, openid_of(gateway, user));
     gateway.count(counter);
     need(
@@ -175,7 +177,6 @@ bool may_still_invite(Gateway& gateway, const Credential& invitation) {
     return view->keys.value().empty() || std::ranges::any_of(view->keys.value(), vouches);
 }
 
-// REQUIRES: outside a transaction.
 Row invited_group(Gateway& gateway, std::string_view invitation) {
     const auto read = check_credential(gateway, invitation_purpose, invitation);
     need_invitation(read && may_still_invite(gateway, read.value()));
@@ -382,15 +383,15 @@ Json change_profile(Gateway& gateway, const Call& call, const User& user) {
     const std::string invited =
         invitation.empty() ? "" : invited_group(gateway, invitation).text("id");
     Database& db = gateway.db();
-    db.transaction([&] {
-        db.lock("groups " + user.account);
+    db.transaction([&](Transaction& tx) {
+        tx.lock("groups " + user.account);
         need_user(user_of_account(gateway, user.account));
         if (!policy.empty()) {
             need_policy(gateway, policy);
-            record_user_consent(db, user.account, {.policy = policy});
+            record_user_consent(tx, user.account, {.policy = policy});
         }
         if (is_over_14) {
-            clear_guardian(db, user.account);
+            clear_guardian(tx, user.account);
         }
         leave_group(gateway, user.account, left);
         if (creates_group) {
@@ -405,9 +406,9 @@ Json change_profile(Gateway& gateway, const Call& call, const User& user) {
 
 }  // namespace
 
-void leave_all_groups(Gateway& gateway, const std::string& account) {
-    gateway.db().lock("groups " + account);
-    gateway.db().run("UPDATE user_groups SET founder=NULL WHERE founder=$1", {account});
+void leave_all_groups(Gateway& gateway, Transaction& tx, const std::string& account) {
+    tx.lock("groups " + account);
+    tx.run("UPDATE user_groups SET founder=NULL WHERE founder=$1", {account});
     for (const Row& group : groups_of(gateway, account)) {
         leave_group(gateway, account, group.text("id"));
     }

@@ -115,10 +115,12 @@ bool is_keyless(const std::optional<client::AccountView>& account) {
 }
 
 // Returns whether this is the day's first attempt of the login or account.
-bool count_attempt(Gateway& gateway, std::string_view what, std::string_view owner) {
+bool count_attempt(
+    Gateway& gateway, Transaction& tx, std::string_view what, std::string_view owner
+) {
     const std::string counter =
         fmt::format("own_{}:{}", what, gateway.mac({"attempts", owner}).substr(0, 16));
-    gateway.limit(counter, 1, own_attempts_a_day);
+    gateway.limit(tx, counter, 1, own_attempts_a_day);
     return gateway.count(counter, 0) == 1;
 }
 
@@ -171,10 +173,10 @@ void report_user_recovery(Gateway& gateway, RecoveryReport& report) {
 
 // What the gateway stores of a person who joined. `note` has `account` and `policy`, and either
 // `login` and `union`, or `name` and `guardian`.
-void record_user(Gateway& gateway, const JsonValue& note) {
+void record_user(Gateway& gateway, Transaction& tx, const JsonValue& note) {
     const std::string account = text_of(note, "account");
     record_user_consent(
-        gateway.db(),
+        tx,
         account,
         {.policy = text_of(note, "policy"),
          .name = text_of(note, "name"),
@@ -182,26 +184,26 @@ void record_user(Gateway& gateway, const JsonValue& note) {
     );
     if (const std::string login = text_of(note, "login"); !login.empty()) {
         const Session session{.login = login, .account = {}, .union_login = text_of(note, "union")};
-        bind_login(gateway, session, account, "");
+        bind_login(gateway, tx, session, account, "");
     }
 }
 
-void end_opening(Gateway& gateway, const Answer& answer, const JsonValue& note) {
+void end_opening(Gateway& gateway, Transaction& tx, const Answer& answer, const JsonValue& note) {
     const std::string account = text_of(note, "account");
-    release_opening(gateway.db(), text_of(note, "login"));
-    gateway.refund_if_refused(answer, member_of(note, "charges"));
+    release_opening(tx, text_of(note, "login"));
+    gateway.refund_if_refused(tx, answer, member_of(note, "charges"));
     if (const std::string number = unseal_phone(gateway, text_of(note, "phone")); !number.empty()) {
-        end_phone_reservation(gateway, number, answer.ok() ? account : "");
+        end_phone_reservation(gateway, tx, number, answer.ok() ? account : "");
     }
     if (answer.ok()) {
-        add_new_user(gateway.db(), account);
-        if (confirm_account(gateway.db(), account)) {
-            request_user_recount(gateway.db(), account);
+        add_new_user(tx, account);
+        if (confirm_account(tx, account)) {
+            request_user_recount(tx, account);
         }
-        record_user(gateway, note);
-        delete_claim_code(gateway.db(), account);
+        record_user(gateway, tx, note);
+        delete_claim_code(tx, account);
     } else {
-        gateway.db().run(
+        tx.run(
             "UPDATE claims SET login=NULL WHERE account=$1 AND login=$2",
             {account, text_of(note, "login")}
         );
@@ -257,21 +259,22 @@ Submission opening_submission(
         counters.push_back("partner_signups:" + partner->name);
     }
     submission.completion.note.add("charges", charges_note(counters));
-    submission.alongside = [&gateway, &request, from, has_phone, is_lost, partner] {
+    submission.alongside = [&gateway, &request, from, has_phone, is_lost, partner](Transaction& tx
+                           ) {
         const SignupLimits& limits = gateway.state<SignupLimits>();
         begin_opening(gateway, request.session.login, is_lost);
         if (has_phone) {
             const bool yields = is_lost || request.has_no_counter_account;
             const TypedNumber typed = yields ? TypedNumber::yields : TypedNumber::refuses;
-            reserve_phone(gateway, request.session, is_lost ? request.account : "", typed);
+            reserve_phone(gateway, tx, request.session, is_lost ? request.account : "", typed);
         } else {
-            gateway.limit(from, 1, limits.signups_of_address);
+            gateway.limit(tx, from, 1, limits.signups_of_address);
         }
         if (partner != nullptr) {
-            limit_partner_signups(gateway, *partner);
+            limit_partner_signups(gateway, tx, *partner);
         }
-        count_attempt(gateway, "signups", request.session.login);
-        gateway.limit("signups", 1, limits.signups);
+        count_attempt(gateway, tx, "signups", request.session.login);
+        gateway.limit(tx, "signups", 1, limits.signups);
     };
     return submission;
 }
@@ -287,12 +290,12 @@ Submission claim_submission(Gateway& gateway, const CosignRequest& request) {
     need_unsuspended(*user, view);
     need_age(request.is_over_14 || user->is_child);
     Submission submission = signup_submission(gateway, request);
-    submission.alongside = [&gateway, &request] {
+    submission.alongside = [&gateway, &request](Transaction& tx) {
         begin_opening(gateway, request.session.login);
         if (!request.session.phone.empty()) {
-            reserve_phone(gateway, request.session, request.account, TypedNumber::yields);
+            reserve_phone(gateway, tx, request.session, request.account, TypedNumber::yields);
         }
-        const auto taken = gateway.db().run(
+        const auto taken = tx.run(
             "UPDATE claims SET login=$1 WHERE code=$2 AND login IS NULL",
             {request.session.login, claim_digest(gateway, request.claim)}
         );
@@ -306,12 +309,15 @@ Submission claim_submission(Gateway& gateway, const CosignRequest& request) {
 
 // The shared limit counts each account once a day. Concurrent requests of one account all pass the
 // dry run, and could otherwise use it up.
-void limit_recoveries(Gateway& gateway, std::string_view counter, const CosignRequest& request) {
-    if (!count_attempt(gateway, counter, request.account)) {
+void limit_recoveries(
+    Gateway& gateway, Transaction& tx, std::string_view counter, const CosignRequest& request
+) {
+    if (!count_attempt(gateway, tx, counter, request.account)) {
         return;
     }
-    const Amount users = user_count_mark.read_or_default(gateway.db());
+    const Amount users = user_count_mark.read_or_default(tx);
     gateway.limit(
+        tx,
         counter_for(request.session, counter),
         1,
         gateway.state<SignupLimits>().recoveries + users / users_for_a_recovery
@@ -330,7 +336,8 @@ void freeze_lost(Gateway& gateway, const CosignRequest& request) {
                 .completion =
                     {.handler = "reported loss", .note = json_object({{"account", request.account}})
                     },
-                .alongside = [&] { limit_recoveries(gateway, "freezes", request); },
+                .alongside = [&](Transaction& tx
+                             ) { limit_recoveries(gateway, tx, "freezes", request); },
             };
         });
     } catch (const Problem& problem) {
@@ -394,11 +401,11 @@ Submission recovery_submission(Gateway& gateway, const CosignRequest& request) {
             report_other_recovery(gateway, *view);
         }
     }
-    const auto alongside = [&gateway, &request, key, view] {
+    const auto alongside = [&gateway, &request, key, view](Transaction& tx) {
         if (view && !is_being_recovered(*view)) {  // a second recovery wins only by a ruling
-            need_uncontested_login(gateway, *view);
+            need_uncontested_login(gateway, tx, *view);
         }
-        limit_recoveries(gateway, "recoveries", request);
+        limit_recoveries(gateway, tx, "recoveries", request);
         note_recovery_key(gateway, request.account, key, 0);
     };
     return {.body = {}, .alongside = alongside};
@@ -485,9 +492,9 @@ void open_keyless(Gateway& gateway, const Call& call, const std::string& name, J
     }
     note.add("account", account);
     if (view) {
-        gateway.db().transaction([&] {
-            add_older_user(gateway.db(), *view);
-            record_user(gateway, json_of(note));
+        gateway.db().transaction([&](Transaction& tx) {
+            add_older_user(tx, *view);
+            record_user(gateway, tx, json_of(note));
         });
         return;
     }
@@ -497,9 +504,9 @@ void open_keyless(Gateway& gateway, const Call& call, const std::string& name, J
             .body = gateway.node().command(random_id(), client::AccountOpen{account}.draft()),
             .completion = {.handler = "opened", .note = note},
             .alongside =
-                [&] {
-                    gateway.charge(call, "users");
-                    gateway.limit("signups", 1, gateway.state<SignupLimits>().signups);
+                [&](Transaction& tx) {
+                    gateway.charge(tx, call, "users");
+                    gateway.limit(tx, "signups", 1, gateway.state<SignupLimits>().signups);
                 },
             .keeps_refusal = false,
         };
@@ -527,9 +534,9 @@ Json open_at_counter(Gateway& gateway, const Call& call) {
     if (known && is_lost_account(gateway, known->text("account"))) {
         open_keyless(gateway, call, name, json_object({{"policy", policy}, {"name", name}}));
     } else if (!known) {
-        gateway.db().transaction([&] {
+        gateway.db().transaction([&](Transaction& tx) {
             if (!number.empty()) {
-                need_free_phone(gateway, number, "");
+                need_free_phone(gateway, tx, number, "");
             }
             need_no_hold(gateway, number, name);
         });
@@ -543,8 +550,9 @@ Json open_at_counter(Gateway& gateway, const Call& call) {
         "user_exists",
         tr("A user of this name exists, with another answer about a guardian")
     );
-    gateway.db().transaction([&] { record_at_counter(gateway, user.account, number, has_seen_id); }
-    );
+    gateway.db().transaction([&](Transaction& tx) {
+        record_at_counter(gateway, tx, user.account, number, has_seen_id);
+    });
     return json_object({{"user", name}, {"account", user.account}});
 }
 
@@ -562,8 +570,8 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
     const std::string code = claim_code_of(random_bytes(claim_characters));
     const TimeS expires = now() + claim_seconds;
     const TreeSize size = leaf_of_cursor(notices_from_now(gateway));
-    gateway.db().transaction([&] {
-        const auto stored = gateway.db().run(
+    gateway.db().transaction([&](Transaction& tx) {
+        const auto stored = tx.run(
             "INSERT INTO claims (account, code, expires) VALUES ($1, $2, $3) ON CONFLICT (account) "
             "DO UPDATE SET code=excluded.code, expires=excluded.expires WHERE claims.login IS NULL",
             {account, claim_digest(gateway, code), expires}
@@ -574,9 +582,9 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
             "account_has_keys",
             tr("This account already has a phone. Its holder recovers it by logging in")
         );
-        claim_size_mark(gateway, account).write(gateway.db(), size);
-        add_older_user(gateway.db(), *view);
-        gateway.charge(call, "codes");
+        claim_size_mark(gateway, account).write(tx, size);
+        add_older_user(tx, *view);
+        gateway.charge(tx, call, "codes");
     });
     return json_object({{"code", code}, {"account", account}, {"expires_at", expires}});
 }
@@ -601,9 +609,12 @@ void add_signup(Gateway& gateway, FieldReader& in) {
         .signups_of_address = in.integer("signups_an_address", 0, most, 2'000),
         .recoveries = in.integer("recoveries_a_day", 0, most, 100),
     };
-    gateway.outbox().on("opened", [&gateway](const Answer& answer, const JsonValue& note) {
-        end_opening(gateway, answer, note);
-    });
+    gateway.outbox().on(
+        "opened",
+        [&gateway](Transaction& tx, const Answer& answer, const JsonValue& note) {
+            end_opening(gateway, tx, answer, note);
+        }
+    );
     const auto route = [&gateway](std::string_view line, std::string_view scope, auto handler) {
         gateway.route(line, scope, [&gateway, handler](Call& call) {
             return handler(gateway, call);
@@ -617,12 +628,11 @@ void add_signup(Gateway& gateway, FieldReader& in) {
         gateway,
         {
             .name = "sign-ups",
-            .on_restore =
-                [&gateway](const LostPeriod&) { delete_unused_claim_codes(gateway.db()); },
+            .on_restore = [](Transaction& tx, const LostPeriod&) { delete_unused_claim_codes(tx); },
             .on_rewind =
-                [&gateway](const LedgerCut& cut) {
-                    delete_unused_claim_codes(gateway.db());
-                    doubt_accounts_since(gateway.db(), cut.time - clock_tolerance_ms / ms_per_s);
+                [](Transaction& tx, const LedgerCut& cut) {
+                    delete_unused_claim_codes(tx);
+                    doubt_accounts_since(tx, cut.time - clock_tolerance_ms / ms_per_s);
                 },
             .report = std::bind_front(report_user_recovery, std::ref(gateway)),
         }

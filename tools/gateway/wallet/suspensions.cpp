@@ -16,33 +16,37 @@ void end_expired_suspensions(Gateway& gateway) {
              "SELECT account FROM users WHERE suspension IS NOT NULL AND suspended_until<=$1",
              {now()}
          )) {
-        gateway.db().transaction([&] { reinstate_user(gateway, row.text("account")); });
+        gateway.db().transaction([&](Transaction& tx) { reinstate_user(tx, row.text("account")); });
     }
 }
 
 }  // namespace
 
 void suspend_user(
-    Gateway& gateway, const std::string& account, const std::string& reason, TimeS until
+    Gateway& gateway,
+    Transaction& tx,
+    const std::string& account,
+    const std::string& reason,
+    TimeS until
 ) {
-    store_user_suspension(gateway.db(), account, reason, until);
-    end_links_of(gateway, account);
-    cancel_rebinding(gateway, account);
-    hide_founded_groups(gateway.db(), account);
+    store_user_suspension(tx, account, reason, until);
+    end_links_of(gateway, tx, account);
+    cancel_rebinding(gateway, tx, account);
+    hide_founded_groups(tx, account);
 }
 
-void reinstate_user(Gateway& gateway, const std::string& account) {
-    clear_user_suspension(gateway.db(), account);
-    show_founded_groups(gateway.db(), account);
+void reinstate_user(Transaction& tx, const std::string& account) {
+    clear_user_suspension(tx, account);
+    show_founded_groups(tx, account);
 }
 
 // A lifting keeps the end in the row, so a view from before it does not bring the suspension back.
-void adopt_suspension(Gateway& gateway, const client::AccountView& view) {
+void adopt_suspension(Gateway& gateway, Transaction& tx, const client::AccountView& view) {
     const auto user = view.suspended_until ? user_of_account(gateway, view.account) : std::nullopt;
     if (const TimeS until = view.suspended_until.value_or(0) / ms_per_s;
         user && until != user->suspended_until) {
         suspend_user(
-            gateway, view.account, user->is_suspended() ? user->suspension : "other", until
+            gateway, tx, view.account, user->is_suspended() ? user->suspension : "other", until
         );
     }
 }

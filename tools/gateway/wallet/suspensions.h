@@ -10,13 +10,17 @@
 
 namespace tanji::gateway {
 
-// `reason` is a word that wallets explain. REQUIRES: inside a transaction, like the next two.
+// `reason` is a word that wallets explain.
 void suspend_user(
-    Gateway& gateway, const std::string& account, const std::string& reason, TimeS until
+    Gateway& gateway,
+    Transaction& tx,
+    const std::string& account,
+    const std::string& reason,
+    TimeS until
 );
-void reinstate_user(Gateway& gateway, const std::string& account);
+void reinstate_user(Transaction& tx, const std::string& account);
 // Takes over a suspension that only the ledger has: from the command line, or lost in a restore.
-void adopt_suspension(Gateway& gateway, const client::AccountView& view);
+void adopt_suspension(Gateway& gateway, Transaction& tx, const client::AccountView& view);
 
 // {reason, until}, or null.
 Json suspension_json(const User& user);

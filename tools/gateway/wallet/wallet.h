@@ -22,8 +22,7 @@ struct WalletPolicy {
 // that policy is still the example.
 void need_policy(Gateway& gateway, std::string_view digest);
 
-// REQUIRES: inside a transaction.
-void leave_all_groups(Gateway& gateway, const std::string& account);
+void leave_all_groups(Gateway& gateway, Transaction& tx, const std::string& account);
 // Without their grams and invitations.
 Json groups_for_clerk(Gateway& gateway, const std::string& account);
 // From then on, everybody sees `***`. Returns false unless the account is in that group.
@@ -31,19 +30,18 @@ bool hide_group_name(Database& db, const std::string& account, const std::string
 // The same for the groups that a suspended account has founded, and the end of that.
 void hide_founded_groups(Database& db, const std::string& account);
 void show_founded_groups(Database& db, const std::string& account);
-// Also deletes the waiting assignments. Returns false if there was no consent. REQUIRES: inside a
-// transaction.
-bool withdraw_pooling(Database& db, const std::string& account);
+// Also deletes the waiting assignments. Returns false if there was no consent.
+bool withdraw_pooling(Transaction& tx, const std::string& account);
 // These delete a closed account's claim code, and its pooling consent and assignments.
 void delete_claim_code(Database& db, const std::string& account);
 // Only an unused code that was made before the ledger had that leaf.
 void delete_older_claim_code(Gateway& gateway, const std::string& account, std::int64_t leaf);
 void delete_pooling_data(Database& db, const std::string& account);
 // Voids claim codes for the freezes that the job `notices` has not read yet. Throws if the node
-// does not answer. REQUIRES: outside a transaction.
+// does not answer.
 void follow_unread_freezes(Gateway& gateway);
-// Deletes what the office knows of a closed account. REQUIRES: inside a transaction.
-void delete_office_data(Gateway& gateway, const User& user);
+// Deletes what the office knows of a closed account.
+void delete_office_data(Gateway& gateway, Transaction& tx, const User& user);
 
 // The month and place on the newest board that ranks the account, or null.
 Json newest_board_place(Database& db, const std::string& account);
