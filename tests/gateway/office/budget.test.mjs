@@ -56,8 +56,9 @@ describe('the budget', () => {
     const owed = (month, debtor, creditor, value = '10000') => ({ month, debtor, creditor, value });
     const rows = [owed('2027-01', 'metro', 'bus'), owed('2027-02', 'metro', 'bike'), owed('2027-02', 'bus', 'metro'), owed('2027-02', 'metro', 'ferry', '9999')];
     const night = async (final_month) => {
-      const books = { programme: 'owing', final_month, reimbursements: rows, all: { months: [] }, sponsors: [] };
-      const bodies = { '/v1/money': { counted_at: Date.now(), programmes: [books] }, '/v1/programmes/owing': {} };
+      const books = { programme: 'owing', micro_per_point: '100', final_month, reimbursements: rows, all: { months: [] }, sponsors: [] };
+      const money = { refreshing: false, counted_at: Date.now(), programmes: [books] };
+      const bodies = { '/v1/money': money, '/v1/programmes/owing': (await city.get('/v1/programmes')).data[0] };
       metro.node.intercept = ({ path }, forward) => (bodies[path] ? { status: 200, headers: {}, body: JSON.stringify(bodies[path]) } : forward());
       await metro.sql('DELETE FROM budget_nights');
       assert.deepEqual(await metro.runJobs('budget_totals'), []);
@@ -109,6 +110,15 @@ describe('the budget', () => {
     assert.deepEqual(week, { days: 1, points: earned, value: `${BigInt(earned) * price}` });
     if (month === localMonth()) assert.deepEqual(nights.at(-1).rides, [{ sponsor: 'metro', rides, value: `${cost}`, per_ride: `${cost / BigInt(rides)}` }]);
     assert.equal(per_tonne, `${price * 1_000_000n}`); // a point for a gram
+  });
+
+  test('a rate without grams gives no price of a tonne', async (context) => {
+    context.after(() => metro.node.reset());
+    metro.node.intercept = async ({ path }, forward) => {
+      const reply = await forward();
+      return path.startsWith('/v1/programmes/') ? { ...reply, body: { ...reply.body, rate: { points: reply.body.rate.points } } } : reply;
+    };
+    assert.equal((await (await staffOf(metro, 'finance')).get('/v1/budget')).status, 503);
   });
 
   test('the metro reads its exact cost, and exports it', { skip }, async (test) => {

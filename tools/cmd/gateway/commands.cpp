@@ -120,9 +120,13 @@ JsonValue founding_member(const ledger::Genesis& genesis, const std::string& slu
         return {};
     }
     const Json roles = json_array(member->roles, [](const ledger::RoleGrant& grant) {
-        return json_object(
-            {{"role", name_of(grant.role)}, {"scope", grant.scope}, {"rank", name_of(grant.rank)}}
-        );
+        return json_object({
+            {"role", name_of(grant.role)},
+            {"scope", grant.scope},
+            {"rank", name_of(grant.rank)},
+            {"from", nullptr},
+            {"until", nullptr},
+        });
     });
     return json_of(json_object({{"status", "active"}, {"roles", roles}}));
 }

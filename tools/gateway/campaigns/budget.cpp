@@ -24,7 +24,7 @@ const Mark<std::string> reimbursed_mark{"reimbursements_announced"};
 
 // The gateway's key suffices, unless it is a till's. The token's file is then read each time, so a
 // new token needs no restart.
-JsonValue read_money_view(Gateway& gateway, const std::filesystem::path& token_file) {
+reply::Money read_money_view(Gateway& gateway, const std::filesystem::path& token_file) {
     NodeClient& node = gateway.node();
     need(
         !older_rules::lacks_grants(node.refresh_rules()),
@@ -34,7 +34,7 @@ JsonValue read_money_view(Gateway& gateway, const std::filesystem::path& token_f
     );
     Answer answer = node.get("/v1/money");
     if (answer.ok()) {
-        return std::move(answer.json);
+        return read_reply<reply::Money>(answer.json);
     }
     if (answer.status != 403) {
         throw answer.problem();
@@ -57,7 +57,7 @@ JsonValue read_money_view(Gateway& gateway, const std::filesystem::path& token_f
     if (!answer.ok()) {
         throw answer.problem();
     }
-    return std::move(answer.json);
+    return read_reply<reply::Money>(answer.json);
 }
 
 // --- Nightly totals ---
@@ -65,13 +65,13 @@ JsonValue read_money_view(Gateway& gateway, const std::filesystem::path& token_f
 // The rides that a sponsor has paid for in the running month. They are counted up to `until`, the
 // time of the money view, so that the count and the cost cover the same batches.
 Amount count_sponsored_rides(
-    NodeClient& node, const JsonValue& programme, const std::string& sponsor, TimeMs until
+    NodeClient& node, const reply::Programme& programme, const std::string& sponsor, TimeMs until
 ) {
-    const std::string payer = text_of(programme, "sponsor");
+    const std::string& payer = programme.sponsor;
     if (payer != "provider" && payer != sponsor) {
         return 0;
     }
-    const auto offset = static_cast<int>(number_of(programme, "utc_offset_minutes"));
+    const auto offset = static_cast<int>(programme.utc_offset_minutes);
     const Day day = local_day(until / ms_per_s, offset);
     const TimeMs from = start_of_day(day - civil_from_day(day).day + 1, offset) * ms_per_s;
     const std::string list = fmt::format(
@@ -79,27 +79,22 @@ Amount count_sponsored_rides(
         until - counted_batches_s * ms_per_s,
         payer == sponsor ? "" : "&provider=" + sponsor
     );
-    std::uint64_t rides = 0;
-    node.each(list, [&](const JsonValue& batch) {
-        const auto issued = static_cast<TimeMs>(number_of(batch, "issued_at"));
-        if (issued >= from && issued <= until && !flag_of(batch, "grants") &&
-            member_of(batch, "corrects").is_null() &&
-            text_of(batch, "programme") == text_of(programme, "slug")) {
-            const JsonValue& counts = member_of(batch, "counts");
-            rides += number_of(counts, "counted") + number_of(counts, "cut");
+    Amount rides = 0;
+    for (const auto& batch : node.list<reply::BatchTotals>(list)) {
+        if (batch.issued_at >= from && batch.issued_at <= until && !batch.grants &&
+            !batch.corrects && batch.programme == programme.slug) {
+            rides += batch.counts.counted + batch.counts.cut;
         }
-    });
-    return static_cast<Amount>(rides);
+    }
+    return rides;
 }
 
-Json costs_of_rides(NodeClient& node, const JsonValue& books, TimeMs until) {
-    const JsonValue programme = node.read("/v1/programmes/" + text_of(books, "programme"));
+Json costs_of_rides(NodeClient& node, const reply::Money::Books& books, TimeMs until) {
+    const auto programme = node.read_as<reply::Programme>("/v1/programmes/" + books.programme);
     std::vector<Json> costs;
-    for (const JsonValue& book : list_of(books, "sponsors")) {
-        const std::string sponsor = text_of(book, "sponsor");
-        need_valid_field(!list_of(book, "months").empty(), "months");
-        const Amount value =
-            amount_of(member_of(list_of(book, "months").back(), "awarded"), "value");
+    for (const auto& [sponsor, months] : books.sponsors) {
+        need_valid_field(!months.empty(), "months");
+        const Amount value = months.back().awarded.value_or({}).value;
         const Amount rides = value > 0 ? count_sponsored_rides(node, programme, sponsor, until) : 0;
         if (rides > 0) {
             costs.push_back(json_object({
@@ -115,16 +110,12 @@ Json costs_of_rides(NodeClient& node, const JsonValue& books, TimeMs until) {
 
 // The ledger records no payment of a reimbursement, so its case stays on Today until a person
 // closes it. The first run announces only the last month, because earlier ones may be paid.
-void announce_reimbursements(Gateway& gateway, const JsonValue& books) {
-    const auto mark = reimbursed_mark.of(text_of(books, "programme"));
+void announce_reimbursements(Gateway& gateway, const reply::Money::Books& books) {
+    const auto mark = reimbursed_mark.of(books.programme);
     const std::optional<std::string> announced = mark.read(gateway.db());
-    const std::string final_month = text_of(books, "final_month");
-    for (const JsonValue& row : list_of(books, "reimbursements")) {
-        const std::string month = text_of(row, "month");
-        const std::string creditor = text_of(row, "creditor");
-        const bool is_new = announced ? month > *announced : month == final_month;
-        if (is_new && text_of(row, "debtor") == gateway.member() &&
-            amount_of(row, "value") >= micro_per_cent) {
+    for (const auto& [month, debtor, creditor, value] : books.reimbursements) {
+        const bool is_new = announced ? month > *announced : month == books.final_month;
+        if (is_new && debtor == gateway.member() && value >= micro_per_cent) {
             gateway.alarm(
                 "reimbursement_due",
                 fmt::format("{} {}", month, creditor),
@@ -134,14 +125,14 @@ void announce_reimbursements(Gateway& gateway, const JsonValue& books) {
             );
         }
     }
-    mark.write(gateway.db(), std::max(final_month, announced.value_or("")));
+    mark.write(gateway.db(), std::max(books.final_month, announced.value_or("")));
 }
 
 void store_nightly_totals(Gateway& gateway, const std::filesystem::path& token_file) {
     if (gateway.db().one("SELECT day FROM budget_nights WHERE day = $1", {today()})) {
         return;
     }
-    JsonValue money;
+    reply::Money money;
     try {
         money = read_money_view(gateway, token_file);
     } catch (const Problem& problem) {
@@ -151,28 +142,23 @@ void store_nightly_totals(Gateway& gateway, const std::filesystem::path& token_f
         throw;
     }
     const TimeS deadline = now() + money_wait_s;
-    while (flag_of(money, "refreshing") && now() < deadline && !gateway.is_stopping()) {
+    while (money.refreshing && now() < deadline && !gateway.is_stopping()) {
         std::this_thread::sleep_for(std::chrono::seconds(1));
         money = read_money_view(gateway, token_file);
     }
-    const auto counted = static_cast<TimeMs>(number_of(money, "counted_at"));
-    for (const JsonValue& books : list_of(money, "programmes")) {
+    for (const auto& books : money.programmes) {
         announce_reimbursements(gateway, books);
-        const JsonValue& all = member_of(books, "all");  // null for a mere sponsor
-        const JsonValue& book = all.is_null() ? list_of(books, "sponsors").at(0) : all;
         Amount in_all = 0;
         Amount in_month = 0;  // the running month is the last
-        for (const JsonValue& month : list_of(book, "months")) {
-            in_month = amount_of(member_of(month, "awarded"), "points") +
-                       amount_of(member_of(month, "granted"), "points");
+        for (const auto& month : books.all ? books.all->months : books.sponsors.at(0).months) {
+            in_month = month.awarded.value_or({}).points + month.granted.value_or({}).points;
             in_all += in_month;
         }
-        const Json rides = costs_of_rides(gateway.node(), books, counted);
+        const Json rides = costs_of_rides(gateway.node(), books, money.counted_at);
         gateway.db().run(
             "INSERT INTO budget_nights (programme, day, in_month, in_all, rides)"
             " VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING",
-            {text_of(books, "programme"), day_of(counted / ms_per_s), in_month, in_all, rides.text()
-            }
+            {books.programme, day_of(money.counted_at / ms_per_s), in_month, in_all, rides.text()}
         );
     }
 }
@@ -204,20 +190,18 @@ Json night_json(const Row& night) {
     });
 }
 
-Json costs_of_programme(Gateway& gateway, const JsonValue& books) {
+Json costs_of_programme(Gateway& gateway, const reply::Money::Books& books) {
     constexpr Int128 grams_a_tonne = 1'000'000;
-    const std::string slug = text_of(books, "programme");
-    const Amount price = amount_of(books, "micro_per_point");
-    const JsonValue rate = member_of(gateway.node().read("/v1/programmes/" + slug), "rate");
-    const Amount grams = std::max<Amount>(amount_of(rate, "grams"), 1);
+    const std::string& slug = books.programme;
+    const Amount price = books.micro_per_point;
+    const auto rate = gateway.node().read_as<reply::Programme>("/v1/programmes/" + slug).rate;
     const std::vector<Row> nights = gateway.db().all(
         "SELECT * FROM budget_nights WHERE programme = $1 AND day > $2 ORDER BY day",
         {slug, today() - nights_listed_max}
     );
     return json_object({
         {"programme", slug},
-        {"per_tonne", tools::json_amount(grams_a_tonne * amount_of(rate, "points") * price / grams)
-        },
+        {"per_tonne", tools::json_amount(grams_a_tonne * rate.points * price / rate.grams)},
         {"week", week_of_spending(nights, price)},
         {"nights", json_array(nights, night_json)},
     });
@@ -232,11 +216,9 @@ void add_budget(Gateway& gateway) {
     }
     gateway.daily("budget_totals", [&gateway, file] { store_nightly_totals(gateway, file); });
     gateway.office_route("GET /v1/budget", budget_roles, [&gateway, file](Call&) {
-        const JsonValue money = read_money_view(gateway, file);
-        const auto costs = [&](const JsonValue& each) { return costs_of_programme(gateway, each); };
-        return json_object(
-            {{"money", money}, {"costs", json_array(list_of(money, "programmes"), costs)}}
-        );
+        const reply::Money money = read_money_view(gateway, file);
+        const auto costs = [&](const auto& each) { return costs_of_programme(gateway, each); };
+        return json_object({{"money", money.json}, {"costs", json_array(money.programmes, costs)}});
     });
 }
 

@@ -3,7 +3,7 @@
 #include "ledger/base/json_fields.h"
 #include "ledger/base/text.h"
 #include "tools/gateway/core/clock.h"
-#include "tools/lib/base/failure.h"
+#include "tools/gateway/core/replies.h"
 
 #include <algorithm>
 
@@ -55,12 +55,6 @@ std::string delivery_failure(const Answer& answer) {
     return text;
 }
 
-void need_valid_field(bool is_valid, std::string_view name) {
-    if (!is_valid) {
-        tools::fail(tools::Cause::unavailable, tr("the node's reply has no valid field {}", name));
-    }
-}
-
 const JsonValue& required_field(const JsonValue& object, std::string_view name) {
     return present(object.find(name), name);
 }
@@ -96,18 +90,17 @@ BatchRecord read_batch_record(const JsonValue& line) {
 }
 
 bool has_role(const JsonValue& member, std::string_view role, std::string_view slug) {
-    const auto names_it = [&](const JsonValue& each) {
-        return each.string() && *each.string() == slug;
+    if (member.is_null()) {
+        return false;
+    }
+    const auto is_granted = [&](const reply::MemberRoles::Role& grant) {
+        const TimeMs time = clock_ms();
+        return grant.role == role && grant.from.value_or(0) <= time + ms_per_s &&
+               (!grant.until || time < *grant.until) &&
+               (slug.empty() || std::ranges::contains(grant.scope, slug));
     };
-    const auto is_granted = [&](const JsonValue& grant) {
-        const auto time = static_cast<std::uint64_t>(clock_ms());
-        const std::uint64_t until = number_of(grant, "until");
-        return grant.text_in("role") == role && number_of(grant, "from") <= time + ms_per_s &&
-               (until == 0 || time < until) &&
-               (slug.empty() || std::ranges::any_of(list_of(grant, "scope"), names_it));
-    };
-    return member.text_in("status") == "active" &&
-           std::ranges::any_of(list_of(member, "roles"), is_granted);
+    const auto known = read_reply<reply::MemberRoles>(member);
+    return known.status == "active" && std::ranges::any_of(known.roles, is_granted);
 }
 
 }  // namespace tanji::gateway

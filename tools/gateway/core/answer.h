@@ -4,6 +4,7 @@
 
 #include "ledger/log/record.h"
 #include "tools/gateway/core/fields.h"
+#include "tools/gateway/core/reply_reader.h"
 
 #include <optional>
 #include <string>
@@ -31,16 +32,14 @@ Answer answer_from(int status, JsonValue json);
 // Why a server did not take a message. It may be logged.
 std::string delivery_failure(const Answer& answer);
 
-// Getters for the fields of a node's reply that decide a payment. The lenient ones of json_fields.h
-// would read a missing field as 0 or empty, and so could pay twice or never. These throw a Failure
-// that names the field. required_field() also accepts null.
+// Getters for a single field of a node's reply; replies.h has types for more. The lenient ones of
+// json_fields.h would read a missing field as 0 or empty, and so could pay twice or never. These
+// throw a Failure that names the field. required_field() also accepts null.
 const JsonValue& required_field(const JsonValue& object, std::string_view name);
 std::string required_text(const JsonValue& object, std::string_view name);
 std::int64_t required_number(const JsonValue& object, std::string_view name);
 Amount required_amount(const JsonValue& object, std::string_view name);
 const JsonValue::Array& required_list(const JsonValue& object, std::string_view name);
-// Throws the same Failure for a value that no honest node sends.
-void need_valid_field(bool is_valid, std::string_view name);
 
 // One record of a batch, with the ledger's result.
 struct BatchRecord {
@@ -55,7 +54,7 @@ struct BatchRecord {
 BatchRecord read_batch_record(const JsonValue& line);
 
 // Whether a member, as GET /v1/members/{member} has it, is active and has the role now, for
-// this slug if there is one.
+// this slug if there is one. Null has no role.
 bool has_role(const JsonValue& member, std::string_view role, std::string_view slug = {});
 
 }  // namespace tanji::gateway

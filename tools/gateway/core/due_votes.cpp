@@ -16,7 +16,7 @@ void check_rules_vote(Gateway& gateway) {
     NodeClient& node = gateway.node();
     if (older_rules::lets_freezes_expire(node.rules()) &&
         older_rules::lets_freezes_expire(node.refresh_rules()) &&
-        flag_of(node.read("/v1/members/" + gateway.member()), "governs")) {
+        node.read_as<reply::Member>("/v1/members/" + gateway.member()).governs) {
         const Message text =
             tr("{}. Once all nodes and gateways are upgraded, each governor runs: tanji rules "
                "activate latest --key GOVERNOR.key",

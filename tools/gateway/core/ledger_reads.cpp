@@ -84,8 +84,8 @@ std::string cursor_at_leaf(std::string_view cursor, TreeSize leaf) {
     return to_base64url(from_base64url(cursor).value_or("").replace(0, position.size(), position));
 }
 
-std::int64_t leaf_of_notice(const JsonValue& notice) {
-    const std::string id = required_text(notice, "id");
+std::int64_t leaf_of_notice(const reply::Notice& notice) {
+    const std::string& id = notice.id;
     return parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0);
 }
 
@@ -104,21 +104,22 @@ std::string notices_since(Gateway& gateway, TimeMs time) {
 }
 
 bool each_notice_after(
-    Gateway& gateway, std::string cursor, const std::function<void(const JsonValue&)>& take
+    Gateway& gateway, std::string cursor, const std::function<void(const reply::Notice&)>& take
 ) {
     for (bool is_caught_up = false; !is_caught_up;) {
         gateway.need_running();
-        const Answer page =
+        const Answer answer =
             gateway.node().get("/v1/notices?limit=500&after=" + tools::query_value(cursor));
-        if (page.code() == "pruned") {
+        if (answer.code() == "pruned") {
             return false;
         }
-        if (!page.ok()) {
-            throw page.problem();
+        if (!answer.ok()) {
+            throw answer.problem();
         }
-        std::ranges::for_each(required_list(page.json, "notices"), take);
-        cursor = required_text(page.json, "next");
-        is_caught_up = flag_of(page.json, "caught_up");
+        const auto page = read_reply<reply::NoticePage>(answer.json);
+        std::ranges::for_each(page.notices, take);
+        cursor = page.next;
+        is_caught_up = page.caught_up;
     }
     return true;
 }

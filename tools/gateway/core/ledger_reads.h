@@ -44,10 +44,10 @@ std::string notices_since(Gateway& gateway, TimeMs time);
 TreeSize leaf_of_cursor(std::string_view cursor);
 std::string cursor_at_leaf(std::string_view cursor, TreeSize leaf);
 // 0 for the notice of an expiry, which has none.
-std::int64_t leaf_of_notice(const JsonValue& notice);
+std::int64_t leaf_of_notice(const reply::Notice& notice);
 // Calls `take` with each notice after the cursor. Returns false if the node has pruned one.
 bool each_notice_after(
-    Gateway& gateway, std::string cursor, const std::function<void(const JsonValue&)>& take
+    Gateway& gateway, std::string cursor, const std::function<void(const reply::Notice&)>& take
 );
 
 }  // namespace tanji::gateway

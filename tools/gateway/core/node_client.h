@@ -10,6 +10,7 @@
 #include "ledger/log/envelope.h"
 #include "ledger/log/leaf.h"
 #include "tools/gateway/core/node_pool.h"
+#include "tools/gateway/core/replies.h"
 #include "tools/lib/client/replies.h"
 
 #include <atomic>
@@ -71,9 +72,20 @@ public:
 
     // The body of a successful GET. Otherwise throws its problem().
     JsonValue read(std::string_view target);
+    // The same as one of replies.h. Throws a Failure if a field is missing.
+    template <typename Reply>
+    Reply read_as(std::string_view target) {
+        return read_reply<Reply>(read(target));
+    }
     client::Batch read_batch(const std::string& id);
     // Calls `take` for each element of a list, page by page.
     void each(const std::string& target, const std::function<void(const JsonValue&)>& take);
+    template <typename Reply>
+    std::vector<Reply> list(const std::string& target) {
+        std::vector<Reply> all;
+        each(target, [&](const JsonValue& element) { all.push_back(read_reply<Reply>(element)); });
+        return all;
+    }
     // There are none if the node has pruned them.
     std::vector<BatchRecord> read_records(const std::string& batch);
     // The batch as its receipt has it. Throws a Failure, whose cause is `unproven` if the proof is

@@ -92,11 +92,11 @@ bool provides_rides(const JsonValue& member) {
 
 std::map<std::string, std::string> read_successors(Gateway& gateway) {
     std::map<std::string, std::string> successors;
-    gateway.node().each("/v1/members", [&](const JsonValue& member) {
-        if (const std::string successor = member.text_in("successor"); !successor.empty()) {
-            successors[required_text(member, "member")] = successor;
+    for (const auto& member : gateway.node().list<reply::Member>("/v1/members")) {
+        if (member.successor) {
+            successors[member.member] = *member.successor;
         }
-    });
+    }
     for (auto& [member, last] : successors) {
         // Under rules 1 and 2, removed members could name each other.
         for (std::size_t n = 0; n < successors.size() && successors.contains(last); ++n) {

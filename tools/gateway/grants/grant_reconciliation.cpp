@@ -50,12 +50,18 @@ bool was_rejected_by_staff(const client::Batch& batch) {
 
 // An erased record has no outcome. If the batch's counts leave only one for all erased records,
 // this returns it. In doubt they count as paid, so that nobody is compensated twice.
-std::string outcome_of_erased(const JsonValue& counts, const std::vector<BatchRecord>& records) {
+std::string outcome_of_erased(
+    const reply::BatchTotals::Counts& counts, const std::vector<BatchRecord>& records
+) {
     const auto with = [&](std::string_view outcome) {
         return std::ranges::count(records, outcome, &BatchRecord::outcome);
     };
-    for (const char* unpaid : {"conflict", "ineligible", "capped", "zero"}) {
-        if (required_number(counts, unpaid) - with(unpaid) == with("")) {
+    for (const auto& [unpaid, count] :
+         {std::pair("conflict", counts.conflict),
+          std::pair("ineligible", counts.ineligible),
+          std::pair("capped", counts.capped),
+          std::pair("zero", counts.zero)}) {
+        if (count - with(unpaid) == with("")) {
             return unpaid;
         }
     }
@@ -65,7 +71,7 @@ std::string outcome_of_erased(const JsonValue& counts, const std::vector<BatchRe
 void settle_unpaid_records(
     Gateway& gateway,
     const std::string& id,
-    const JsonValue& counts,
+    const reply::BatchTotals::Counts& counts,
     const std::vector<BatchRecord>& records
 ) {
     using enum GrantState;
@@ -420,30 +426,29 @@ void delete_old_grants(Gateway& gateway) {
 
 std::optional<BatchState> settle_grant_batch(Gateway& gateway, const std::string& id) {
     NodeClient& node = gateway.node();
-    const Answer reply = node.get("/v1/activities/" + id);
-    if (reply.status == 404) {
+    const Answer answer = node.get("/v1/activities/" + id);
+    if (answer.status == 404) {
         alarm_missing_grants(gateway, id);
         return std::nullopt;
     }
-    if (!reply.ok()) {
-        throw reply.problem();
+    if (!answer.ok()) {
+        throw answer.problem();
     }
-    const client::Batch batch = client::read_batch(reply.json, node.rules());
+    const client::Batch batch = client::read_batch(answer.json, node.rules());
     const BatchState state = grant_batch_states().parse(batch.state);
     if (state == BatchState::submitted) {
         return state;
     }
-    const bool uses_budget = batch.programme == gateway.state<GrantSetup>().programme &&
-                             !required_field(reply.json, "points").is_null();
+    const auto totals = read_reply<reply::BatchTotals>(answer.json);
+    const bool uses_budget = batch.programme == gateway.state<GrantSetup>().programme;
     const GrantVerdict verdict{
         .state = state,
-        .points = uses_budget ? required_amount(reply.json, "points") : 0,
+        .points = uses_budget ? totals.points.value_or(0) : 0,
         .issued_at = batch.issued_at.value_or(0) / ms_per_s,
         .revocable_until = batch.correctable_until.value_or(0) / ms_per_s,
         .last_leaf = batch.leaves.at(batch.leaves.size() - 1),
     };
-    const JsonValue& counts = member_of(reply.json, "counts");
-    const bool has_uncounted = number_of(counts, "counted") < batch.count;
+    const bool has_uncounted = std::cmp_less(totals.counts.counted, batch.count);
     const std::vector<BatchRecord> records =
         batch.issued_at && has_uncounted ? node.read_records(id) : std::vector<BatchRecord>();
     Database& db = gateway.db();
@@ -455,7 +460,7 @@ std::optional<BatchState> settle_grant_batch(Gateway& gateway, const std::string
             return;
         }
         using enum GrantState;
-        settle_unpaid_records(gateway, id, counts, records);
+        settle_unpaid_records(gateway, id, totals.counts, records);
         for (const std::int64_t index : batch.released.value_or(std::vector<std::int64_t>())) {
             gateway.count("grants_revoked", settle_unpaid_grant(tx, id, index, revoked));
         }

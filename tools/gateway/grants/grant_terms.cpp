@@ -13,60 +13,58 @@ constexpr std::size_t batch_time_digits = 12;
 // Returns the programme's schemes.
 std::vector<std::string> load_grant_budget(NodeClient& node, GrantTerms& terms) {
     const std::string& slug = terms.header.programme.value();
-    const Answer programme = node.get("/v1/programmes/" + tools::query_value(slug));
-    if (programme.status == 404) {
+    const Answer answer = node.get("/v1/programmes/" + tools::query_value(slug));
+    if (answer.status == 404) {
         terms.flaws.push_back(tr("the ledger has no programme {}", slug));
         return {};
     }
-    if (!programme.ok()) {
-        throw programme.problem();
+    if (!answer.ok()) {
+        throw answer.problem();
     }
-    terms.utc_offset_minutes =
-        static_cast<int>(required_number(programme.json, "utc_offset_minutes"));
-    const JsonValue& clearing = member_of(programme.json, "clearing");
-    terms.currency = text_of(clearing, "currency");
-    terms.micro_per_point = required_amount(clearing, "micro_per_point");
-    for (const JsonValue& budget : list_of(programme.json, "budgets")) {
-        if (text_of(budget, "member") == node.member()) {
-            terms.day_budget = required_amount(budget, "day");
-            terms.month_budget = required_amount(budget, "month");
+    const auto programme = read_reply<reply::Programme>(answer.json);
+    terms.utc_offset_minutes = static_cast<int>(programme.utc_offset_minutes);
+    terms.currency = programme.clearing.currency;
+    terms.micro_per_point = programme.clearing.micro_per_point;
+    for (const auto& budget : programme.budgets) {
+        if (budget.member == node.member()) {
+            terms.day_budget = budget.day;
+            terms.month_budget = budget.month;
         }
     }
     if (terms.day_budget == 0 || terms.month_budget == 0) {
         terms.flaws.push_back(tr("the programme {} has no budget for {}", slug, node.member()));
     }
-    return words_of(programme.json, "schemes");
+    return programme.schemes;
 }
 
 void load_grant_pack(NodeClient& node, const std::vector<std::string>& listed, GrantTerms& terms) {
     ledger::BatchHeader& header = terms.header;
-    std::map<std::string, JsonValue> schemes;  // of the programme
-    node.each("/v1/schemes", [&](const JsonValue& scheme) {
-        if (const std::string slug = text_of(scheme, "scheme"); flag_of(scheme, "grants")) {
-            terms.schemes.insert(slug);
-            if (std::ranges::contains(listed, slug)) {
-                schemes[slug] = scheme;
+    std::map<std::string, reply::Scheme> schemes;  // of the programme
+    for (const auto& each : node.list<reply::Scheme>("/v1/schemes")) {
+        if (each.grants) {
+            terms.schemes.insert(each.scheme);
+            if (std::ranges::contains(listed, each.scheme)) {
+                schemes[each.scheme] = each;
             }
         }
-    });
+    }
     if (schemes.empty()) {
         terms.flaws.push_back(tr("the programme lists no scheme that issues grants"));
     }
-    node.each("/v1/methodologies", [&](const JsonValue& each) {
-        const std::string ref = text_of(each, "ref");
-        if (slug_of(ref) == "grant" && schemes.contains(text_of(each, "scheme")) &&
-            (header.methodology.empty() || version_of(ref) > version_of(header.methodology))) {
-            header.methodology = ref;
-            header.scheme = text_of(each, "scheme");
+    for (const auto& each : node.list<reply::Document>("/v1/methodologies")) {
+        if (slug_of(each.ref) == "grant" && each.scheme && schemes.contains(*each.scheme) &&
+            (header.methodology.empty() || version_of(each.ref) > version_of(header.methodology))) {
+            header.methodology = each.ref;
+            header.scheme = *each.scheme;
         }
-    });
+    }
     if (header.methodology.empty()) {
         terms.flaws.push_back(tr("no scheme of the programme has the pack grant@1"));
         return;
     }
-    const JsonValue& scheme = schemes.at(header.scheme);
-    terms.reviewers = scheme.find("reviewers") != nullptr ? number_of(scheme, "reviewers") : 1;
-    terms.kept_days = std::max<Day>(terms.kept_days, required_number(scheme, "correction_days"));
+    const reply::Scheme& scheme = schemes.at(header.scheme);
+    terms.reviewers = static_cast<std::uint64_t>(scheme.reviewers);
+    terms.kept_days = std::max(terms.kept_days, scheme.correction_days);
     const Answer document = node.get("/v1/methodologies/" + header.methodology);
     if (!document.ok()) {
         throw document.problem();
@@ -79,12 +77,12 @@ void load_grant_pack(NodeClient& node, const std::vector<std::string>& listed, G
     header.region = terms.pack.regions.at(0);
 
     // A header names a factor set, although the pack uses none of its factors.
-    node.each("/v1/factors", [&](const JsonValue& each) {
-        if (member_of(each, "superseded").is_null()) {
-            header.factors = text_of(each, "ref");
-            header.factors_digest = Hash::from_hex(text_of(each, "digest")).value();
+    for (const auto& each : node.list<reply::Document>("/v1/factors")) {
+        if (!each.superseded) {
+            header.factors = each.ref;
+            header.factors_digest = Hash::from_hex(each.digest).value();
         }
-    });
+    }
     if (header.factors.empty()) {
         terms.flaws.push_back(tr("the ledger has no factor set"));
     }

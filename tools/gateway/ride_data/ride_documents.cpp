@@ -31,8 +31,8 @@ std::vector<ledger::Methodology> compatible_versions(
     tools::Remote& remote, const ledger::Methodology& named
 ) {
     std::map<std::string, std::string> schemes;
-    for (const JsonValue& each : remote.get_list("/v1/methodologies")) {
-        schemes[text_of(each, "ref")] = text_of(each, "scheme");
+    for (const auto& each : read_replies<reply::Document>(remote.get_list("/v1/methodologies"))) {
+        schemes[each.ref] = each.scheme.value_or("");
     }
     std::vector<ledger::Methodology> versions{named};
     for (const auto& [ref, scheme] : schemes) {
@@ -49,10 +49,9 @@ std::vector<ledger::FactorSet> accepted_factor_sets(
     tools::Remote& remote, const ledger::Methodology& methodology, TimeMs time
 ) {
     std::vector<ledger::FactorSet> sets;
-    for (const JsonValue& each : remote.get_list("/v1/factors")) {
-        const auto superseded = static_cast<TimeMs>(number_of(each, "superseded"));
-        if (superseded == 0 || time <= superseded + ledger::factor_grace_ms) {
-            sets.push_back(tools::load_factors(&remote, tools::listed_ref(each)));
+    for (const auto& each : read_replies<reply::Document>(remote.get_list("/v1/factors"))) {
+        if (!each.superseded || time <= *each.superseded + ledger::factor_grace_ms) {
+            sets.push_back(tools::load_factors(&remote, each.ref));
         }
     }
     std::erase_if(sets, [&](const auto& each) { return !has_factors_for(each, methodology); });
@@ -73,17 +72,14 @@ std::vector<ledger::FactorSet> accepted_factor_sets(
 // A version hides each older one that begins no earlier (version_at() in programme.h).
 EarningPeriods::EarningPeriods(tools::Remote& remote, const std::string& programme, TimeS since) {
     const std::string path = "/v1/programmes/" + tools::query_value(programme);
-    for (std::int64_t n = required_number(remote.get_json(path), "version"); n > 0; --n) {
-        const JsonValue version = remote.get_json(fmt::format("{}@{}", path, n));
-        const auto first_day = n > 1 ? parse_date(text_of(version, "earns_from")) : std::nullopt;
-        const auto offset = static_cast<int>(required_number(version, "utc_offset_minutes"));
+    for (auto n = read_reply<reply::Programme>(remote.get_json(path)).version; n > 0; --n) {
+        const auto version =
+            read_reply<reply::Programme>(remote.get_json(fmt::format("{}@{}", path, n)));
+        const auto first_day = n > 1 ? parse_date(version.earns_from) : std::nullopt;
+        const auto offset = static_cast<int>(version.utc_offset_minutes);
         const TimeS start = first_day ? start_of_day(day_from_civil(*first_day), offset) : 0;
         if (periods_.empty() || start < periods_.back().start) {
-            const JsonValue& rate = member_of(version, "rate");
-            periods_.push_back(
-                {start, required_amount(rate, "points"), required_amount(rate, "grams")}
-            );
-            need_valid_field(periods_.back().grams > 0, "grams");
+            periods_.push_back({start, version.rate.points, version.rate.grams});
         }
         if (start <= since) {
             return;

@@ -175,14 +175,14 @@ RideRulesPtr load_ride_rules(
     header.provider = gateway.member();
     header.programme = settings.programme;
     header.rank = rank_of_provider(remote, genesis, header.provider, ref);
-    for (const JsonValue& each : remote.get_list("/v1/methodologies")) {
-        if (text_of(each, "ref") == ref) {
-            header.scheme = text_of(each, "scheme");
+    for (const auto& each : read_replies<reply::Document>(remote.get_list("/v1/methodologies"))) {
+        if (each.ref == ref) {
+            header.scheme = each.scheme.value_or("");
         }
     }
-    for (const JsonValue& each : remote.get_list("/v1/schemes")) {
-        if (text_of(each, "scheme") == header.scheme) {
-            rules->correction_days = required_number(each, "correction_days");
+    for (const auto& each : read_replies<reply::Scheme>(remote.get_list("/v1/schemes"))) {
+        if (each.scheme == header.scheme) {
+            rules->correction_days = each.correction_days;
         }
     }
     return rules;

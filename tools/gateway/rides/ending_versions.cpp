@@ -13,11 +13,9 @@ std::vector<Message> ending_versions(Gateway& gateway, const RideRules& rules) {
     const SceneSettings& scene = rules.scene;
     TimeMs used_until = 0;
     TimeMs others_until = 0;
-    gateway.node().each("/v1/methodologies", [&](const JsonValue& each) {
-        const std::string ref = text_of(each, "ref");
-        const auto withdrawn = static_cast<TimeMs>(number_of(each, "withdrawn_from"));
-        TimeMs end = withdrawn > 0 ? withdrawn : never;
-        const auto used = std::ranges::find(rules.versions, ref, &ledger::Methodology::ref);
+    for (const auto& each : gateway.node().list<reply::Document>("/v1/methodologies")) {
+        TimeMs end = each.withdrawn_from.value_or(never);
+        const auto used = std::ranges::find(rules.versions, each.ref, &ledger::Methodology::ref);
         if (used != rules.versions.end()) {
             const TimeMs expiry =
                 used->valid_to
@@ -26,10 +24,10 @@ std::vector<Message> ending_versions(Gateway& gateway, const RideRules& rules) {
                     : never;
             end = expiry <= clock_ms() + notice_ms ? std::min(end, expiry) : end;
             used_until = std::max(used_until, end);
-        } else if (slug_of(ref) == slug_of(rules.methodology.ref)) {
+        } else if (slug_of(each.ref) == slug_of(rules.methodology.ref)) {
             others_until = std::max(others_until, end);
         }
-    });
+    }
     std::vector<Message> endings;
     const auto add = [&](const std::string& ref, TimeMs end, const Message& remedy) {
         endings.push_back(
@@ -49,15 +47,13 @@ std::vector<Message> ending_versions(Gateway& gateway, const RideRules& rules) {
             scene.is_pinned ? tr("set follow_versions = true beside `methodology`")
                             : tr("adapt its map to another version, name that in `methodology`"));
     }
-    gateway.node().each("/v1/factors", [&](const JsonValue& each) {
-        const auto superseded = static_cast<TimeMs>(number_of(each, "superseded"));
-        if (superseded > 0 && !scene.factors.empty() &&
-            text_of(each, "ref") == rules.factors.front().ref()) {
-            add(text_of(each, "ref"),
-                superseded + ledger::factor_grace_ms,
+    for (const auto& each : gateway.node().list<reply::Document>("/v1/factors")) {
+        if (each.superseded && !scene.factors.empty() && each.ref == rules.factors.front().ref()) {
+            add(each.ref,
+                *each.superseded + ledger::factor_grace_ms,
                 tr("remove or update its setting `factors`"));
         }
-    });
+    }
     return endings;
 }
 
@@ -70,15 +66,16 @@ void alarm_of_ending_versions(Gateway& gateway) {
 }
 
 bool has_scene_ended(Gateway& gateway, const RideRules& rules, Day day) {
-    const auto continues = [&](const JsonValue& version) {
-        const auto withdrawn = static_cast<TimeMs>(number_of(version, "withdrawn_from"));
-        const auto expiry = parse_date(text_of(version, "valid_to"));
-        return slug_of(text_of(version, "ref")) == slug_of(rules.methodology.ref) &&
-               (withdrawn == 0 || day <= day_of(withdrawn / ms_per_s - 1)) &&
+    const auto continues = [&](const reply::Document& version) {
+        const auto expiry = parse_date(version.valid_to.value_or(""));
+        return slug_of(version.ref) == slug_of(rules.methodology.ref) &&
+               (!version.withdrawn_from || day <= day_of(*version.withdrawn_from / ms_per_s - 1)) &&
                (!expiry || day < day_from_civil(*expiry));
     };
-    const auto versions =
-        tools::try_call([&] { return gateway.node().anonymous().get_list("/v1/methodologies"); });
+    const auto versions = tools::try_call([&] {
+        return read_replies<reply::Document>(gateway.node().anonymous().get_list("/v1/methodologies"
+        ));
+    });
     return versions && std::ranges::none_of(*versions, continues);
 }
 

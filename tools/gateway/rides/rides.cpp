@@ -327,8 +327,8 @@ void check_scene(Gateway& gateway, const RideRules& rules) {
         return std::ranges::count(rules.versions, ref, &ledger::Methodology::ref) > 0;
     };
     const std::string& named = rules.methodology.ref;
-    gateway.node().each("/v1/methodologies", [&](const JsonValue& each) {
-        const std::string ref = text_of(each, "ref");
+    for (const auto& each : gateway.node().list<reply::Document>("/v1/methodologies")) {
+        const std::string& ref = each.ref;
         if (!rules.scene.is_pinned && slug_of(ref) == slug_of(named) &&
             version_of(ref) > version_of(named) && !is_used(ref)) {
             gateway.warn(
@@ -339,7 +339,7 @@ void check_scene(Gateway& gateway, const RideRules& rules) {
                    ref)
             );
         }
-    });
+    }
     for (const Message& ending : ending_versions(gateway, rules)) {
         gateway.warn(ending);
     }

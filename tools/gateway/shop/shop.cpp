@@ -72,8 +72,8 @@ Json redemption_step(const JsonValue& outcome, const std::string& id, std::strin
     const JsonValue& result = member_of(outcome, "result");
     return logged_as(outcome).add({
         {"redemption", id},
-        {"state", result.text_in("state")},
-        {"points", amount_of(result, points)},
+        {"state", required_text(result, "state")},
+        {"points", required_amount(result, points)},
     });
 }
 
@@ -234,7 +234,8 @@ Json reserve_at_counter(Gateway& gateway, Call& call) {
 
 // Counters and webhooks begin with the first start, and then also cover downtime.
 void begin_sales(Gateway& gateway) {
-    const std::uint64_t size = number_of(gateway.node().read("/v1/ledger"), "size");
+    const auto size =
+        static_cast<TreeSize>(required_number(gateway.node().read("/v1/ledger"), "size"));
     gateway.db().transaction([&](Transaction& tx) {
         tx.lock(sales_mark.name());
         if (!sales_mark.read(tx)) {
@@ -269,7 +270,7 @@ void follow_sales(Gateway& gateway) {
         if (sales.empty()) {
             return !gateway.is_stopping();
         }
-        const TreeSize last = number_of(sales.back(), "leaf_index");
+        const auto last = static_cast<TreeSize>(required_number(sales.back(), "leaf_index"));
         bool is_next_page = false;
         gateway.db().transaction([&](Transaction& tx) {
             // After a lost database session or a failover, the cursor may have moved.

@@ -2,7 +2,6 @@
 // and provider, so a field that they add later does not reach a clerk. Times become days, and a
 // provider's words are checked against lists.
 
-#include "ledger/base/text.h"
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/support/people.h"
@@ -13,7 +12,6 @@
 
 #include <algorithm>
 #include <ranges>
-#include <set>
 #include <vector>
 
 namespace tanji::gateway {
@@ -35,13 +33,12 @@ std::string known_or_other(const std::string& word, std::string_view known) {
     return !word.contains(' ') && known.contains(' ' + word + ' ') ? word : "other";
 }
 
-// The day of a field that has a node's time in milliseconds, or null.
-Json ledger_day_in(const JsonValue& object, std::string_view name) {
-    const auto time = static_cast<TimeMs>(number_of(object, name));
+// The day of a node's time, or null for 0.
+Json ledger_day_json(TimeMs time) {
     return time == 0 ? nullptr : Json(text_of_day(day_of(time / ms_per_s)));
 }
 
-// The same for a peer's seconds, which may be any number.
+// The same for a field with a peer's seconds, which may be any number.
 Json peer_day_in(const JsonValue& object, std::string_view name) {
     const auto time = static_cast<TimeS>(number_of(object, name));
     return time == 0 ? nullptr : Json(text_of_day(day_of(std::clamp<TimeS>(time, 0, now()))));
@@ -70,65 +67,63 @@ Json day_for_clerk(const JsonValue& counted) {
     });
 }
 
-Json points_for_clerk(const JsonValue& points) {
-    const JsonValue& next = member_of(points, "next_expiring");
-    const Json expiring =
-        json_object({{"on", text_of(next, "on")}, {"points", amount_of(next, "points")}});
+Json points_for_clerk(const reply::Home::Points& points) {
+    const auto expiring = points.next_expiring.transform([](const auto& next) {
+        return json_object({{"on", next.on}, {"points", next.points}});
+    });
     return json_object({
-        {"programme", text_of(points, "programme")},
-        {"title", member_of(points, "title")},
-        {"available", amount_of(points, "available")},
-        {"pending", amount_of(points, "pending")},
-        {"held", amount_of(points, "held")},
-        {"shortfall", amount_of(points, "shortfall")},
-        {"expiring", next.is_null() ? nullptr : expiring},
+        {"programme", points.programme},
+        {"title", points.title},
+        {"available", points.available},
+        {"pending", points.pending},
+        {"held", points.held},
+        {"shortfall", points.shortfall},
+        {"expiring", expiring},
     });
 }
 
 // A clerk sees no grams, because they would give a ride's distance exactly.
-Json history_line_for_clerk(const JsonValue& line) {
-    const JsonValue& source = member_of(line, "source");
-    const std::string provider = text_of(source, "provider");
-    const bool is_grant = !member_of(source, "grant").is_null();
-    const auto points = parse_int<std::int64_t>(text_of(line, "amount")).value_or(0);
+Json history_line_for_clerk(const reply::History::Line& line) {
+    const reply::History::Source& source = line.source;
     return json_object({
-        {"day", ledger_day_in(line, "time")},
-        {"kind", is_grant ? "grant" : text_of(source, "kind")},
-        {"programme", text_of(line, "unit")},
-        {"points", Json::raw(std::to_string(points))},
-        {"member", or_null(provider.empty() ? text_of(source, "merchant") : provider)},
-        {"ride_day", or_null(text_of(source, "day"))},
+        {"day", ledger_day_json(line.time)},
+        {"kind", source.grant.is_null() ? source.kind : "grant"},
+        {"programme", line.unit},
+        {"points", Json::raw(std::to_string(line.amount))},
+        {"member", or_null(source.provider.empty() ? source.merchant : source.provider)},
+        {"ride_day", source.day},
     });
 }
 
-Json order_for_clerk(const JsonValue& order) {
+Json order_for_clerk(const reply::Orders::Order& order) {
     return json_object({
-        {"order", text_of(order, "redemption")},
-        {"day", ledger_day_in(order, "reserved_at")},
-        {"title", member_of(order, "title")},
-        {"merchant", text_of(order, "merchant")},
-        {"quantity", number_of(order, "quantity")},
-        {"points", amount_of(order, "points")},
-        {"refunded", amount_of(order, "refunded")},
-        {"state", text_of(order, "state")},
+        {"order", order.redemption},
+        {"day", ledger_day_json(order.reserved_at)},
+        {"title", order.title},
+        {"merchant", order.merchant},
+        {"quantity", order.quantity},
+        {"points", order.points},
+        {"refunded", order.refunded},
+        {"state", order.state},
     });
 }
 
 }  // namespace
 
 Json person_state(Gateway& gateway, const std::string& account) {
-    const JsonValue view = gateway.node().read("/v1/accounts/" + account);
-    const bool is_frozen = text_of(view, "state") == "frozen";
+    NodeClient& node = gateway.node();
+    const auto view = client::read_account(node.read("/v1/accounts/" + account), node.rules());
+    const bool is_frozen = view.state == "frozen";
     const User user = user_of_account(gateway, account).value_or(User());
     return json_object({
         {"account", account},
         {"phone", or_null(phone_hint(gateway, account))},
         {"partner", or_null(partner_of(user.login))},
-        {"state", text_of(view, "state")},
-        {"frozen_until", is_frozen ? ledger_day_in(view, "frozen_until") : nullptr},
+        {"state", view.state},
+        {"frozen_until", is_frozen ? ledger_day_json(view.frozen_until.value_or(0)) : nullptr},
         {"suspension", suspension_json(user)},
-        {"change", or_null(text_of(member_of(view, "change"), "kind"))},
-        {"has_keys", !list_of(view, "keys").empty()},
+        {"change", view.change ? Json(view.change->kind) : nullptr},
+        {"has_keys", view.keys && !view.keys->empty()},
     });
 }
 
@@ -139,28 +134,26 @@ Json person_links(Gateway& gateway, const std::string& account) {
 
 Json person_details(Gateway& gateway, const std::string& account, const std::string& after) {
     const std::string path = "/v1/accounts/" + account;
-    const JsonValue home = gateway.node().read(path + "/home");
+    NodeClient& node = gateway.node();
+    const auto home = node.read_as<reply::Home>(path + "/home");
     const std::string cursor = after.empty() ? "" : "&cursor=" + tools::query_value(after);
-    const JsonValue orders = gateway.node().read(path + "/orders?limit=50" + cursor);
-    const JsonValue history = gateway.node().read(fmt::format(
+    const auto orders = node.read_as<reply::Orders>(path + "/orders?limit=50" + cursor);
+    const auto history = node.read_as<reply::History>(fmt::format(
         "{}/history?expand=source&limit=200&from={}", path, (now() - person_history_s) * ms_per_s
     ));
-    std::set<std::string> programmes;
-    for (const JsonValue& points : list_of(home, "points")) {
-        programmes.insert(text_of(points, "programme"));
-    }
     std::vector<Json> lines;
-    for (const JsonValue& line : list_of(history, "data")) {
-        if (programmes.contains(text_of(line, "unit")) && text_of(line, "amount") != "0") {
+    for (const auto& line : history.data) {
+        if (line.amount != 0 &&
+            std::ranges::contains(home.points, line.unit, &reply::Home::Points::programme)) {
             lines.push_back(history_line_for_clerk(line));
         }
     }
     return json_object({
-        {"points", json_array(list_of(home, "points"), points_for_clerk)},
+        {"points", json_array(home.points, points_for_clerk)},
         {"history", lines},
-        {"history_more", !member_of(history, "next").is_null()},
-        {"orders", json_array(list_of(orders, "data"), order_for_clerk)},
-        {"orders_next", or_null(text_of(orders, "next"))},
+        {"history_more", history.next.has_value()},
+        {"orders", json_array(orders.data, order_for_clerk)},
+        {"orders_next", orders.next},
         {"links", person_links(gateway, account)},
         {"groups", groups_for_clerk(gateway, account)},
     });

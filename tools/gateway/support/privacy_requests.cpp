@@ -100,26 +100,26 @@ Json record_withdrawal(Gateway& gateway, Call& call) {
 }
 
 Json show_closure_balances(Gateway& gateway, Call& call) {
-    const JsonValue view =
-        gateway.node().read("/v1/accounts/" + person_in_path(gateway, call).account);
+    const std::string account = person_in_path(gateway, call).account;
+    const auto view = gateway.node().read_as<reply::Balances>("/v1/accounts/" + account);
     need(
-        list_of(view, "keys").empty(),
+        view.keys.empty(),
         409,
         "account_has_keys",
         tr("This account already has a phone. Its holder recovers it by logging in")
     );
     Amount points = 0;
-    for (const JsonValue& each : list_of(view, "points")) {
-        points += amount_of(each, "available") + amount_of(each, "pending");
+    for (const auto& each : view.points) {
+        points += each.available + each.pending;
     }
     std::vector<Json> credits;
-    for (const JsonValue& each : list_of(view, "credits")) {
-        if (const Amount grams = amount_of(each, "held"); grams > 0) {
-            credits.push_back(json_object({{"class", text_of(each, "class")}, {"grams", grams}}));
+    for (const auto& each : view.credits) {
+        if (each.held > 0) {
+            credits.push_back(json_object({{"class", each.class_}, {"grams", each.held}}));
         }
     }
     return json_object(
-        {{"points", points}, {"credits", credits}, {"has_orders", !list_of(view, "holds").empty()}}
+        {{"points", points}, {"credits", credits}, {"has_orders", !view.holds.empty()}}
     );
 }
 

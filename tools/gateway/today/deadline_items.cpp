@@ -95,27 +95,26 @@ Json worded_item(const TodayItem& item, const Message& title, const Message& adv
 void add_old_factors(Gateway& gateway, std::vector<Json>& items) {
     tools::Remote remote = gateway.node().anonymous();
     TodayItem item{"old_factor", gateway.member(), {}};
-    for (const JsonValue& member : remote.get_list("/v1/members")) {
-        if (flag_of(member, "governs")) {
-            item.waits_for.push_back(member.text_in("member"));
+    for (const auto& member : read_replies<reply::Member>(remote.get_list("/v1/members"))) {
+        if (member.governs) {
+            item.waits_for.push_back(member.member);
         }
     }
     if (!oversees_city(gateway) && std::ranges::count(item.waits_for, gateway.member()) == 0) {
         return;
     }
     std::vector<ledger::FactorSet> sets;
-    for (const JsonValue& each : remote.get_list("/v1/factors")) {
-        if (number_of(each, "superseded") == 0) {
-            sets.push_back(tools::load_factors(&remote, tools::listed_ref(each)));
+    for (const auto& each : read_replies<reply::Document>(remote.get_list("/v1/factors"))) {
+        if (!each.superseded) {
+            sets.push_back(tools::load_factors(&remote, each.ref));
         }
     }
     const Date date = civil_from_day(today());
-    for (const JsonValue& each : remote.get_list("/v1/methodologies")) {
-        const auto withdrawn = static_cast<TimeMs>(number_of(each, "withdrawn_from"));
-        if (withdrawn > 0 && withdrawn <= clock_ms()) {
+    for (const auto& each : read_replies<reply::Document>(remote.get_list("/v1/methodologies"))) {
+        if (each.withdrawn_from && *each.withdrawn_from <= clock_ms()) {
             continue;
         }
-        const auto methodology = tools::load_methodology(&remote, tools::listed_ref(each));
+        const auto methodology = tools::load_methodology(&remote, each.ref);
         if (!methodology.is_valid_on(date)) {
             continue;
         }

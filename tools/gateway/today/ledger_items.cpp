@@ -25,18 +25,18 @@ TimeS ledger_seconds(const JsonValue& object, std::string_view name) {
 }
 
 void add_proposals(Gateway& gateway, LedgerMembers& members, std::vector<Json>& items) {
-    gateway.node().each("/v1/proposals?state=open", [&](const JsonValue& proposal) {
-        const std::string id = proposal.text_in("id");
-        const std::string type = member_of(proposal, "action").text_in("type");
-        const auto approvals = std::ranges::count_if(list_of(proposal, "votes"), [](auto& vote) {
-            return flag_of(vote, "approve") && flag_of(vote, "governs");
+    for (const auto& proposal : gateway.node().list<reply::Proposal>("/v1/proposals?state=open")) {
+        const std::string& id = proposal.id;
+        const std::string& type = proposal.action.type;
+        const auto approvals = std::ranges::count_if(proposal.votes, [](const auto& vote) {
+            return vote.approve && vote.governs;
         });
-        const TimeS due = ledger_seconds(proposal, "expires_at");
-        TodayItem item{"proposal", proposal.text_in("opener"), words_of(proposal, "missing")};
-        item.add(ledger_seconds(proposal, "opened_at"), type, approvals);
+        const TimeS due = proposal.expires_at / ms_per_s;
+        TodayItem item{"proposal", proposal.opener, proposal.missing};
+        item.add(proposal.opened_at / ms_per_s, type, approvals);
         items.push_back(item.json().add({
             {"id", id},
-            {"needed", number_of(proposal, "needed")},
+            {"needed", proposal.needed.value_or(0)},
             {"due", due},
         }));
         const JsonValue& name = member_of(members[item.member], "name");
@@ -49,7 +49,7 @@ void add_proposals(Gateway& gateway, LedgerMembers& members, std::vector<Json>& 
         if (now() - item.since < announced_s) {
             gateway.outbox().queue_chat("proposal " + id, line);
         }
-    });
+    }
 }
 
 // Each node gets its own anchors, so the item waits for the member whose node was asked.
@@ -161,24 +161,24 @@ Json read_month_items(Gateway& gateway) {
     // The member itself, or whoever settles for it since its removal. Empty if nobody does.
     const auto acting_for = [&](std::string name) {
         for (std::set<std::string> seen; !name.empty() && seen.insert(name).second;) {
-            const JsonValue member = read("/v1/members/" + name);
-            if (member.text_in("status") != "removed") {
+            const auto member = read_reply<reply::Member>(read("/v1/members/" + name));
+            if (member.status != "removed") {
                 return name;
             }
-            name = member.text_in(member.text_in("successor").empty() ? "acquirer" : "successor");
+            name = member.successor.value_or(member.acquirer.value_or(""));
         }
         return std::string();
     };
-    gateway.node().each("/v1/clearing/months", [&](const JsonValue& month) {
-        const bool is_closed = month.text_in("state") == "closed";
-        const Amount unpaid = amount_of(month, "value") - amount_of(month, "paid");
-        if (unpaid <= 0 || (!is_closed && month.text_in("state") != "over")) {
-            return;
+    for (const auto& month : gateway.node().list<reply::ClearingMonth>("/v1/clearing/months")) {
+        const bool is_closed = month.state == "closed";
+        const Amount unpaid = month.value - month.paid;
+        if (unpaid <= 0 || (!is_closed && month.state != "over")) {
+            continue;
         }
-        const std::string payer = acting_for(month.text_in("payer"));
-        const std::string payee = acting_for(month.text_in("payee"));
+        const std::string payer = acting_for(month.payer.value_or(""));
+        const std::string payee = acting_for(month.payee.value_or(""));
         if (payee.empty()) {
-            return;
+            continue;
         }
         TodayItem item{
             is_closed ? "month_unpaid" : "month_unclosed", payee, {payer.empty() ? payee : payer}
@@ -186,19 +186,19 @@ Json read_month_items(Gateway& gateway) {
         if (!is_closed && item.waits_for.front() != payee) {
             item.waits_for.push_back(item.member);
         }
-        item.add(ledger_seconds(month, is_closed ? "closed_at" : "ends_at"));
+        item.add((is_closed ? month.closed_at.value_or(0) : month.ends_at) / ms_per_s);
         if (items.size() == months_listed_max) {
             rest.add(item.since);
-            return;
+            continue;
         }
         items.push_back(item.json().add({
-            {"month", month.text_in("month")},
-            {"payer", month.text_in("payer")},
-            {"payee", month.text_in("payee")},
+            {"month", month.month},
+            {"payer", month.payer},
+            {"payee", month.payee},
             {"unpaid", tools::json_amount(unpaid)},
-            {"currency", month.text_in("currency")},
+            {"currency", month.currency},
         }));
-    });
+    }
     if (rest.count > 0) {
         items.push_back(rest.json());
     }

@@ -218,7 +218,7 @@ bool was_claimed_twice(Gateway& gateway, const std::string& account) {
            contested_login_mark(gateway, account).is_set(gateway.db());
 }
 
-bool is_signed_by_staff(Gateway& gateway, const JsonValue& notice) {
+bool is_signed_by_staff(Gateway& gateway, const reply::Notice& notice) {
     return !read_entry(gateway, leaf_of_notice(notice)).is_of_gateway;
 }
 
@@ -405,20 +405,20 @@ void need_uncontested_login(Gateway& gateway, Transaction& tx, const client::Acc
     );
 }
 
-void follow_decisions(Gateway& gateway, const JsonValue::Array& notices) {
-    for (const JsonValue& notice : notices) {
-        const std::string kind = required_text(notice, "kind");
-        const std::string account = required_text(notice, "account");
+void follow_decisions(Gateway& gateway, const std::vector<reply::Notice>& notices) {
+    for (const reply::Notice& notice : notices) {
+        const std::string& kind = notice.kind;
+        const std::string& account = notice.account;
         const bool is_recovery = kind == "recovery" && is_signed_by_staff(gateway, notice);
         if (is_recovery && user_of_account(gateway, account)) {
-            note_keys_recovered_at(gateway, account, required_number(notice, "time"));
+            note_keys_recovered_at(gateway, account, notice.time);
         }
         if ((!is_recovery && kind != "thawed" && kind != "settled") ||
             !was_claimed_twice(gateway, account)) {
             continue;
         }
         gateway.db().transaction([&](Transaction& tx) {
-            overrule_rebinding(gateway, tx, account, required_number(notice, "time") / ms_per_s);
+            overrule_rebinding(gateway, tx, account, notice.time / ms_per_s);
             if (is_recovery) {
                 end_contested_logins(gateway, account);
             }

@@ -61,7 +61,7 @@ void report_other_recovery(Gateway& gateway, const client::AccountView& view);
 void dispute_contested_recovery(Gateway& gateway, const client::AccountView& view);
 // Carries out the decisions among these notices, and can be repeated. REQUIRES: before the cursor
 // passes them.
-void follow_decisions(Gateway& gateway, const JsonValue::Array& notices);
+void follow_decisions(Gateway& gateway, const std::vector<reply::Notice>& notices);
 // Changes the logins whose wait is over. REQUIRES: all notices have just been followed.
 void finish_rebindings(Gateway& gateway);
 

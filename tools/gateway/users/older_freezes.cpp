@@ -23,9 +23,9 @@ void review_older_freezes(Gateway& gateway) {
     const auto lost = open_restore(gateway);
     const TimeS data_ends = lost ? lost->from : now();
     const TimeMs earliest = (data_ends - (older_rules::freeze_days * 86'400)) * ms_per_s;
-    const auto take = [&](const JsonValue& notice) {
-        if (required_text(notice, "kind") == "frozen") {
-            request_user_review(db, required_text(notice, "account"));
+    const auto take = [&](const reply::Notice& notice) {
+        if (notice.kind == "frozen") {
+            request_user_review(db, notice.account);
         }
     };
     if (db.one("SELECT account FROM users LIMIT 1") &&

@@ -40,12 +40,12 @@ std::set<std::string> accounts_with_doubted_logins(Gateway& gateway, TimeS since
         }
     }
     const TimeMs earliest = (since * ms_per_s) - clock_tolerance_ms;
-    const auto take = [&](const JsonValue& notice) {
-        if (required_number(notice, "time") < earliest) {
+    const auto take = [&](const reply::Notice& notice) {
+        if (notice.time < earliest) {
             return;
         }
-        const std::string kind = required_text(notice, "kind");
-        const std::string account = required_text(notice, "account");
+        const std::string& kind = notice.kind;
+        const std::string& account = notice.account;
         if (kind == "objected" || kind == "recovery" || kind == "settled" || kind == "thawed" ||
             (kind == "frozen" && !is_only_suspended(read_account(gateway, account)))) {
             accounts.insert(account);

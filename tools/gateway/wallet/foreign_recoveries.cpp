@@ -41,9 +41,9 @@ void freeze_taken_account(
     }
 }
 
-void check_recovery(Gateway& gateway, const JsonValue& notice) {
-    const std::string id = required_text(notice, "id");
-    const std::string account = required_text(notice, "account");
+void check_recovery(Gateway& gateway, const reply::Notice& notice) {
+    const std::string& id = notice.id;
+    const std::string& account = notice.account;
     const LedgerEntry entry =
         read_entry(gateway, parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0));
     if (!entry.is_of_gateway || has_cosigned(gateway.db(), entry, account)) {
@@ -66,9 +66,9 @@ void check_recovery(Gateway& gateway, const JsonValue& notice) {
 
 }  // namespace
 
-void stop_foreign_recoveries(Gateway& gateway, const JsonValue::Array& notices) {
-    for (const JsonValue& notice : notices) {
-        if (required_text(notice, "kind") == "recovery") {
+void stop_foreign_recoveries(Gateway& gateway, const std::vector<reply::Notice>& notices) {
+    for (const reply::Notice& notice : notices) {
+        if (notice.kind == "recovery") {
             check_recovery(gateway, notice);
         }
     }

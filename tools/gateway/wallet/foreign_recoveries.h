@@ -12,6 +12,6 @@ namespace tanji::gateway {
 
 // Throws if the node does not answer, and can be repeated. REQUIRES: before the cursor passes these
 // notices.
-void stop_foreign_recoveries(Gateway& gateway, const JsonValue::Array& notices);
+void stop_foreign_recoveries(Gateway& gateway, const std::vector<reply::Notice>& notices);
 
 }  // namespace tanji::gateway

@@ -96,15 +96,12 @@ void add_lost_freezes(Gateway& gateway) {
     });
 }
 
-void note_seen_freeze(Database& db, const User& user, const JsonValue& notice, std::int64_t leaf) {
-    const std::string kind = required_text(notice, "kind");
+void note_seen_freeze(Database& db, const User& user, const reply::Notice& notice) {
+    const std::string& kind = notice.kind;
     if (kind == "frozen" || kind == "settled" || (kind == "objected" && !user.is_closing)) {
-        store_seen_freeze(db, user.account, leaf, required_number(notice, "time"));
+        store_seen_freeze(db, user.account, leaf_of_notice(notice), notice.time);
     } else if (kind == "thawed") {
-        db.run(
-            "DELETE FROM seen_freezes WHERE account=$1 AND at<=$2",
-            {user.account, required_number(notice, "time")}
-        );
+        db.run("DELETE FROM seen_freezes WHERE account=$1 AND at<=$2", {user.account, notice.time});
     }
 }
 
@@ -135,9 +132,9 @@ bool may_lack_freeze(Database& db, const std::string& account) {
 // The ledger refuses the freeze of an account that is still frozen.
 void repeat_lost_freezes(Gateway& gateway, const std::string& cursor) {
     Database& db = gateway.db();
-    each_notice_after(gateway, cursor, [&](const JsonValue& notice) {
-        if (const auto user = user_of_account(gateway, required_text(notice, "account"))) {
-            note_seen_freeze(db, *user, notice, leaf_of_notice(notice));
+    each_notice_after(gateway, cursor, [&](const reply::Notice& notice) {
+        if (const auto user = user_of_account(gateway, notice.account)) {
+            note_seen_freeze(db, *user, notice);
         }
     });
     for (const Row& row : db.all("SELECT account, at FROM seen_freezes WHERE is_doubted=1")) {

@@ -12,7 +12,7 @@ void add_lost_freezes(Gateway& gateway);
 
 // These join the caller's transaction.
 // Also learns that the ledger has kept a doubted entry, or has a later one.
-void note_seen_freeze(Database& db, const User& user, const JsonValue& notice, std::int64_t leaf);
+void note_seen_freeze(Database& db, const User& user, const reply::Notice& notice);
 // For a freeze that this gateway has sent: the ledger may be lost before its notice is read.
 void note_sent_freeze(Database& db, const std::string& account, const Answer& answer);
 // A suspension has the notice of a freeze, but must not come back as one without an end.

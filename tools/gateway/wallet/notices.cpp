@@ -61,9 +61,9 @@ public:
     }
 
     // A month never falls below zero, so only changes in one direction can be added up.
-    void add_grams(Transaction& tx, const std::string& account, const JsonValue& part) {
-        const std::string month = (text_of(part, "month") + text_of(part, "day")).substr(0, 7);
-        const Amount change = required_amount(part, "grams");
+    void add_grams(
+        Transaction& tx, const std::string& account, const std::string& month, Amount change
+    ) {
         if (const Amount sum = grams_[account][month]; sum != 0 && (sum < 0) != (change < 0)) {
             flush(tx);
         }
@@ -108,16 +108,16 @@ private:
 // only the sum. Our rows for them stay as far as they fit into that sum, and the rest gets the
 // month ''.
 void replace_months(
-    Gateway& gateway, Transaction& tx, const std::string& account, const JsonValue& earned
+    Gateway& gateway, Transaction& tx, const std::string& account, const reply::Earned& earned
 ) {
-    const JsonValue& pruned = member_of(earned, "pruned");
+    const reply::Earned::Pruned pruned = earned.pruned.value_or({});
     const std::vector<Row> old = tx.all(
         "SELECT month, grams FROM earned WHERE account=$1 AND month<>'' AND month<=$2 ORDER BY "
         "month",
-        {account, text_of(pruned, "through")}
+        {account, pruned.through}
     );
     tx.run("DELETE FROM earned WHERE account=$1", {account});
-    std::int64_t left = pruned.is_null() ? 0 : required_amount(pruned, "grams");
+    std::int64_t left = pruned.grams;
     const auto keep = [&](const std::string& month, std::int64_t grams) {
         if (grams > 0) {
             tx.run(
@@ -132,8 +132,8 @@ void replace_months(
     }
     keep("", left);
     Earnings earnings(gateway);
-    for (const JsonValue& month : required_list(earned, "months")) {
-        earnings.add_grams(tx, account, month);
+    for (const auto& [month, grams] : earned.months) {
+        earnings.add_grams(tx, account, month, grams);
     }
     earnings.flush(tx);
 }
@@ -207,13 +207,11 @@ struct NoticePage {
 
 // Each of these steps may be a thief's. A removal, recovery or closure needs no message, because
 // the wallet warns of it for as long as the holder can object.
-void tell_holder(Gateway& gateway, const User& user, const JsonValue& notice) {
-    const std::string kind = required_text(notice, "kind");
+void tell_holder(Gateway& gateway, const User& user, const reply::Notice& notice) {
+    const std::string& kind = notice.kind;
     if (kind == "added" || kind == "erased" || kind == "objected" || kind == "settled" ||
         kind == "spent") {
-        const JsonValue& words = member_of(notice, "text");
-        const Message text(words.text_in("en"), words.text_in("zh"));
-        add_message(gateway, {.kind = kind, .account = user.account, .text = text});
+        add_message(gateway, {.kind = kind, .account = user.account, .text = notice.text});
     }
 }
 
@@ -252,76 +250,88 @@ void note_change_of_keys(
 }
 
 // Whoever has found the code would end the freeze.
-void void_claim_code_if_frozen(Gateway& gateway, const JsonValue& notice) {
-    if (required_text(notice, "kind") == "frozen") {
-        delete_older_claim_code(gateway, required_text(notice, "account"), leaf_of_notice(notice));
+void void_claim_code_if_frozen(Gateway& gateway, const reply::Notice& notice) {
+    if (notice.kind == "frozen") {
+        delete_older_claim_code(gateway, notice.account, leaf_of_notice(notice));
     }
 }
 
-void apply_notice(Gateway& gateway, Transaction& tx, const JsonValue& notice, NoticePage& page) {
-    const std::string account = required_text(notice, "account");
-    const std::string kind = required_text(notice, "kind");
+void apply_earning(
+    Transaction& tx, const reply::Notice& notice, const Row& user, NoticePage& page
+) {
+    const std::string& account = notice.account;
+    const auto earning = read_reply<reply::Earning>(notice.json);
+    const auto counted_to = user.optional_integer("counted_to");
+    const bool awaits_recount = !counted_to || account > page.recounted;
+    const bool is_counted = counted_to && leaf_of_notice(notice) < *counted_to;
+    if (earning.cause == "issue") {
+        if (!counted_to) {  // only the recount can tell whether it is the first ride
+            request_user_review(tx, account);
+        } else {
+            page.earnings.add_ride(tx, account, notice.time, is_counted ? earning.grams : 0);
+        }
+    }
+    if (awaits_recount || is_counted) {
+        return;
+    }
+    const bool may_change_undated = earning.cause != "issue" && !user.is_null("undated");
+    if (earning.recount || may_change_undated) {
+        request_user_recount(tx, account);
+        page.read_users(tx, {account});
+        return;
+    }
+    for (const auto& [day, grams] : earning.days) {
+        page.earnings.add_grams(tx, account, day.substr(0, 7), grams);
+    }
+}
+
+void apply_notice(
+    Gateway& gateway, Transaction& tx, const reply::Notice& notice, NoticePage& page
+) {
+    const std::string& account = notice.account;
+    const std::string& kind = notice.kind;
     const std::optional<Row> row = page.users[account];
     if (!row) {
         if (kind == "erased") {  // of a closed account, whose ended links are still known
-            forget_rides_of(gateway, tx, account, required_number(notice, "time") / ms_per_s);
+            forget_rides_of(gateway, tx, account, notice.time / ms_per_s);
         }
         return;
     }
     const User user = user_of_row(*row);
-    const std::string id = required_text(notice, "id");
-    const std::int64_t leaf = leaf_of_notice(notice);
-    const bool awaits_recount = row->is_null("counted_to") || user.account > page.recounted;
-    const bool is_counted = !row->is_null("counted_to") && leaf < row->integer("counted_to");
-    if (kind == "earned" && required_text(notice, "cause") == "issue") {
-        if (row->is_null("counted_to")) {  // only the recount can tell whether it is the first ride
-            request_user_review(tx, account);
-        } else {
-            const Amount counted = is_counted ? required_amount(notice, "grams") : 0;
-            page.earnings.add_ride(tx, account, required_number(notice, "time"), counted);
-        }
-    }
-    if (kind == "earned" && !awaits_recount && !is_counted) {
-        const bool may_change_undated =
-            required_text(notice, "cause") != "issue" && !row->is_null("undated");
-        if (flag_of(notice, "recount") || may_change_undated) {
-            request_user_recount(tx, account);
-            page.read_users(tx, {account});
-        } else {
-            for (const JsonValue& day : required_list(notice, "days")) {
-                page.earnings.add_grams(tx, account, day);
-            }
-        }
+    if (kind == "earned") {
+        apply_earning(tx, notice, *row, page);
     } else if (kind == "erased") {
         page.earnings.flush(tx);
-        erase_user(gateway, tx, user, required_number(notice, "time"));
+        erase_user(gateway, tx, user, notice.time);
         page.read_users(tx, {account});
     }
     void_claim_code_if_frozen(gateway, notice);
-    note_seen_freeze(tx, user, notice, leaf);
+    note_seen_freeze(tx, user, notice);
     note_change_of_keys(gateway, tx, account, kind);
     tell_holder(gateway, user, notice);
     if (gateway.outbox().wants("notice." + kind)) {
         // A ledger that went back uses its leaf indexes again. An expiry's ID has none.
         const std::string event =
-            kind == "expiry" ? id : fmt::format("{} {}", id, required_number(notice, "time"));
-        gateway.outbox().webhook("notice." + kind, event, user_json(user).add("notice", notice));
+            kind == "expiry" ? notice.id : fmt::format("{} {}", notice.id, notice.time);
+        gateway.outbox().webhook(
+            "notice." + kind, event, user_json(user).add("notice", notice.json)
+        );
     }
 }
 
-void apply_notices(Gateway& gateway, Transaction& tx, const JsonValue::Array& notices) {
-    std::vector<const JsonValue*> relevant;
+void apply_notices(Gateway& gateway, Transaction& tx, const std::vector<reply::Notice>& notices) {
+    std::vector<const reply::Notice*> relevant;
     std::set<std::string> accounts;
-    for (const JsonValue& notice : notices) {
-        const std::string kind = required_text(notice, "kind");
+    for (const reply::Notice& notice : notices) {
+        const std::string& kind = notice.kind;
         if ((kind != "points" && kind != "expiry") || gateway.outbox().wants("notice." + kind)) {
             relevant.push_back(&notice);
-            accounts.insert(required_text(notice, "account"));
+            accounts.insert(notice.account);
         }
     }
     NoticePage page{.earnings = Earnings(gateway), .recounted = recounted_up_to(gateway)};
     page.read_users(tx, accounts);
-    for (const JsonValue* const notice : relevant) {
+    for (const reply::Notice* const notice : relevant) {
         apply_notice(gateway, tx, *notice, page);
     }
     page.earnings.flush(tx);
@@ -363,10 +373,10 @@ void follow_notices(Gateway& gateway) {
     give_all_clear(gateway, ledger);  // a new database has no rewind
     for (bool is_caught_up = false; !is_caught_up && !gateway.is_stopping();) {
         const std::string after = notice_cursor_mark.read(gateway.db()).value_or("now");
-        const Answer page = gateway.node().get(
+        const Answer answer = gateway.node().get(
             "/v1/notices?include=earned,erased&limit=500&after=" + tools::query_value(after)
         );
-        if (page.code() == "pruned") {
+        if (answer.code() == "pruned") {
             const std::string next = notices_from_now(gateway);
             gateway.alarm(
                 "notices_pruned",
@@ -381,17 +391,18 @@ void follow_notices(Gateway& gateway) {
             });
             return;
         }
-        if (!page.ok()) {
-            throw page.problem();
+        if (!answer.ok()) {
+            throw answer.problem();
         }
-        is_caught_up = flag_of(page.json, "caught_up");
-        if (const std::string next = required_text(page.json, "next"); next != after) {
-            stop_foreign_recoveries(gateway, required_list(page.json, "notices"));
-            follow_decisions(gateway, required_list(page.json, "notices"));
+        const auto page = read_reply<reply::NoticePage>(answer.json);
+        is_caught_up = page.caught_up;
+        if (page.next != after) {
+            stop_foreign_recoveries(gateway, page.notices);
+            follow_decisions(gateway, page.notices);
             gateway.db().transaction([&](Transaction& tx) {
                 hold_notice_cursor(tx, after);
-                apply_notices(gateway, tx, required_list(page.json, "notices"));
-                notice_cursor_mark.write(tx, next);
+                apply_notices(gateway, tx, page.notices);
+                notice_cursor_mark.write(tx, page.next);
             });
         }
         if (is_caught_up) {  // otherwise an unread decision may have cancelled one
@@ -425,44 +436,42 @@ void keep_dispute_case(Transaction& tx, const std::string& account, bool is_disp
 
 // What a recount has read from the node.
 struct Recount {
-    JsonValue earned;
+    reply::Earned earned;
     TimeMs first_issue = 0;  // of the account's rides, if it could earn a sign-up bonus
     bool is_erasure_lost = false;
 };
 
 Recount read_recount(Gateway& gateway, const client::AccountView& view) {
     const std::string target = "/v1/accounts/" + view.account + "/earned";
-    const auto leaf_of = [](const JsonValue& batch) {
-        return required_number(batch, "leaf_index");
+    const auto batches_from = [&](const std::string& month) {
+        return gateway.node().read_as<reply::EarnedBatches>(target + "?batches_from=" + month);
     };
     const TimeMs erased = last_user_erasure(gateway.db(), view.account);
     if (erased > view.erasure_asked_at.value_or(0)) {
         // The ledger has lost the erasure. Only later batches count, so that it holds here.
         const std::string month = to_text(civil_from_day(day_of(erased / ms_per_s))).substr(0, 7);
-        const JsonValue all = gateway.node().read(target + "?batches_from=" + month);
-        std::vector<Json> later;
-        for (const JsonValue& batch : required_list(all, "batches")) {
-            if (read_entry(gateway, leaf_of(batch)).time > erased / ms_per_s) {
-                later.emplace_back(batch);
+        const reply::EarnedBatches all = batches_from(month);
+        Recount later{.earned = {.as_of = all.as_of}, .is_erasure_lost = true};
+        for (const auto& batch : all.batches) {
+            if (read_entry(gateway, batch.leaf_index).time > erased / ms_per_s) {
+                later.earned.months.push_back({batch.month, batch.grams});
             }
         }
-        const Json earned = json_object({{"months", later}, {"as_of", member_of(all, "as_of")}});
-        return {.earned = json_of(earned), .is_erasure_lost = true};
+        return later;
     }
-    Recount recount{.earned = gateway.node().read(target)};
-    const JsonValue::Array& months = required_list(recount.earned, "months");
-    if (months.empty() || view.erasure_asked_at || !member_of(recount.earned, "pruned").is_null()) {
+    Recount recount{.earned = gateway.node().read_as<reply::Earned>(target)};
+    if (recount.earned.months.empty() || view.erasure_asked_at || recount.earned.pruned) {
         return recount;
     }
-    const std::string month = required_text(months.front(), "month");
+    const std::string month = recount.earned.months.front().month;
     const Day earliest = day_from_civil(parse_date(month + "-01").value());
     // During a recovery, staff may yet repeat a lost campaign.
     if (campaign_between(gateway.db(), "sign-up", earliest, today()) || open_restore(gateway)) {
-        const JsonValue all = gateway.node().read(target + "?batches_from=" + month);
-        const JsonValue::Array& batches = required_list(all, "batches");
-        const auto first = std::ranges::min_element(batches, {}, leaf_of);
+        const auto batches = batches_from(month).batches;
+        const auto first =
+            std::ranges::min_element(batches, {}, &reply::EarnedBatches::Batch::leaf_index);
         recount.first_issue =
-            first == batches.end() ? 0 : read_entry(gateway, leaf_of(*first)).exact_time;
+            first == batches.end() ? 0 : read_entry(gateway, first->leaf_index).exact_time;
     }
     return recount;
 }
@@ -492,9 +501,7 @@ void store_recount(
         note_first_ride(gateway, tx, user.account, recount.first_issue);
     }
     replace_months(gateway, tx, user.account, recount.earned);
-    finish_user_recount(
-        tx, user.account, required_number(member_of(recount.earned, "as_of"), "size")
-    );
+    finish_user_recount(tx, user.account, recount.earned.as_of.size);
     confirm_account(tx, user.account);
     if (recount.is_erasure_lost) {
         const Message text =
