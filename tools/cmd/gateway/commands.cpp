@@ -286,11 +286,10 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
 
 // `tanji found` leaves this marker, because members start their gateways before the ledger has
 // their keys. Without it, an unknown key is an error.
-void await_launch(Gateway& gateway) {
-    const auto marker =
-        std::filesystem::path(gateway.node().key_file()).replace_filename("awaiting-launch");
+void await_launch(NodeClient& node) {
+    const auto marker = std::filesystem::path(node.key_file()).replace_filename("awaiting-launch");
     for (std::string logged; exists(marker);) {
-        const auto connected = tools::try_call([&] { gateway.node().connect(); });
+        const auto connected = tools::try_call([&] { node.connect(); });
         if (connected) {
             remove(marker);
             return;
@@ -312,7 +311,7 @@ void run_gateway(tools::CliContext&, Gateway& gateway) {
     for (const Message& note : gateway.notes()) {
         log(note.english);
     }
-    await_launch(gateway);
+    await_launch(gateway.node());
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
     bool has_node = false;
     for (;;) {
@@ -448,7 +447,7 @@ void check_gateway(
     for (const Message& warning : warnings) {
         tool.log_info(warning);
     }
-    if (recovery_open_since(gateway)) {
+    if (recovery_open_since(gateway.db())) {
         tool.log_info(
             tr("warning: a recovery is open. This lists what to do: {}",
                gateway_command(gateway, "recover"))
@@ -495,7 +494,7 @@ void register_backup(tools::Group& top, const std::vector<Part>& parts) {
             file.empty() ? folder : std::filesystem::path(file).parent_path().string()
         );
         const auto pace = is_paced ? backup_pace(gateway) : std::nullopt;
-        if (pace && has_copy_within(gateway, folder, pace->interval_s)) {
+        if (pace && has_copy_within(gateway.db(), folder, pace->interval_s)) {
             tool.log_info(tr("no backup is due: {}", pace->advice));
         } else if (file.empty()) {
             need_real_gateway(gateway);

@@ -35,13 +35,13 @@ std::vector<Message> shortened(std::vector<Message> lines) {
 }
 
 std::vector<Message> with_untraced(
-    Gateway& gateway, const RecoveryReport& report, std::vector<Message> lines
+    Database& db, const RecoveryReport& report, std::vector<Message> lines
 ) {
     if (!report.untraced.empty()) {
         lines.push_back(
             tr("The gateway cannot tell whether your staff did any of the following {}. Ask them, "
                "and have them do again only what they did: {}.",
-               lost_since(gateway),
+               lost_since(db),
                as_one_sentence(report.untraced))
         );
     }
@@ -64,7 +64,8 @@ std::vector<ManualStep> manual_steps(
     }
     std::vector<ManualStep> steps;
     std::vector<Message> first = report.to_prepare;
-    if (is_open && (gateway.away_since() || !has_probed_since(gateway, now() - running_probe_s))) {
+    if (is_open &&
+        (gateway.away_since() || !has_probed_since(gateway.db(), now() - running_probe_s))) {
         const std::string start =
             is_packaged(gateway) ? "systemctl enable --now tanji-gateway tanji-gateway-backup.timer"
                                  : gateway_command(gateway, "run");
@@ -84,7 +85,8 @@ std::vector<ManualStep> manual_steps(
              report.to_resend}
         );
     }
-    if (auto lines = with_untraced(gateway, report, shortened(report.to_decide)); !lines.empty()) {
+    if (auto lines = with_untraced(gateway.db(), report, shortened(report.to_decide));
+        !lines.empty()) {
         if (!report.office.empty()) {
             lines.insert(lines.begin(), report.office);
         }
@@ -124,7 +126,7 @@ Json recovery_json(Gateway& gateway, const RecoveryStatus& status) {
     std::vector<Message> to_repeat = report.to_prepare;
     std::ranges::copy(report.to_resend, std::back_inserter(to_repeat));
     std::ranges::copy(
-        with_untraced(gateway, report, report.to_decide), std::back_inserter(to_repeat)
+        with_untraced(gateway.db(), report, report.to_decide), std::back_inserter(to_repeat)
     );
     std::ranges::copy(report.afterwards, std::back_inserter(to_repeat));
     return json_object({

@@ -48,13 +48,13 @@ std::string copy_name(TimeS time) {
     return "gateway-" + text + "Z";
 }
 
-std::string copy_ending(Gateway& gateway) {
-    return gateway.db().is_postgresql() ? ".sql" : ".sqlite";
+std::string copy_ending(Database& db) {
+    return db.is_postgresql() ? ".sql" : ".sqlite";
 }
 
-void mark_backup(Gateway& gateway, const Mark<TimeS>& mark, TimeS value) {
+void mark_backup(Database& db, const Mark<TimeS>& mark, TimeS value) {
     try {
-        mark.write(gateway.db(), value);
+        mark.write(db, value);
     } catch (const DatabaseError& error) {  // a database that cannot write needs its copy most
         log(fmt::format("warning: the gateway will not know of this backup: {}", error.what()));
     }
@@ -85,9 +85,9 @@ std::vector<std::string> copies_in(const std::filesystem::path& folder, const st
 
 // A copy that a wrong clock has dated after `newest` goes too, or a restore would choose it.
 // SQLite's copies keep expiring after a move to PostgreSQL.
-void delete_old_copies(Gateway& gateway, const std::filesystem::path& newest) {
+void delete_old_copies(Database& db, const std::filesystem::path& newest) {
     const auto day_in = [](const std::string& name) { return name.substr(0, name.find('T')); };
-    const std::string restored = copy_name(last_restore(gateway).value_or(LostPeriod()).until);
+    const std::string restored = copy_name(last_restore(db).value_or(LostPeriod()).until);
     const std::string own = newest.filename();
     std::string later = own;
     for (const std::string& name : copies_in(newest.parent_path(), ".@(sql|sqlite)")) {
@@ -103,8 +103,8 @@ void delete_old_copies(Gateway& gateway, const std::filesystem::path& newest) {
 }
 
 // True only between a restore and the opening of its loss review.
-bool is_older_than_newest_copy(Gateway& gateway, const std::filesystem::path& folder) {
-    const auto copied = restored_copy_mark.read(gateway.db());
+bool is_older_than_newest_copy(Database& db, const std::filesystem::path& folder) {
+    const auto copied = restored_copy_mark.read(db);
     const auto copies = copies_in(folder, ".@(sql|sqlite)");
     return copied && !copies.empty() && copies.front() > copy_name(*copied + 1);
 }
@@ -176,7 +176,7 @@ void back_up_to_file(Gateway& gateway, const std::string& file) {
         std::filesystem::remove(partial);
         throw;
     }
-    mark_backup(gateway, place_mark, time);
+    mark_backup(gateway.db(), place_mark, time);
 }
 
 std::optional<std::string> back_up_to_folder(
@@ -184,7 +184,7 @@ std::optional<std::string> back_up_to_folder(
 ) {
     refuse_moved_database(gateway.db());
     tools::make_folder(folder);
-    if (is_older_than_newest_copy(gateway, folder)) {
+    if (is_older_than_newest_copy(gateway.db(), folder)) {
         return std::nullopt;
     }
     std::string file;
@@ -193,14 +193,14 @@ std::optional<std::string> back_up_to_folder(
             remove(folder / interrupted);
         }
         need_room_for_copy(gateway, folder);
-        file = folder / (copy_name(now()) + copy_ending(gateway));
+        file = folder / (copy_name(now()) + copy_ending(gateway.db()));
         const auto begun = std::chrono::steady_clock::now();
         back_up_to_file(gateway, file);
         const auto took = std::chrono::steady_clock::now() - begun;
-        mark_backup(gateway, copy_seconds_mark, took / std::chrono::seconds(1));
+        mark_backup(gateway.db(), copy_seconds_mark, took / std::chrono::seconds(1));
         // A running gateway stores the nodes' time every few seconds.
-        if (std::abs(now() - last_probe(gateway).value_or(now())) <= unconfirmed_clock_s) {
-            delete_old_copies(gateway, file);
+        if (std::abs(now() - last_probe(gateway.db()).value_or(now())) <= unconfirmed_clock_s) {
+            delete_old_copies(gateway.db(), file);
         } else {
             log("warning: no old copy was deleted, because this machine's clock is wrong, or the "
                 "gateway has not run for a day");
@@ -232,8 +232,8 @@ std::optional<BackupPace> backup_pace(Gateway& gateway) {
     };
 }
 
-bool has_copy_within(Gateway& gateway, const std::filesystem::path& folder, TimeS interval_s) {
-    const std::string ending = copy_ending(gateway);
+bool has_copy_within(Database& db, const std::filesystem::path& folder, TimeS interval_s) {
+    const std::string ending = copy_ending(db);
     const auto copies = exists(folder) ? copies_in(folder, ending) : std::vector<std::string>();
     return !copies.empty() && copies.front() > copy_name(now() - interval_s) + ending &&
            copies.front() <= copy_name(now()) + ending;

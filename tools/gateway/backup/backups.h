@@ -30,7 +30,7 @@ struct BackupPace {
 // settings have `backup.external`.
 std::optional<BackupPace> backup_pace(Gateway& gateway);
 // Whether the folder's newest copy began within that time.
-bool has_copy_within(Gateway& gateway, const std::filesystem::path& folder, TimeS interval_s);
+bool has_copy_within(Database& db, const std::filesystem::path& folder, TimeS interval_s);
 // Asks for PostgreSQL's own backups from 50 GB on, unless the settings have `backup.external`.
 Message backup_size_flaw(Gateway& gateway);
 

@@ -105,7 +105,7 @@ void resolve_campaign_list(
         const bool is_account = UserId::from_hex(lowercase(entry)).has_value();
         const std::string account =
             is_account ? lowercase(entry) : account_of_phone(gateway, entry).value_or("");
-        const auto user = user_of_account(gateway, account);
+        const auto user = user_of_account(gateway.db(), account);
         if (!is_account && normal_phone(entry).empty()) {
             ++invalid;
         } else if (!user && (!is_account || gateway.has("wallet"))) {
@@ -212,12 +212,12 @@ void pay_campaign_list(
 // --- Prizes ---
 
 // Staff learn the number of winners, but no account and no total.
-void read_prizes(Gateway& gateway, FieldReader& in, CampaignPlan& plan) {
+void read_prizes(Database& db, FieldReader& in, CampaignPlan& plan) {
     plan.month = in.word("month", prize_months());
     const std::int64_t places = in.integer("places", 1, prize_places_max);
     in.finish();
-    need_unpaid_prizes(gateway.db(), plan.month);
-    plan.accounts = prize_winners(gateway, plan.month, places, list_entries_max);
+    need_unpaid_prizes(db, plan.month);
+    plan.accounts = prize_winners(db, plan.month, places, list_entries_max);
     plan.budget = plan.points * std::ssize(plan.accounts);
     plan.outcomes =
         json_object({{"month", plan.month}, {"places", places}, {"paid", plan.accounts.size()}});
@@ -260,7 +260,7 @@ CampaignPlan read_campaign_plan(
         return plan;
     }
     if (plan.trigger == "prize") {
-        read_prizes(gateway, in, plan);
+        read_prizes(gateway.db(), in, plan);
         return plan;
     }
     plan.budget = in.integer("budget", plan.points, FieldReader::integer_max);
@@ -324,7 +324,7 @@ Json request_campaign(Gateway& gateway, Call& call) {
             tr("another campaign of this kind runs on these days: stop it, or choose other days")
         );
         need_approval(tx, call, request);
-        id = store_campaign(gateway, tx, plan);
+        id = store_campaign(tx, plan);
         if (!plan.list.empty()) {
             need(
                 repeats_of_plan(gateway, plan) == plan.repeats,
@@ -332,12 +332,10 @@ Json request_campaign(Gateway& gateway, Call& call) {
                 "preview_changed",
                 tr("the result would differ from that preview: look at the new one")
             );
-            audit_details(gateway, call, fmt::format("budget={}", plan.budget));
+            audit_details(tx, call, fmt::format("budget={}", plan.budget));
             pay_campaign_list(gateway, tx, *terms, plan, "campaign/list/" + call.idempotency_key);
         } else if (!plan.month.empty()) {
-            audit_details(
-                gateway, call, fmt::format("month={} budget={}", plan.month, plan.budget)
-            );
+            audit_details(tx, call, fmt::format("month={} budget={}", plan.month, plan.budget));
             pay_prizes(gateway, tx, *terms, plan);
         }
     });

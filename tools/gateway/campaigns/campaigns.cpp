@@ -50,9 +50,9 @@ Grant check_in_grant(const std::string& account, Day day) {
 }
 
 // A backup's campaign waits during a recovery, because a manager may have stopped it since.
-bool is_campaign_held(Gateway& gateway, const Row& campaign) {
-    return open_restore(gateway) &&
-           campaign.integer("id") <= restored_campaigns_mark.read_or_default(gateway.db());
+bool is_campaign_held(Database& db, const Row& campaign) {
+    return open_restore(db) &&
+           campaign.integer("id") <= restored_campaigns_mark.read_or_default(db);
 }
 
 // Pays unless no campaign runs on the day, or the grant is a repeat.
@@ -66,7 +66,7 @@ void pay_from_campaign(
 ) {
     tx.lock("grants");
     const auto campaign = campaign_between(tx, trigger, day, day);
-    if (!campaign || is_campaign_held(gateway, *campaign)) {
+    if (!campaign || is_campaign_held(tx, *campaign)) {
         return;
     }
     const std::int64_t id = campaign->integer("id");
@@ -102,12 +102,12 @@ void pay_sign_up_bonuses(Gateway& gateway) {
     constexpr std::string_view due =
         "SELECT * FROM campaign_accounts WHERE list = 'sign-up' ORDER BY added LIMIT $1";
     Database& db = gateway.db();
-    if (!db.one(due, {1}) || open_restore(gateway)) {
+    if (!db.one(due, {1}) || open_restore(db)) {
         return;
     }
     const GrantTermsPtr terms = need_grant_terms(gateway);
     db.transaction([&](Transaction& tx) {
-        if (open_restore(gateway)) {  // the reconciliation has just opened one
+        if (open_restore(tx)) {  // the reconciliation has just opened one
             return;
         }
         for (const Row& row : tx.all(due, {bonuses_a_round})) {
@@ -144,7 +144,7 @@ Json check_in_json(Gateway& gateway, const User& user, bool pays) {
             gateway.alarm("campaign_waits", "", tr("nobody can check in: {}", problem.detail));
         }
     }
-    if (campaign && is_campaign_held(gateway, *campaign)) {
+    if (campaign && is_campaign_held(gateway.db(), *campaign)) {
         campaign.reset();
     }
     const auto given = has_grants ? state_of_grant(gateway, account, grant.id) : std::nullopt;
@@ -198,7 +198,7 @@ void charge_adopted_grant(Gateway& gateway, Transaction& tx, const AdoptedGrant&
 }
 
 void report_held_campaigns(Gateway& gateway, RecoveryReport& report) {
-    if (!open_restore(gateway)) {
+    if (!open_restore(gateway.db())) {
         return;
     }
     Database& db = gateway.db();
@@ -218,7 +218,7 @@ void report_held_campaigns(Gateway& gateway, RecoveryReport& report) {
             std::max<Amount>(campaign.integer("budget") / points - campaign.integer("given"), 0);
         const Amount due = std::min(bonuses[id], grants_left) * points;
         if (due > 0 ||
-            (campaign.integer("last_day") >= today() && is_campaign_held(gateway, campaign))) {
+            (campaign.integer("last_day") >= today() && is_campaign_held(db, campaign))) {
             report.waiting.push_back(
                 tr("campaign {} ({}), with {} points due and {} left in its budget",
                    id,
@@ -237,14 +237,14 @@ void report_campaign_recovery(Gateway& gateway, RecoveryReport& report) {
         return;
     }
     const Message screen = tr_in("office", "Budget and campaigns");
-    if (open_rewind(gateway) && report.lost.contains("grants")) {
+    if (open_rewind(gateway.db()) && report.lost.contains("grants")) {
         report.to_decide.push_back(
             tr("If the missing grants were from a campaign's list, upload it again with the same "
                "name, under “{}”. Accounts that still have their points are left out.",
                screen)
         );
     }
-    if (open_restore(gateway)) {
+    if (open_restore(gateway.db())) {
         const Message what =
             tr("starting or stopping a campaign, or uploading a list of recipients, whose second "
                "upload pays nobody twice");
@@ -305,9 +305,9 @@ Part campaigns_part() {
     };
 }
 
-std::int64_t store_campaign(Gateway& gateway, Transaction& tx, const CampaignPlan& plan) {
+std::int64_t store_campaign(Transaction& tx, const CampaignPlan& plan) {
     const std::int64_t id = next_number(tx, "campaigns");
-    const auto lost = open_restore(gateway);
+    const auto lost = open_restore(tx);
     const TimeMs started = lost ? lost->from * ms_per_s : clock_ms();
     tx.run(
         "INSERT INTO campaigns (id, name, kind, points, budget, given, first_day, last_day, ended,"
@@ -371,7 +371,7 @@ void note_issued_rides(
     }
     const TimeS time = issued / ms_per_s;
     const auto campaign = campaign_between(tx, "sign-up", day_of(time), day_of(time));
-    if (campaign ? issued >= campaign->integer("started") : open_restore(gateway).has_value()) {
+    if (campaign ? issued >= campaign->integer("started") : open_restore(tx).has_value()) {
         run_in_bulk(
             tx,
             "INSERT INTO campaign_accounts (list, account, added) SELECT 'sign-up', account, $1"

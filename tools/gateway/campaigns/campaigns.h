@@ -58,7 +58,7 @@ struct CampaignPlan {
 
 // Starts an approved campaign, and returns its number. It pays for nothing that happened earlier,
 // except in the lost period of an open recovery.
-std::int64_t store_campaign(Gateway& gateway, Transaction& tx, const CampaignPlan& plan);
+std::int64_t store_campaign(Transaction& tx, const CampaignPlan& plan);
 // A stopped campaign queues no more grants. Those that it has queued are still paid.
 void stop_campaign(Database& db, std::int64_t id);
 // Keeps the plan's accounts while its request waits for approval.

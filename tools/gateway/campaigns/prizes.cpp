@@ -9,11 +9,11 @@ std::string tag_of_prize(Gateway& gateway, const std::string& month, const std::
     return tag_of_grant(gateway, {.id = prize_grant_id(month), .account = account});
 }
 
-bool is_recounting(Gateway& gateway) {
+bool is_recounting(Database& db) {
     constexpr std::string_view due =
         "SELECT account FROM users WHERE review_at = 0 AND counted_to IS NULL LIMIT 1";
-    return recount_mark.read(gateway.db()).value_or(std::string(recount_done)) != recount_done ||
-           gateway.db().one(due).has_value();
+    return recount_mark.read(db).value_or(std::string(recount_done)) != recount_done ||
+           db.one(due).has_value();
 }
 
 }  // namespace
@@ -34,16 +34,16 @@ std::vector<std::string> prize_months() {
 }
 
 std::set<std::string> prize_winners(
-    Gateway& gateway, const std::string& month, std::int64_t places, std::size_t winners_max
+    Database& db, const std::string& month, std::int64_t places, std::size_t winners_max
 ) {
     need(
-        !is_recounting(gateway),
+        !is_recounting(db),
         409,
         "totals_counting",
         tr("the gateway is still recounting some users' totals: try again later")
     );
     const auto best = [&](Amount grams_min, std::int64_t count) {
-        return gateway.db().all(
+        return db.all(
             "SELECT account, grams FROM earned JOIN users USING (account) WHERE month = $1"
             " AND grams >= $2 AND closes_at IS NULL AND suspension IS NULL"
             " ORDER BY grams DESC LIMIT $3",

@@ -23,7 +23,7 @@ std::vector<std::string> prize_months();
 // The accounts whose present total has one of the first `places`, without those that are being
 // closed. Throws 409 while totals are being recounted, or if ties make more than `winners_max`.
 std::set<std::string> prize_winners(
-    Gateway& gateway, const std::string& month, std::int64_t places, std::size_t winners_max
+    Database& db, const std::string& month, std::int64_t places, std::size_t winners_max
 );
 
 // The ID of the month's grants, so that the ledger pays no account twice.

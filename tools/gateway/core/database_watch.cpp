@@ -33,7 +33,7 @@ std::optional<RestoreEvidence> find_restore(Gateway& gateway) {
     if (!loss) {
         return std::nullopt;
     }
-    const TimeS probed = last_probe(gateway).value_or(0);
+    const TimeS probed = last_probe(gateway.db()).value_or(0);
     return RestoreEvidence{
         std::max(loss->kept, probed <= loss->lost ? probed : 0),
         tr("it lacks writes that it had confirmed")

@@ -155,7 +155,7 @@ std::vector<Message> Gateway::start() {
         db_->upgrade(part.name, part.schema);
     }
     create_alarm_causes(*db_);
-    const std::optional<TimeS> last = last_probe(*this);
+    const std::optional<TimeS> last = last_probe(db());
     start_recovery(*this, last);
     start_database_watch(*this);
     if (last && *last < now() - unnoticed_absence_s) {
@@ -176,7 +176,7 @@ std::vector<Message> Gateway::start() {
         warn(*suspension);
     }
     if (away_since_) {
-        note_alive(*this);
+        note_alive(db());
     }
     return core_->warnings;
 }

@@ -105,19 +105,17 @@ bool is_time_unknown(Gateway& gateway) {
     return clock.rests_on_one_node && std::abs(clock.lead_ms) > clock_lead_served_ms;
 }
 
-std::optional<TimeS> last_probe(Gateway& gateway) {
-    return probe_mark.read(gateway.db()).transform([](const WriteProbe& last) {
-        return last.time;
-    });
+std::optional<TimeS> last_probe(Database& db) {
+    return probe_mark.read(db).transform([](const WriteProbe& last) { return last.time; });
 }
 
-bool has_probed_since(Gateway& gateway, TimeS time) {
-    const WriteProbe last = probe_mark.read_or_default(gateway.db());
+bool has_probed_since(Database& db, TimeS time) {
+    const WriteProbe last = probe_mark.read_or_default(db);
     return last.filler && last.time >= time;
 }
 
-void note_alive(Gateway& gateway) {
-    probe_mark.write(gateway.db(), WriteProbe{.time = now()});
+void note_alive(Database& db) {
+    probe_mark.write(db, WriteProbe{.time = now()});
 }
 
 void Health::check_database(Gateway& gateway) {

@@ -27,11 +27,11 @@ std::string host_name();
 bool is_time_unknown(Gateway& gateway);
 
 // When an instance last checked the database, if one has.
-std::optional<TimeS> last_probe(Gateway& gateway);
+std::optional<TimeS> last_probe(Database& db);
 // Whether a running gateway has written that probe since `time`.
-bool has_probed_since(Gateway& gateway, TimeS time);
+bool has_probed_since(Database& db, TimeS time);
 // Advances last_probe(), but not has_probed_since(), because a subcommand calls it too.
-void note_alive(Gateway& gateway);
+void note_alive(Database& db);
 
 class Health {
 public:

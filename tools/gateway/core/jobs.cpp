@@ -51,10 +51,10 @@ const Mark<Day> job_failed_mark{"failed"};  // likewise
 
 // Empties SQLite's write-ahead log after retention has deleted rows. While a reader, such as a
 // backup, uses the log, the mark stays `due`, and a later round tries again.
-void checkpoint_if_due(Gateway& gateway) try {
-    if (checkpoint_due_mark.is_set(gateway.db())) {
-        gateway.db().truncate_log();
-        checkpoint_due_mark.set(gateway.db(), false);
+void checkpoint_if_due(Database& db) try {
+    if (checkpoint_due_mark.is_set(db)) {
+        db.truncate_log();
+        checkpoint_due_mark.set(db, false);
     }
 } catch (const DatabaseError& error) {
     if (!error.is_transient) {
@@ -176,9 +176,9 @@ void Gateway::add_jobs() {
             }
         }
         checkpoint_due_mark.set(*db_);
-        checkpoint_if_due(*this);
+        checkpoint_if_due(db());
     });
-    every_round("checkpoint", [this] { checkpoint_if_due(*this); });
+    every_round("checkpoint", [this] { checkpoint_if_due(db()); });
     daily("key", [this] {
         recheck_alarms(*this, {"key_ending"}, [this] { check_own_key(*this); });
     });

@@ -16,10 +16,8 @@ struct LedgerPin {
 const Mark<std::string> pin_mark{"ledger.pin"};
 
 // Compare-and-swap, because another instance may have a newer one.
-void store_pin(
-    Gateway& gateway, const Hash& id, const std::string& from, const std::string& to
-) try {
-    gateway.db().unwatched_transaction([&](Transaction& tx) {
+void store_pin(Database& db, const Hash& id, const std::string& from, const std::string& to) try {
+    db.unwatched_transaction([&](Transaction& tx) {
         tx.lock("recovery");
         if (pin_mark.of(id.hex()).read_or_default(tx) == from) {
             pin_mark.of(id.hex()).write(tx, to);
@@ -80,7 +78,7 @@ void use_pinned_ledger(Gateway& gateway, const Hash& id) {
     const auto verifier = gateway.node().verifier();
     const std::string proven = verifier->proven_policies();
     if (verifier == pin.verifier && proven != pin.stored) {
-        store_pin(gateway, id, pin.stored, proven);
+        store_pin(gateway.db(), id, pin.stored, proven);
     }
     const std::string stored = pin_mark.of(id.hex()).read_or_default(gateway.db());
     if (verifier != pin.verifier || (stored != pin.stored && stored != proven)) {
@@ -90,15 +88,15 @@ void use_pinned_ledger(Gateway& gateway, const Hash& id) {
     pin.stored = stored;
 }
 
-void rewind_pin(Gateway& gateway, const Hash& id, TreeSize size) {
-    const std::string stored = pin_mark.of(id.hex()).read_or_default(gateway.db());
+void rewind_pin(Database& db, const Hash& id, TreeSize size) {
+    const std::string stored = pin_mark.of(id.hex()).read_or_default(db);
     std::string kept;
     for (const ledger::PolicySection& policy : ledger::policy_sections(stored)) {
         if (policy.from <= size) {
             kept += policy.text;
         }
     }
-    pin_mark.of(id.hex()).write(gateway.db(), kept);
+    pin_mark.of(id.hex()).write(db, kept);
 }
 
 }  // namespace tanji::gateway

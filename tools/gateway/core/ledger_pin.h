@@ -16,6 +16,6 @@ void add_ledger_pin(Gateway& gateway, FieldReader& settings);
 // since the last call. REQUIRES: one thread at a time.
 void use_pinned_ledger(Gateway& gateway, const Hash& id);
 // Forgets the policies that a ledger has lost by going back to this size.
-void rewind_pin(Gateway& gateway, const Hash& id, TreeSize size);
+void rewind_pin(Database& db, const Hash& id, TreeSize size);
 
 }  // namespace tanji::gateway

@@ -40,19 +40,18 @@ void each_batch_since(
     tools::each_element(target, read_page, take);
 }
 
-std::optional<client::Batch> find_batch(Gateway& gateway, const std::string& id) {
-    const Answer answer = gateway.node().get_public("/v1/activities/" + tools::query_value(id));
+std::optional<client::Batch> find_batch(NodeClient& node, const std::string& id) {
+    const Answer answer = node.get_public("/v1/activities/" + tools::query_value(id));
     if (answer.code() == "not_found") {  // a proxy's 404 has no code
         return std::nullopt;
     }
     if (!answer.ok()) {
         throw answer.problem();
     }
-    return client::read_batch(answer.json, gateway.node().rules());
+    return client::read_batch(answer.json, node.rules());
 }
 
-LedgerEntry read_entry(Gateway& gateway, std::int64_t leaf_index) {
-    NodeClient& node = gateway.node();
+LedgerEntry read_entry(NodeClient& node, std::int64_t leaf_index) {
     const JsonValue found = node.read(fmt::format("/v1/leaves/{}", leaf_index));
     const ledger::Leaf leaf =
         tools::unwrap(tools::Cause::unavailable, ledger::read_leaf(required_text(found, "text")));
@@ -67,8 +66,8 @@ LedgerEntry read_entry(Gateway& gateway, std::int64_t leaf_index) {
     };
 }
 
-std::string notices_from_now(Gateway& gateway) {
-    return required_text(gateway.node().read("/v1/notices?after=now"), "next");
+std::string notices_from_now(NodeClient& node) {
+    return required_text(node.read("/v1/notices?after=now"), "next");
 }
 
 // A cursor begins with its leaf and line (api/routes/notices.cpp).
@@ -89,15 +88,15 @@ std::int64_t leaf_of_notice(const reply::Notice& notice) {
     return parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0);
 }
 
-std::string notices_since(Gateway& gateway, TimeMs time) {
+std::string notices_since(NodeClient& node, TimeMs time) {
     const auto is_older = [&](TreeSize leaf) {
-        const Answer answer = gateway.node().get(fmt::format("/v1/leaves/{}", leaf));
+        const Answer answer = node.get(fmt::format("/v1/leaves/{}", leaf));
         if (!answer.ok() && answer.code() != "pruned") {
             throw answer.problem();
         }
         return std::cmp_less(number_of(member_of(answer.json, "block"), "time"), time);
     };
-    const std::string end = notices_from_now(gateway);
+    const std::string end = notices_from_now(node);
     const auto leaves = std::views::iota(TreeSize{1}, leaf_of_cursor(end));
     const auto older = std::ranges::partition_point(leaves, is_older) - leaves.begin();
     return cursor_at_leaf(end, static_cast<TreeSize>(older));

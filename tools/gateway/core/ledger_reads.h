@@ -21,7 +21,7 @@ void each_batch_since(
 );
 
 // GET /v1/activities/{id} without a credential. Nothing if the ledger lacks the batch.
-std::optional<client::Batch> find_batch(Gateway& gateway, const std::string& id);
+std::optional<client::Batch> find_batch(NodeClient& node, const std::string& id);
 
 // A command, as its leaf shows it.
 struct LedgerEntry {
@@ -33,13 +33,13 @@ struct LedgerEntry {
     // A service key of this member has signed it, perhaps one that has ended since.
     bool is_of_gateway = false;
 };
-LedgerEntry read_entry(Gateway& gateway, std::int64_t leaf_index);
+LedgerEntry read_entry(NodeClient& node, std::int64_t leaf_index);
 
 // --- The notices of this member's accounts ---
 
-std::string notices_from_now(Gateway& gateway);
+std::string notices_from_now(NodeClient& node);
 // A cursor at the last older leaf, so that the node says whether it has pruned later ones.
-std::string notices_since(Gateway& gateway, TimeMs time);
+std::string notices_since(NodeClient& node, TimeMs time);
 // The first leaf whose notices are not wholly before the cursor, or 0 if that is no cursor.
 TreeSize leaf_of_cursor(std::string_view cursor);
 std::string cursor_at_leaf(std::string_view cursor, TreeSize leaf);

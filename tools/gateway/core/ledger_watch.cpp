@@ -73,16 +73,14 @@ struct LogPositionFormat {
 };
 const Mark<LogPosition, LogPositionFormat> position_mark{"ledger.position"};
 
-LogPosition known_position(Gateway& gateway) {
-    return position_mark.read(gateway.db()).value();
+LogPosition known_position(Database& db) {
+    return position_mark.read(db).value();
 }
 
 // Compare-and-swap, because instances check at the same time.
-bool move_position(
-    Gateway& gateway, Transaction& tx, const LogPosition& from, const LogPosition& to
-) {
+bool move_position(Transaction& tx, const LogPosition& from, const LogPosition& to) {
     tx.lock("recovery");
-    if (known_position(gateway) != from) {
+    if (known_position(tx) != from) {
         return false;
     }
     position_mark.write(tx, to);
@@ -92,7 +90,7 @@ bool move_position(
 // Sets each node's `history`, and returns the position with which they were compared.
 LogPosition ask_all_nodes(Gateway& gateway, LedgerWatch& watch) {
     for (;;) {
-        const LogPosition known = known_position(gateway);
+        const LogPosition known = known_position(gateway.db());
         const auto last = gateway.outbox().last_executed(known.size, known.time);
         std::vector<std::future<void>> asked;
         asked.reserve(watch.nodes.size());
@@ -103,7 +101,8 @@ LogPosition ask_all_nodes(Gateway& gateway, LedgerWatch& watch) {
         }
         std::ranges::for_each(asked, &std::future<void>::get);
         // Another instance may have rewound meanwhile.
-        if (watch.nodes_of(HistoryKind::diverges).empty() || known_position(gateway) == known) {
+        if (watch.nodes_of(HistoryKind::diverges).empty() ||
+            known_position(gateway.db()) == known) {
             return known;
         }
     }
@@ -133,9 +132,9 @@ std::optional<LogPosition> newer_checkpoint(
     return std::nullopt;
 }
 
-void store_checkpoint(Gateway& gateway, const LogPosition& known, const LogPosition& newer) try {
-    gateway.db().unwatched_transaction([&](Transaction& tx) {
-        if (move_position(gateway, tx, known, newer)) {
+void store_checkpoint(Database& db, const LogPosition& known, const LogPosition& newer) try {
+    db.unwatched_transaction([&](Transaction& tx) {
+        if (move_position(tx, known, newer)) {
             tx.run(
                 "INSERT INTO ledger_checkpoints (hour, size, checkpoint) VALUES ($1, $2, $3)"
                 " ON CONFLICT DO NOTHING",
@@ -148,9 +147,9 @@ void store_checkpoint(Gateway& gateway, const LogPosition& known, const LogPosit
 }
 
 // A shop knows a sale by the ID of its redemption. Other results can name an account.
-Message lost_command_text(Gateway& gateway, const ExecutedCommand& lost) {
+Message lost_command_text(Database& db, const ExecutedCommand& lost) {
     std::string what = lost.type;
-    const auto row = gateway.db().one("SELECT answer FROM outbox WHERE id = $1", {lost.row});
+    const auto row = db.one("SELECT answer FROM outbox WHERE id = $1", {lost.row});
     if (row && what.starts_with("redemption.")) {
         what += " " + member_of(json_of(row->text("answer")), "result").text_in("id");
     }
@@ -165,16 +164,16 @@ void rewind_to(
     const std::set<std::string>& kept
 ) {
     gateway.db().transaction([&](Transaction& tx) {
-        if (!move_position(gateway, tx, known, cut)) {
+        if (!move_position(tx, known, cut)) {
             return;
         }
         tx.run("DELETE FROM ledger_checkpoints WHERE size > $1", {cut.size});
-        rewind_pin(gateway, cut.ledger, cut.size);
+        rewind_pin(tx, cut.ledger, cut.size);
         for (const ExecutedCommand& lost : gateway.outbox().executed_since(cut.size, cut.time)) {
             if (!kept.contains(lost.id)) {
                 if (!lost.type.starts_with("activity.")) {  // rides and grants report their own
                     const std::string topic = lost.type.substr(0, lost.type.find('.'));
-                    note_loss(gateway, topic, lost_command_text(gateway, lost));
+                    note_loss(tx, topic, lost_command_text(tx, lost));
                 }
                 gateway.outbox().forget(lost.row);
             }
@@ -226,12 +225,12 @@ void choose_nodes(Gateway& gateway, LedgerWatch& watch, const Hash& ledger) {
                              : tr("the nodes serve another ledger. If it is a successor, ask two "
                                   "members for its ID, and run: tanji-gateway recover --ledger ID");
     pool.suspend(text);
-    gateway.alarm("ledger_diverged", log_position_text(known_position(gateway)), text);
+    gateway.alarm("ledger_diverged", log_position_text(known_position(gateway.db())), text);
 }
 
-LogPosition last_common_checkpoint(Gateway& gateway, WatchedNode& node, const LogPosition& known) {
+LogPosition last_common_checkpoint(Database& db, WatchedNode& node, const LogPosition& known) {
     std::vector<LogPosition> stored(1);  // all logs begin empty
-    for (const Row& row : gateway.db().all("SELECT * FROM ledger_checkpoints ORDER BY size")) {
+    for (const Row& row : db.all("SELECT * FROM ledger_checkpoints ORDER BY size")) {
         stored.push_back(read_log_position(row.text("checkpoint")));
     }
     stored.push_back(known);
@@ -286,7 +285,7 @@ bool check_ledger(Gateway& gateway) {
     const LogPosition known = ask_all_nodes(gateway, watch);
     choose_nodes(gateway, watch, known.ledger);
     if (const auto newer = newer_checkpoint(watch, known, gateway.nodes().quorum())) {
-        store_checkpoint(gateway, known, *newer);
+        store_checkpoint(gateway.db(), known, *newer);
     }
     watch.is_confirmed = watch.has_trusted(HistoryKind::continues) && !gateway.nodes().suspension();
     watch.last_complete_check = watch.checks_begun;
@@ -314,7 +313,7 @@ void accept_ledger(Gateway& gateway, std::string_view id) {
     node->remote = tools::Remote({.nodes = node->remote.url(), .timeout_s = 0});  // with retries
     const LogPosition cut = node->history.kind == HistoryKind::successor
                                 ? node->history.position
-                                : last_common_checkpoint(gateway, *node, known);
+                                : last_common_checkpoint(gateway.db(), *node, known);
     std::set<std::string> kept;
     for (const ExecutedCommand& command : gateway.outbox().executed_since(cut.size, cut.time)) {
         if (has_command(node->remote, command)) {

@@ -90,9 +90,9 @@ bool provides_rides(const JsonValue& member) {
     });
 }
 
-std::map<std::string, std::string> read_successors(Gateway& gateway) {
+std::map<std::string, std::string> read_successors(NodeClient& node) {
     std::map<std::string, std::string> successors;
-    for (const auto& member : gateway.node().list<reply::Member>("/v1/members")) {
+    for (const auto& member : node.list<reply::Member>("/v1/members")) {
         if (member.successor) {
             successors[member.member] = *member.successor;
         }
@@ -108,7 +108,7 @@ std::map<std::string, std::string> read_successors(Gateway& gateway) {
 
 std::set<std::string> read_predecessors(Gateway& gateway) {
     std::set<std::string> predecessors;
-    for (const auto& [member, successor] : read_successors(gateway)) {
+    for (const auto& [member, successor] : read_successors(gateway.node())) {
         if (successor == gateway.member()) {
             predecessors.insert(member);
         }

@@ -28,7 +28,7 @@ bool provides_rides(const JsonValue& member);
 
 // For each removed member, the one that has its accounts now, also through several removals. It
 // asks a trusted node, and throws if none answers.
-std::map<std::string, std::string> read_successors(Gateway& gateway);
+std::map<std::string, std::string> read_successors(NodeClient& node);
 // The removed members whose accounts this member has now. Throws likewise.
 std::set<std::string> read_predecessors(Gateway& gateway);
 

@@ -69,16 +69,16 @@ struct RecoverySetup {
 };
 
 // Stores the period up to now. It includes the one that the mark has.
-LostPeriod extend_period(Gateway& gateway, const PeriodMark& mark, TimeS from) {
-    const auto open = mark.read(gateway.db());
+LostPeriod extend_period(Database& db, const PeriodMark& mark, TimeS from) {
+    const auto open = mark.read(db);
     const LostPeriod period{std::min(from, open ? open->from : now()), now()};
-    mark.write(gateway.db(), period);
-    epoch_mark.write(gateway.db(), random_id());
+    mark.write(db, period);
+    epoch_mark.write(db, random_id());
     return period;
 }
 
-void note_line(Gateway& gateway, std::string_view topic, bool is_found, const Message& line) {
-    gateway.db().run(
+void note_line(Database& db, std::string_view topic, bool is_found, const Message& line) {
+    db.run(
         "INSERT INTO losses (english, chinese, topic, is_found) VALUES ($1, $2, $3, $4)"
         " ON CONFLICT DO NOTHING",
         {line.english, line.chinese, topic, is_found}
@@ -127,7 +127,7 @@ bool is_reconciled(Gateway& gateway, std::string_view part) {
 
 void remind_of_recovery(Gateway& gateway) {
     const RecoveryReport report = recovery_status(gateway).report;
-    if (report.waiting.empty() && !open_restore(gateway)) {
+    if (report.waiting.empty() && !open_restore(gateway.db())) {
         end_alarm(gateway, "recovery_open");
         return;
     }
@@ -149,7 +149,7 @@ void add_recovery_steps(Gateway& gateway, RecoverySteps steps) {
 void database_went_back(Gateway& gateway, TimeS data_ends, const Message& evidence) {
     gateway.db().transaction([&](Transaction& tx) {
         tx.lock("recovery");
-        const LostPeriod lost = extend_period(gateway, open_restore_mark, data_ends);
+        const LostPeriod lost = extend_period(tx, open_restore_mark, data_ends);
         last_restore_mark.write(tx, lost);
         for (const RecoverySteps& steps : gateway.state<RecoverySetup>().steps) {
             if (steps.on_restore) {
@@ -169,8 +169,8 @@ void database_went_back(Gateway& gateway, TimeS data_ends, const Message& eviden
 void found_lost_entry(Gateway& gateway, TimeS time) {
     gateway.db().transaction([&](Transaction& tx) {
         tx.lock("recovery");
-        const auto known = last_restore(gateway);
-        if (time <= watched_since(gateway) || (known && time <= known->until)) {
+        const auto known = last_restore(tx);
+        if (time <= watched_since(tx) || (known && time <= known->until)) {
             return;
         }
         const auto absence = absence_mark.read(tx);
@@ -193,14 +193,14 @@ void found_lost_entry(Gateway& gateway, TimeS time) {
                "stolen: revoke it with `tanji key revoke`",
                gateway.member());
         database_went_back(gateway, data_ends, theft);
-        note_found(gateway, "foreign", time, theft);
+        note_found(tx, "foreign", time, theft);
     });
 }
 
 void ledger_went_back(Gateway& gateway, const LedgerCut& cut) {
     gateway.db().transaction([&](Transaction& tx) {
         tx.lock("recovery");
-        const LostPeriod lost = extend_period(gateway, open_rewind_mark, cut.time);
+        const LostPeriod lost = extend_period(tx, open_rewind_mark, cut.time);
         for (const RecoverySteps& steps : gateway.state<RecoverySetup>().steps) {
             if (steps.reconcile) {
                 const LedgerCut earlier = cut_mark.of(steps.name).read(tx).value_or(cut);
@@ -224,7 +224,7 @@ void ledger_went_back(Gateway& gateway, const LedgerCut& cut) {
 void note_absence(Gateway& gateway, TimeS since) {
     gateway.db().transaction([&](Transaction& tx) {
         absence_mark.write(tx, LostPeriod{since, now()});
-        if (const auto known = last_restore(gateway);
+        if (const auto known = last_restore(tx);
             known && known->until > since + unnoticed_absence_s) {
             return;  // its own alarm says more
         }
@@ -243,47 +243,46 @@ void note_absence(Gateway& gateway, TimeS since) {
 
 // --- For parts ---
 
-std::optional<LostPeriod> last_restore(Gateway& gateway) {
-    return last_restore_mark.read(gateway.db());
+std::optional<LostPeriod> last_restore(Database& db) {
+    return last_restore_mark.read(db);
 }
 
-std::optional<LostPeriod> open_restore(Gateway& gateway) {
-    return open_restore_mark.read(gateway.db());
+std::optional<LostPeriod> open_restore(Database& db) {
+    return open_restore_mark.read(db);
 }
 
-std::optional<LostPeriod> open_rewind(Gateway& gateway) {
-    return open_rewind_mark.read(gateway.db());
+std::optional<LostPeriod> open_rewind(Database& db) {
+    return open_rewind_mark.read(db);
 }
 
-std::optional<TimeS> recovery_open_since(Gateway& gateway) {
+std::optional<TimeS> recovery_open_since(Database& db) {
     for (const PeriodMark& mark : {open_restore_mark, open_rewind_mark}) {
-        if (const auto open = mark.read(gateway.db())) {
+        if (const auto open = mark.read(db)) {
             return open->until;
         }
     }
     return std::nullopt;
 }
 
-TimeS watched_since(Gateway& gateway) {
-    return watched_mark.read_or_default(gateway.db());
+TimeS watched_since(Database& db) {
+    return watched_mark.read_or_default(db);
 }
 
-void note_loss(Gateway& gateway, std::string_view topic, const Message& line) {
-    note_line(gateway, topic, false, line);
+void note_loss(Database& db, std::string_view topic, const Message& line) {
+    note_line(db, topic, false, line);
 }
 
-void note_found(Gateway& gateway, std::string_view topic, TimeS time, const Message& entry) {
-    if (open_restore(gateway)) {
+void note_found(Database& db, std::string_view topic, TimeS time, const Message& entry) {
+    if (open_restore(db)) {
         const Message when(tools::local_time_text(time * ms_per_s) + "  ");
-        note_line(gateway, topic, true, when + entry);
+        note_line(db, topic, true, when + entry);
     }
 }
 
-Message lost_since(Gateway& gateway) {
+Message lost_since(Database& db) {
     const LostPeriod none{.from = now()};
-    const TimeS from = std::min(
-        open_restore(gateway).value_or(none).from, open_rewind(gateway).value_or(none).from
-    );
+    const TimeS from =
+        std::min(open_restore(db).value_or(none).from, open_rewind(db).value_or(none).from);
     return from == 0 ? tr_in("lost period", "since the gateway's first day")
                      : tr_in("lost period", "since {}", tools::local_time_text(from * ms_per_s));
 }
@@ -381,7 +380,7 @@ void start_recovery(Gateway& gateway, std::optional<TimeS> last_alive) {
 }
 
 void publish_recovery(Gateway& gateway) {
-    gateway.state<RecoverySetup>().is_open = recovery_open_since(gateway).has_value();
+    gateway.state<RecoverySetup>().is_open = recovery_open_since(gateway.db()).has_value();
 }
 
 void reconcile_all(Gateway& gateway) {
@@ -396,7 +395,7 @@ void reconcile_all(Gateway& gateway) {
 }
 
 RecoveryStatus recovery_status(Gateway& gateway) {
-    RecoveryStatus status{open_restore(gateway), open_rewind(gateway), {}};
+    RecoveryStatus status{open_restore(gateway.db()), open_rewind(gateway.db()), {}};
     RecoveryReport& report = status.report;
     const std::vector<Row> notes = gateway.db().all(
         "SELECT * FROM losses ORDER BY is_found, english LIMIT $1", {losses_listed_max}

@@ -94,25 +94,25 @@ void note_absence(Gateway& gateway, TimeS since);
 // --- For parts ---
 
 // The latest period that the database has lost, also if its recovery is finished.
-std::optional<LostPeriod> last_restore(Gateway& gateway);
+std::optional<LostPeriod> last_restore(Database& db);
 // That period, while its recovery is open. What the database had before its `until` may be
 // outdated, and waits for a person.
-std::optional<LostPeriod> open_restore(Gateway& gateway);
+std::optional<LostPeriod> open_restore(Database& db);
 // The period that the ledger has lost, while its recovery is open.
-std::optional<LostPeriod> open_rewind(Gateway& gateway);
+std::optional<LostPeriod> open_rewind(Database& db);
 // When the open recovery, of database or ledger, was detected.
-std::optional<TimeS> recovery_open_since(Gateway& gateway);
+std::optional<TimeS> recovery_open_since(Database& db);
 // Since when every batch of this gateway has a row; 0 if from its first day. Older batches without
 // one prove no loss.
-TimeS watched_since(Gateway& gateway);
+TimeS watched_since(Database& db);
 // Keeps a line for `recover` about something that stays lost, such as a sale's ID, until the
 // recovery is finished. REQUIRES: it names no person or account.
-void note_loss(Gateway& gateway, std::string_view topic, const Message& line);
+void note_loss(Database& db, std::string_view topic, const Message& line);
 // The same for an entry of the ledger that the database had lost, if a recovery is open.
-void note_found(Gateway& gateway, std::string_view topic, TimeS time, const Message& entry);
+void note_found(Database& db, std::string_view topic, TimeS time, const Message& entry);
 
 // For reports: such as "since 2027-06-10 03:00:00 +08:00". REQUIRES: a recovery is open.
-Message lost_since(Gateway& gateway);
+Message lost_since(Database& db);
 // `what`, followed by the office's screen for it, or without an office by the route.
 Message with_screen(
     Gateway& gateway, const Message& what, const Message& screen, std::string_view route

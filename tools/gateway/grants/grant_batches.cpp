@@ -154,7 +154,7 @@ void GrantRun::ask_staff_to_revoke(const std::string& id, const tools::IndexRang
         gateway_.alarm("grants_need_person", past_event(id), text);
         return;
     }
-    const Message text = revocation_request(gateway_, id, records);
+    const Message text = revocation_request(gateway_.node(), id, records);
     gateway_.alarm("grants_need_person", text.english, text);
 }
 
@@ -312,7 +312,7 @@ bool GrantRun::send(bool with_lists) try {
         "SELECT tag, account, points, reason, is_listed FROM grants WHERE state = 'waiting'"
         " AND is_listed <= $1 AND points <= $2 AND is_restored <= $4"
         " ORDER BY is_listed, received LIMIT $3",
-        {with_lists, left, ledger::batch_records_max, !open_restore(gateway_)}
+        {with_lists, left, ledger::batch_records_max, !open_restore(db_)}
     );
     std::vector<Row> grants;
     std::vector<std::string> tags;
@@ -400,7 +400,7 @@ void GrantRun::run() {
         gateway_.alarm("grants_refused", "", tr("grants wait: {}", terms_->all_flaws()));
         return;
     }
-    const bool with_lists = has_elapsed(gateway_, grant_list_mark, setup_.list_s);
+    const bool with_lists = has_elapsed(db_, grant_list_mark, setup_.list_s);
     while (!gateway_.is_stopping() && send(with_lists)) {
     }
     follow();
@@ -439,7 +439,7 @@ void add_grant_jobs(Gateway& gateway) {
     gateway.every_round("grants", [&gateway] {
         reconcile_if_due(gateway, "grants");
         GrantSetup& setup = gateway.state<GrantSetup>();
-        if (has_elapsed(gateway, grant_run_mark, setup.single_s)) {
+        if (has_elapsed(gateway.db(), grant_run_mark, setup.single_s)) {
             recheck_alarms(
                 gateway,
                 {"grants_held", "grants_need_person", "grants_over_budget", "grants_refused"},

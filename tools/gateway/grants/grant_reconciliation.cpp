@@ -30,10 +30,10 @@ void alarm_missing_grants(Gateway& gateway, const std::string& id) {
 }
 
 // For a batch that will not be issued.
-void give_up_grant_batch(Gateway& gateway, Transaction& tx, const std::string& id) {
+void give_up_grant_batch(Transaction& tx, const std::string& id) {
     if (const GrantTotal lost = delete_lost_grants(tx, id); lost.count > 0) {
         note_loss(
-            gateway,
+            tx,
             "grants",
             tr("{} grants with {} points of batch {}, unless they are repeated",
                lost.count,
@@ -101,14 +101,14 @@ public:
           cut_(cut),
           kept_since_(std::max(
               now() - terms_->kept_days * grant_day_s,
-              grant_time_marked(gateway, grant_retention_mark) + grant_day_s
+              grant_time_marked(gateway.db(), grant_retention_mark) + grant_day_s
           )) {}
 
     void compare_recent() {
         constexpr TimeS overlap_s = 300;
-        list_since(
-            std::max(grant_time_marked(gateway_, grant_comparison_mark) - overlap_s, kept_since_)
-        );
+        list_since(std::max(
+            grant_time_marked(gateway_.db(), grant_comparison_mark) - overlap_s, kept_since_
+        ));
     }
 
     void compare_all() {
@@ -145,14 +145,14 @@ private:
     }
 
     void compare_unlisted(const std::string& id) {
-        if (const auto batch = find_batch(gateway_, id)) {
+        if (const auto batch = find_batch(gateway_.node(), id)) {
             compare(*batch);
         } else if (!cut_) {
             alarm_missing_grants(gateway_, id);
         } else {
             db_.transaction([&](Transaction& tx) {
                 unsettle_grant_batch(tx, id);
-                give_up_grant_batch(gateway_, tx, id);
+                give_up_grant_batch(tx, id);
             });
         }
     }
@@ -222,11 +222,11 @@ private:
         const bool is_unrequested = batch.leaves.size() > 2 && has_unrequested_revocation(batch.id);
         for (std::size_t n = 2; n < batch.leaves.size() && is_unrequested; ++n) {
             if (batch.leaves[n] > settled_leaf) {
-                const LedgerEntry entry = read_entry(gateway_, batch.leaves[n]);
+                const LedgerEntry entry = read_entry(gateway_.node(), batch.leaves[n]);
                 if (entry.type == "activity.revoke" && entry.is_of_gateway) {
                     found_lost_entry(gateway_, entry.time);
                     const Message text = tr("a revocation of grants of batch {}", batch.id);
-                    note_found(gateway_, "grants", entry.time, text);
+                    note_found(gateway_.db(), "grants", entry.time, text);
                 }
             }
         }
@@ -297,9 +297,9 @@ private:
             }
             report_adoption(batch.id, is_own);
             note_found_grants(batch, grants);
-            if (is_own && grants.empty() && batch.state == "revoked" && open_restore(gateway_)) {
+            if (is_own && grants.empty() && batch.state == "revoked" && open_restore(tx)) {
                 note_loss(
-                    gateway_,
+                    tx,
                     "pruned",
                     tr("the list of grants in batch {}, which was revoked, and which the node has "
                        "since deleted. Do not repeat revoked grants, because they can be paid "
@@ -325,7 +325,7 @@ private:
                    points,
                    reason,
                    batch.id);
-            note_found(gateway_, "grants " + reason, sent_at(batch), text);
+            note_found(gateway_.db(), "grants " + reason, sent_at(batch), text);
         }
     }
 
@@ -336,8 +336,8 @@ private:
                    : tr("this gateway did not send the batch of grants {}. Unless your staff did, "
                         "revoke the key that signed it, and then the batch",
                         id);
-        const Day backup_day = day_of(grant_time_marked(gateway_, grant_comparison_mark));
-        if (is_own && !open_restore(gateway_) && setup_.stop_campaigns(backup_day)) {
+        const Day backup_day = day_of(grant_time_marked(gateway_.db(), grant_comparison_mark));
+        if (is_own && !open_restore(gateway_.db()) && setup_.stop_campaigns(backup_day)) {
             text =
                 tr("{}. Campaigns were stopped, because their spending is unknown: request new "
                    "ones under Budget and campaigns",
@@ -355,8 +355,8 @@ private:
     std::set<std::string> listed_;
 };
 
-void report_restored_grants(Gateway& gateway, RecoveryReport& report) {
-    const GrantTotal held = open_restore(gateway) ? restored_grants(gateway.db()) : GrantTotal();
+void report_restored_grants(Database& db, RecoveryReport& report) {
+    const GrantTotal held = open_restore(db) ? restored_grants(db) : GrantTotal();
     if (held.count > 0) {
         report.waiting.push_back(
             tr("{} grants with {} points, unpaid since the backup or the lost period",
@@ -366,16 +366,16 @@ void report_restored_grants(Gateway& gateway, RecoveryReport& report) {
         report.points_added += held.points;
     }
     // A grant can be sent long after its request, and a restored database cannot tell which were.
-    if (open_rewind(gateway) && (report.lost.contains("grants") || open_restore(gateway))) {
+    if (open_rewind(db) && (report.lost.contains("grants") || open_restore(db))) {
         report.to_resend.push_back(
             tr("If your own software grants points with POST /v1/grants, have it repeat its "
                "requests of the last 31 days, with the same grant IDs.")
         );
-    } else if (open_restore(gateway)) {
+    } else if (open_restore(db)) {
         report.to_resend.push_back(
             tr("If your own software grants points with POST /v1/grants, have it repeat the "
                "requests that it made {}, with the same grant IDs.",
-               lost_since(gateway))
+               lost_since(db))
         );
     }
 }
@@ -397,13 +397,13 @@ void report_pending_revocations(Gateway& gateway, RecoveryReport& report) {
                id)
         );
         for (const tools::IndexRanges& records : pending_revocations(gateway, id)) {
-            report.to_decide.push_back(revocation_request(gateway, id, records));
+            report.to_decide.push_back(revocation_request(gateway.node(), id, records));
         }
     }
 }
 
 void report_grants(Gateway& gateway, RecoveryReport& report) {
-    report_restored_grants(gateway, report);
+    report_restored_grants(gateway.db(), report);
     report_pending_revocations(gateway, report);
 }
 
@@ -414,7 +414,7 @@ void delete_old_grants(Gateway& gateway) {
     // Rows stay a day longer than batches are adopted.
     const Day days = gateway.state<GrantSetup>().terms(gateway)->kept_days + 1;
     const TimeS before = now() - days * grant_day_s;
-    if (before > grant_time_marked(gateway, grant_retention_mark)) {
+    if (before > grant_time_marked(db, grant_retention_mark)) {
         grant_retention_mark.write(db, before);
     }
     delete_grant_batches_before(db, before);
@@ -456,7 +456,7 @@ std::optional<BatchState> settle_grant_batch(Gateway& gateway, const std::string
         tx.lock("grants");
         decide_grant_batch(tx, id, verdict);
         if (!batch.issued_at && !was_rejected_by_staff(batch)) {
-            give_up_grant_batch(gateway, tx, id);  // it has lapsed, or the gateway rejected it
+            give_up_grant_batch(tx, id);  // it has lapsed, or the gateway rejected it
             return;
         }
         using enum GrantState;
@@ -494,7 +494,7 @@ std::vector<tools::IndexRanges> pending_revocations(Gateway& gateway, const std:
 }
 
 Message revocation_request(
-    Gateway& gateway, const std::string& id, const tools::IndexRanges& records
+    NodeClient& node, const std::string& id, const tools::IndexRanges& records
 ) {
     std::string list;
     for (const auto& [first, last] : records) {
@@ -503,14 +503,14 @@ Message revocation_request(
     return tr(
         "the gateway's key may not revoke grants, so staff of {} must run: tanji revoke {} "
         "--records {} --reason other --key FILE",
-        gateway.node().member(),
+        node.member(),
         id,
         list
     );
 }
 
 void compare_recent_grants(Gateway& gateway, TimeS interval_s) {
-    if (has_elapsed(gateway, grant_comparison_mark, interval_s)) {
+    if (has_elapsed(gateway.db(), grant_comparison_mark, interval_s)) {
         GrantComparison(gateway, std::nullopt).compare_recent();
         reconcile_if_due(gateway, "grants");  // it may have revealed a restore
     }

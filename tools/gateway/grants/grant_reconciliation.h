@@ -27,7 +27,7 @@ std::vector<tools::IndexRanges> pending_revocations(Gateway& gateway, const std:
 
 // Asks staff to sign one of these commands, which the gateway's key may not.
 Message revocation_request(
-    Gateway& gateway, const std::string& id, const tools::IndexRanges& records
+    NodeClient& node, const std::string& id, const tools::IndexRanges& records
 );
 
 // Registers the recovery steps, and the daily reconciliation and retention. REQUIRES: the part is

@@ -161,13 +161,13 @@ bool GrantSetup::is_own(const client::Batch& batch) const {
     return batch.id == batch_id(time, required_text(batch.header, "records_root"));
 }
 
-TimeS grant_time_marked(Gateway& gateway, const Mark<TimeS>& mark) {
-    const TimeS time = mark.read_or_default(gateway.db());
+TimeS grant_time_marked(Database& db, const Mark<TimeS>& mark) {
+    const TimeS time = mark.read_or_default(db);
     return time > now() + clock_tolerance_ms / ms_per_s ? 0 : time;
 }
 
-bool has_elapsed(Gateway& gateway, const Mark<TimeS>& mark, TimeS seconds) {
-    return std::abs(now() - grant_time_marked(gateway, mark)) >= seconds;
+bool has_elapsed(Database& db, const Mark<TimeS>& mark, TimeS seconds) {
+    return std::abs(now() - grant_time_marked(db, mark)) >= seconds;
 }
 
 }  // namespace tanji::gateway

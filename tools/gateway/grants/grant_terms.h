@@ -72,8 +72,8 @@ private:
 };
 
 // The time in a mark. 0 if there is no such mark, or if a clock that was ahead wrote it.
-TimeS grant_time_marked(Gateway& gateway, const Mark<TimeS>& mark);
-bool has_elapsed(Gateway& gateway, const Mark<TimeS>& mark, TimeS seconds);
+TimeS grant_time_marked(Database& db, const Mark<TimeS>& mark);
+bool has_elapsed(Database& db, const Mark<TimeS>& mark, TimeS seconds);
 
 // What the gateway's key signs.
 const std::vector<std::string>& grant_command_types();

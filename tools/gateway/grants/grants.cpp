@@ -31,12 +31,12 @@ secret = "grant.secret"     # back it up, and never change it
 // The keyed hashes of the account, and of everything with which its user could sign up again:
 // logins, the name at a counter, and the phone number.
 std::vector<std::string> welcome_names(Gateway& gateway, const User& user) {
-    std::vector<std::string> names = logins_of(gateway, user);
+    std::vector<std::string> names = logins_of(gateway.db(), user);
     names.push_back("account " + user.account);
     if (!user.name.empty()) {
         names.push_back("counter " + user.name);
     }
-    if (const std::string phone = phone_digest(gateway, user.account); !phone.empty()) {
+    if (const std::string phone = phone_digest(gateway.db(), user.account); !phone.empty()) {
         names.push_back("phone " + phone);
     }
     for (std::string& name : names) {
@@ -72,7 +72,7 @@ Salt mask_welcome_salt(const Gateway& gateway, const std::string& tag, Salt salt
 // account's hash, as after a closure.
 void note_welcome(Gateway& gateway, const std::string& tag, const std::string& account) {
     Database& db = gateway.db();
-    if (const auto user = user_of_account(gateway, account)) {
+    if (const auto user = user_of_account(db, account)) {
         store_welcome(db, welcome_names(gateway, *user), tag, account);
     } else {
         store_welcome(db, {welcome_name_of_account(gateway, account)}, tag, account);
@@ -191,7 +191,7 @@ Json take_grants(Gateway& gateway, const Call& call) {
     gateway.db().transaction([&](Transaction& tx) {
         results.clear();
         Amount room = terms ? room_for_grants(tx, *terms, count > 1) : 0;
-        const auto lost = open_restore(gateway);
+        const auto lost = open_restore(tx);
         for (NamedGrant& named : grants) {
             // It may repeat a lost grant, whose revocation has yet to be repeated.
             named.grant.is_restored = lost && named.grant.time < lost->until;
@@ -321,7 +321,7 @@ std::string_view give_grant(
     const std::string tag = tag_of_grant(gateway, grant);
     const auto known = tx.one("SELECT * FROM grants WHERE tag = $1", {tag});
     if (known && grant_states().parse(known->text("state")) == GrantState::account_unknown &&
-        user_of_account(gateway, grant.account)) {
+        user_of_account(tx, grant.account)) {
         delete_undeliverable_grant(tx, tag);  // a user whom the ledger had lost can sign up again
     } else if (known) {
         if (known->integer("points") != grant.points) {
@@ -347,7 +347,7 @@ std::string_view give_grant(
     if (UserId::from_hex(grant.account).value().is_zero()) {
         return "account_unknown";
     }
-    const auto user = user_of_account(gateway, grant.account);
+    const auto user = user_of_account(tx, grant.account);
     if (user && (user->is_closing || user->is_suspended())) {
         return "account_closed";
     }
@@ -369,13 +369,13 @@ std::string_view give_grant(
 }
 
 Salt welcome_salt(Gateway& gateway, const std::string& tag, const std::string& account) {
-    const auto user = user_of_account(gateway, account);
+    const auto user = user_of_account(gateway.db(), account);
     const bool is_from_counter = user && user->login.empty() && !user->name.empty();
     const std::string login = user ? user->login : "";
     std::string names;
     for (const std::string& name :
          {is_from_counter ? "counter " + user->name : login,
-          "phone " + phone_digest(gateway, account)}) {
+          "phone " + phone_digest(gateway.db(), account)}) {
         names += gateway.mac({"welcome", name}).substr(0, short_name_digits);
     }
     return mask_welcome_salt(gateway, tag, Salt::from_hex(names).value());

@@ -21,9 +21,9 @@ namespace {
 
 // Whether a held file may repeat one that a restore has lost. Until it is accepted, no ride has its
 // values, so replacing it would leave its records on the ledger.
-bool may_be_lost_file(Gateway& gateway, const DeliveryRow& file) {
+bool may_be_lost_file(Database& db, const DeliveryRow& file) {
     constexpr TimeS repeats_s = 31 * TimeS{86'400};
-    const auto restore = last_restore(gateway);
+    const auto restore = last_restore(db);
     return restore && now() < restore->until + repeats_s && file.state == "held" &&
            (file.has(Doubt::rides_shifted) || file.has(Doubt::same_name));
 }
@@ -46,8 +46,8 @@ DeliveryRow delivery_with_id(Database& db, std::optional<std::int64_t> id) {
     return *std::move(found);
 }
 
-DeliveryRow named_delivery(Gateway& gateway, const Call& call) {
-    return delivery_with_id(gateway.db(), parse_int<std::int64_t>(call.parameter("delivery")));
+DeliveryRow named_delivery(Database& db, const Call& call) {
+    return delivery_with_id(db, parse_int<std::int64_t>(call.parameter("delivery")));
 }
 
 Json list_deliveries(Gateway& gateway, const Call& call) {
@@ -179,8 +179,8 @@ private:
     std::string next_;
 };
 
-Json preview_json(Gateway& gateway, const Preview& preview) {
-    const bool has_shortfalls = !older_rules::lacks_shortfalls(gateway.node().refresh_rules());
+Json preview_json(NodeClient& node, const Preview& preview) {
+    const bool has_shortfalls = !older_rules::lacks_shortfalls(node.refresh_rules());
     return json_object({
         {"rides",
          json_object(
@@ -204,9 +204,9 @@ Json preview_json(Gateway& gateway, const Preview& preview) {
     });
 }
 
-void audit_preview(Gateway& gateway, const Call& call, const Preview& preview) {
+void audit_preview(Database& db, const Call& call, const Preview& preview) {
     audit_details(
-        gateway,
+        db,
         call,
         fmt::format("points_added={} points_taken={}", preview.points_added, preview.points_taken)
     );
@@ -284,7 +284,7 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
     }
     Json preview = nullptr;
     with_deliveries_locked(db, [&] {
-        std::vector<DeliveryRow> changed{named_delivery(gateway, call)};
+        std::vector<DeliveryRow> changed{named_delivery(db, call)};
         DeliveryRow& delivery = changed.front();
         const bool is_unchanged = delivery.state == (accepts ? "live" : "withdrawn") && !is_newest;
         const auto replaced = static_cast<facts::DeliveryId>(
@@ -303,7 +303,7 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
         if (is_newest || (accepts && delivery.has(Doubt::exported_later) && !is_unchanged)) {
             db.transaction([&](Transaction& tx) {
                 lock_facts(tx);
-                delivery.as_of = take_stamps(gateway, tx);
+                delivery.as_of = take_stamps(tx);
             });
             delivery.is_dated = delivery.is_dated || is_newest;
         }
@@ -312,7 +312,7 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
             delivery.replaces = replaced;
             DeliveryRow& old = changed.emplace_back(delivery_with_id(db, replaced));
             need(
-                !may_be_lost_file(gateway, old) || old.id < changed.front().id,
+                !may_be_lost_file(db, old) || old.id < changed.front().id,
                 409,
                 "delivery_state",
                 tr("if the restore lost delivery {}, accept it first, so that its rides are found "
@@ -332,7 +332,7 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
         const std::vector<RidePair> pairs = find_ride_pairs(gateway, assumed);
         Preview result = preview_deliveries(gateway, assumed, nullptr, pairs);
         result.too_late += accepts ? count_refused(db, changed.front().id, "too_late") : 0;
-        preview = preview_json(gateway, result);
+        preview = preview_json(gateway.node(), result);
         call.is_replay = is_repeat && dry_run != "true";
         if (dry_run == "true" || is_repeat) {
             return;
@@ -366,7 +366,7 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
                 end_alarm(gateway, "no_rides");
             }
             need_delivery_approval(tx, call, changed, preview, result.lowered > 0);
-            audit_preview(gateway, call, result);
+            audit_preview(tx, call, result);
             queue_ride_pairs(tx, pairs, PairCause::replacement);
             for (DeliveryRow& each : changed) {
                 each.rows = delivery_with_id(tx, each.id).rows;  // requests may have added some
@@ -390,7 +390,7 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
         db.exclusively("jobs rides", false, [&] { apply_ride_pairs(gateway); });
     }
     return json_object(
-        {{"delivery", delivery_json(gateway, named_delivery(gateway, call))}, {"preview", preview}}
+        {{"delivery", delivery_json(gateway, named_delivery(db, call))}, {"preview", preview}}
     );
 }
 
@@ -411,14 +411,16 @@ void with_alias_approval(
         derive_due(gateway);
         const Preview changes = preview_alias(gateway, name, station);
         const Json preview = json_object(
-            {{"name", name}, {"station", station}, {"changes", preview_json(gateway, changes)}}
+            {{"name", name},
+             {"station", station},
+             {"changes", preview_json(gateway.node(), changes)}}
         );
         gateway.db().transaction([&](Transaction& tx) {
             store(tx);
             if (changes.lowered > 0) {
                 need_approval(tx, call, {.kind = "station_alias", .preview = preview});
             }
-            audit_preview(gateway, call, changes);
+            audit_preview(tx, call, changes);
         });
     });
 }
@@ -461,14 +463,14 @@ void add_delivery_routes(Gateway& gateway) {
         return list_deliveries(gateway, call);
     });
     route("GET /v1/deliveries/{delivery}", [&gateway](Call& call) {
-        return delivery_json(gateway, named_delivery(gateway, call));
+        return delivery_json(gateway, named_delivery(gateway.db(), call));
     });
     route("GET /v1/deliveries/{delivery}/rows?outcome&after", [&gateway](Call& call) {
         const std::string outcome = call.parameter("outcome");
         need_parameter(
             outcome.find_first_not_of("abcdefghijklmnopqrstuvwxyz_") == std::string::npos, "outcome"
         );
-        return RowList(gateway.db(), named_delivery(gateway, call), outcome, !call.staff)
+        return RowList(gateway.db(), named_delivery(gateway.db(), call), outcome, !call.staff)
             .page(call.parameter("after"));
     });
     route("POST /v1/deliveries/{delivery}/accept?dry_run", [&gateway](Call& call) {

@@ -405,8 +405,7 @@ void retry_rejects(Gateway& gateway) {
     });
 }
 
-void discard_unread_deliveries(Gateway& gateway) {
-    Database& db = gateway.db();
+void discard_unread_deliveries(Database& db) {
     const auto discard_unread = [&] {
         for (const DeliveryRow& unread : find_deliveries(db, "WHERE state = 'reading'", {})) {
             db.transaction([&](Transaction& tx) {

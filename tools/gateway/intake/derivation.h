@@ -36,7 +36,7 @@ void raise_ride_alarms(
 void retry_rejects(Gateway& gateway);
 
 // Deletes the deliveries whose reader has crashed.
-void discard_unread_deliveries(Gateway& gateway);
+void discard_unread_deliveries(Database& db);
 
 struct Preview {
     std::int64_t added = 0;  // rides

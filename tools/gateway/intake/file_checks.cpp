@@ -357,8 +357,7 @@ FactPage::Deliveries states_if_taken(const DeliveryRow& delivery) {
     return assumed;
 }
 
-Message find_shortage(Gateway& gateway, const DeliveryRow& delivery) {
-    Database& db = gateway.db();
+Message find_shortage(Database& db, const DeliveryRow& delivery) {
     const std::int64_t taken = count_facts(db, delivery.id);
     if (delivery.rows > 0 && taken == 0) {
         const bool has_links = db.one(

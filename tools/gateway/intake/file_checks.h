@@ -60,6 +60,6 @@ Message reused_numbers_text(const PageResult::Rows& rows);
 FactPage::Deliveries states_if_taken(const DeliveryRow& delivery);
 
 // Why a file gave unusually few facts. Empty if it did not.
-Message find_shortage(Gateway& gateway, const DeliveryRow& delivery);
+Message find_shortage(Database& db, const DeliveryRow& delivery);
 
 }  // namespace tanji::gateway

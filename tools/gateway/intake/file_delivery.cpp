@@ -172,8 +172,8 @@ private:
                 );
             }
             delivery_.as_of = delivery_.as_of != 0 ? delivery_.as_of : file_.stamp;
-            delivery_.as_of = delivery_.as_of != 0 ? delivery_.as_of : take_stamps(gateway_, tx);
-            insert_delivery(gateway_, tx, delivery_);
+            delivery_.as_of = delivery_.as_of != 0 ? delivery_.as_of : take_stamps(tx);
+            insert_delivery(tx, delivery_);
         });
     }
 
@@ -293,7 +293,7 @@ private:
                                          delivery_.state == "withdrawn" ||
                                          (is_left_out && file_.is_shared)
                                      ? Message()
-                                     : find_shortage(gateway_, delivery_);
+                                     : find_shortage(db_, delivery_);
         const auto stale = new_rows.find({delivery_.id, "stale"});
         db_.transaction([&](Transaction& tx) {
             deferred_.clear();
@@ -532,10 +532,10 @@ void apply_deferred_reports(Gateway& gateway, Transaction& tx, facts::DeliveryId
     check_card_shapes(gateway);
 }
 
-bool remove_sender(Gateway& gateway, facts::DeliveryId id, const std::string& sender) {
-    WordList senders = senders_mark(id).read_or_default(gateway.db());
+bool remove_sender(Database& db, facts::DeliveryId id, const std::string& sender) {
+    WordList senders = senders_mark(id).read_or_default(db);
     if (std::erase(senders, sender) > 0) {
-        senders_mark(id).write(gateway.db(), senders);
+        senders_mark(id).write(db, senders);
     }
     return senders.empty();
 }

@@ -66,7 +66,7 @@ void apply_deferred_reports(Gateway& gateway, Transaction& tx, facts::DeliveryId
 
 // Senders of the same rows share one held delivery. Returns whether none is left, so that it may be
 // discarded. REQUIRES: inside with_deliveries_locked().
-bool remove_sender(Gateway& gateway, facts::DeliveryId id, const std::string& sender);
+bool remove_sender(Database& db, facts::DeliveryId id, const std::string& sender);
 
 // Raises the alarm of each held file again.
 void remind_of_held_files(Gateway& gateway);

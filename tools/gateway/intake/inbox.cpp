@@ -50,14 +50,14 @@ bool ends_with_line(const std::filesystem::path& file) {
 
 // Whether a text file may be truncated. Many programs write no final newline, so a missing one is
 // suspicious only if the previous file had one.
-bool seems_cut_off(Gateway& gateway, const std::filesystem::path& file, bool ends_line) {
+bool seems_cut_off(Database& db, const std::filesystem::path& file, bool ends_line) {
     const FlagMark mark{"rides.ends_line", "yes", "no"};
     const std::string ending = lowercase(file.extension().string());
     if (ending != ".csv" && ending != ".tsv" && ending != ".txt") {
         return false;
     }
-    const bool did_before = mark.is_set(gateway.db());
-    mark.set(gateway.db(), ends_line);
+    const bool did_before = mark.is_set(db);
+    mark.set(db, ends_line);
     return did_before && !ends_line;
 }
 
@@ -278,7 +278,7 @@ void RideInbox::postpone(const InboxEntry& entry, const Message& cause) {
     changed_maps_.clear();  // so that kept files are offered again
     gateway_.db().transaction([&](Transaction& tx) {
         lock_facts(tx);
-        postponed_mark(gateway_, entry).write_if_absent(tx, take_stamps(gateway_, tx));
+        postponed_mark(gateway_, entry).write_if_absent(tx, take_stamps(tx));
     });
     const Message text =
         tr("{} waits, and will be read again: {}", redacted_file_name(entry.name), cause);
@@ -483,7 +483,7 @@ void RideInbox::finish(const InboxEntry& entry, const Reading& reading) {
                    reading.cause)
             );
         } else if (!entry.kept_at && !reading.is_skipped &&
-                   seems_cut_off(gateway_, entry.path, ends_with_line(entry.path))) {
+                   seems_cut_off(gateway_.db(), entry.path, ends_with_line(entry.path))) {
             gateway_.alarm(
                 "file_cut_off",
                 subject,

@@ -70,7 +70,7 @@ tools::SourceRow read_ride(FieldReader& in, const RideRules& rules) {
 }
 
 // The live delivery that collects today's requests. If staff have withdrawn it, a new one begins.
-DeliveryRow delivery_of_today(Gateway& gateway, Transaction& tx, const std::string& scene) {
+DeliveryRow delivery_of_today(Transaction& tx, const std::string& scene) {
     DeliveryRow delivery{
         .scene = scene,
         .fingerprint = fmt::format("requests {} {}", today(), scene),
@@ -82,8 +82,8 @@ DeliveryRow delivery_of_today(Gateway& gateway, Transaction& tx, const std::stri
         )) {
         return *std::move(known);
     }
-    delivery.as_of = take_stamps(gateway, tx);
-    insert_delivery(gateway, tx, delivery);
+    delivery.as_of = take_stamps(tx);
+    insert_delivery(tx, delivery);
     return delivery;
 }
 
@@ -278,13 +278,13 @@ Json take_rides(Gateway& gateway, Call& call) try {
         results.clear();
         const auto links = links_of_cards(tx, digests);
         note_reported_cards(tx, digests);
-        DeliveryRow delivery = delivery_of_today(gateway, tx, rules.scene.key);
+        DeliveryRow delivery = delivery_of_today(tx, rules.scene.key);
         for (OfferedRow& row : rows) {
             row.fact.account = account_for(links, row.digest, row.fact);
             row.statement = {delivery.id, static_cast<std::uint32_t>(++delivery.rows)};
         }
         RequestedRides requested(gateway, valuer, rows);
-        facts::Stamp time = take_stamps(gateway, tx, std::ssize(rows));
+        facts::Stamp time = take_stamps(tx, std::ssize(rows));
         while (results.size() < rows.size()) {
             const auto rest = std::span(rows).subspan(results.size());
             const auto together = rest.first(independent_rows(rest));

@@ -162,7 +162,7 @@ void report_staff_upload(Gateway& gateway, const Staff& sender, const IncomingFi
     );
     gateway.db().transaction([&](Transaction& tx) {
         const std::int64_t id = open_case(tx, fields).id;
-        add_message(gateway, {.kind = "alarm", .case_id = id, .text = text});
+        add_message(tx, {.kind = "alarm", .case_id = id, .text = text});
         gateway.outbox().queue_chat(
             fmt::format("uploads {}", id), tr("case {} lists uploads for a manager to review", id)
         );
@@ -219,8 +219,7 @@ Json discard_upload(Gateway& gateway, Call& call, const fs::path& file) {
             const auto held = find_delivery(db, "WHERE id = $1", {number_of(entry, "delivery")});
             // A held delivery stays if another sender has brought the same rows, or if it has taken
             // the place of a withdrawn one.
-            if (!held || held->state != "held" ||
-                !remove_sender(gateway, held->id, file.filename()) ||
+            if (!held || held->state != "held" || !remove_sender(db, held->id, file.filename()) ||
                 (flag_of(entry, "repeated") && !held->is_held_on_request) ||
                 find_delivery(db, "WHERE id = $1 AND state = 'withdrawn'", {held->replaces})) {
                 return;

@@ -133,8 +133,8 @@ void announce_inherited_link(Gateway& gateway, const UserLink& link) {
         tr("Your account has moved to this app's operator. Your card or meter ending in {} is "
            "still linked, and keeps earning points. If you had unlinked it, please unlink it again",
            hint_of_card(link.hint));
-    add_message(gateway, {.kind = "link_inherited", .account = link.account, .text = text});
-    const Json event = user_link_event(gateway, link.id, link.peer, link.account);
+    add_message(gateway.db(), {.kind = "link_inherited", .account = link.account, .text = text});
+    const Json event = user_link_event(gateway.db(), link.id, link.peer, link.account);
     gateway.outbox().webhook("link.created", "operator " + link.id, event);
 }
 

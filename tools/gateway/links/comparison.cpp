@@ -177,14 +177,14 @@ void take_ending(
 }
 
 // One page of a side's recent endings, erasures and live links, for the peer that they concern.
-Json list_endings(Gateway& gateway, const PeerCall& call) {
+Json list_endings(Database& db, const PeerCall& call) {
     FieldReader in(call.message);
     const bool is_provider = in.word("at", {"provider", "operator"}) == "provider";
     FieldReader after = in.object("after");
     const TimeS changed = after.integer("changed", 0, time_s_max, now() - endings_repeat_s);
     const std::string id = after.text_or("link", "");
     in.finish();
-    const auto rows = gateway.db().all(
+    const auto rows = db.all(
         in_table(
             is_provider ? LinkSide::provider : LinkSide::wallet,
             "SELECT id, since, reason, erased, changed FROM {0} WHERE peer = $1 "
@@ -279,7 +279,7 @@ private:
     // Whether a person has finished a recovery since the last complete comparison.
     bool is_loss_confirmed() const {
         return compared_mark.of(peer_).read(gateway_.db()) == compare_all &&
-               !open_restore(gateway_);
+               !open_restore(gateway_.db());
     }
 
     // A peer that has lost its role must still report the endings of the links that it has.
@@ -291,7 +291,7 @@ private:
             )) {
             return true;
         }
-        const TimeS compared = progress_.basis.compared.value_or(watched_since(gateway_));
+        const TimeS compared = progress_.basis.compared.value_or(watched_since(gateway_.db()));
         const TimeS from =
             std::clamp<TimeS>(compared - endings_overlap_s, 0, progress_.began - endings_repeat_s);
         const ListPosition start = progress_.positions[side];
@@ -461,7 +461,7 @@ private:
         gateway_.alarm(
             "links_lost",
             "lacking " + peer_,
-            open_restore(gateway_)
+            open_restore(gateway_.db())
                 ? tr("{} has card links that this gateway lacks. They end when you finish the "
                      "recovery",
                      peer_)
@@ -473,7 +473,7 @@ private:
 
     // Only a peer's first report counts, so that a consent cannot open a recovery twice.
     bool look_for_older_database(const std::set<std::string>& links) {
-        const auto known = last_restore(gateway_);
+        const auto known = last_restore(gateway_.db());
         if (links.empty() || progress_.basis.compared || (known && known->from == 0)) {
             return true;
         }
@@ -594,7 +594,7 @@ void forget_peer_reports(Gateway& gateway) {
 
 // The next comparison with each peer then ends all links that this database lacks.
 void confirm_lost_links(Gateway& gateway, Transaction& tx) {
-    const auto lost = open_restore(gateway);
+    const auto lost = open_restore(tx);
     if (!lost) {
         return;
     }
@@ -609,7 +609,7 @@ void confirm_lost_links(Gateway& gateway, Transaction& tx) {
 }
 
 void report_lost_links(Gateway& gateway, RecoveryReport& report) {
-    const auto lost = open_restore(gateway);
+    const auto lost = open_restore(gateway.db());
     if (!lost || (!gateway.has("rides") && !gateway.has("wallet"))) {
         return;
     }
@@ -669,8 +669,8 @@ void report_lost_links(Gateway& gateway, RecoveryReport& report) {
 
 }  // namespace
 
-bool has_untold_losses(Gateway& gateway, const std::string& peer) {
-    return open_restore(gateway) || compared_mark.of(peer).read(gateway.db()) == compare_all;
+bool has_untold_losses(Database& db, const std::string& peer) {
+    return open_restore(db) || compared_mark.of(peer).read(db) == compare_all;
 }
 
 void compare_links_with(Gateway& gateway, const std::string& peer) {
@@ -720,7 +720,7 @@ void add_link_comparison(Gateway& gateway) {
     gateway.on_peer("end", "", take);
     gateway.on_peer("forget", "operator", take);
     gateway.on_peer("endings", "", [&gateway](const PeerCall& call) {
-        return list_endings(gateway, call);
+        return list_endings(gateway.db(), call);
     });
     gateway.every_round("first_endings", [&gateway] { fetch_missing_endings(gateway); });
     gateway.daily("endings", [&gateway] { fetch_all_endings(gateway); });

@@ -22,7 +22,7 @@
 namespace tanji::gateway {
 
 // Whether this gateway was restored, and may not have told the peer yet which links it has lost.
-bool has_untold_losses(Gateway& gateway, const std::string& peer);
+bool has_untold_losses(Database& db, const std::string& peer);
 
 // One comparison, which a peer that does not answer leaves incomplete.
 void compare_links_with(Gateway& gateway, const std::string& peer);

@@ -81,14 +81,14 @@ bool end_link(
         return false;
     }
     Json event = is_provider ? json_object({{"link", id}})
-                             : user_link_event(gateway, id, link->peer, link->account);
+                             : user_link_event(tx, id, link->peer, link->account);
     gateway.outbox().webhook("link.ended", name, event.add("reason", reason));
     const LinkState state = link_state_of(reason);
     if (state == LinkState::lost) {
         alarm_lost_links(gateway, link->peer);
     }
     if (!is_provider) {
-        tell_holder_of_ending(gateway, id, state);
+        tell_holder_of_ending(tx, id, state);
     }
     gateway.count("links_ended");
     return true;
@@ -102,20 +102,15 @@ bool end_link(
 }
 
 void keep_dispute(
-    Gateway& gateway,
-    Transaction& tx,
-    const UserLink& link,
-    const std::string& id,
-    const Dispute& dispute
+    Transaction& tx, const UserLink& link, const std::string& id, const Dispute& dispute
 ) {
     NewCase fields;
     fields.kind = "not_mine";
     fields.link = link.id;
     fields.day = dispute.day;
     fields.account = link.account;
-    const std::int64_t number =
-        open_citizen_case(gateway, tx, id, std::move(fields), dispute.note).id;
-    add_message(gateway, {.kind = "notified", .case_id = number, .peer = link.peer});
+    const std::int64_t number = open_citizen_case(tx, id, std::move(fields), dispute.note).id;
+    add_message(tx, {.kind = "notified", .case_id = number, .peer = link.peer});
 }
 
 std::string keep_terms(Database& db, const std::string& text) {

@@ -45,7 +45,7 @@ void learn_endings(Gateway& gateway);
 struct User;
 
 // The account's live links, and those that ended in the last 30 days.
-Json links_of(Gateway& gateway, std::string_view account);
+Json links_of(Database& db, std::string_view account);
 // `rides` of GET /v1/me/links/{id}, by id, for up to eight links that can have some. It waits for
 // their providers.
 Json rides_by_link(Gateway& gateway, const User& user);

@@ -79,13 +79,13 @@ Json link_json(const UserLink& link) {
     );
 }
 
-std::optional<UserLink> link_of_user(Gateway& gateway, const User& user, const std::string& id) {
-    return find_user_link(gateway.db(), "WHERE id = $1 AND account = $2", {id, user.account});
+std::optional<UserLink> link_of_user(Database& db, const User& user, const std::string& id) {
+    return find_user_link(db, "WHERE id = $1 AND account = $2", {id, user.account});
 }
 
-UserLink link_in_path(Gateway& gateway, const User& user, const Call& call) {
+UserLink link_in_path(Database& db, const User& user, const Call& call) {
     const std::string id = call.parameter("id");
-    auto link = CommandId::from_hex(id) ? link_of_user(gateway, user, id) : std::nullopt;
+    auto link = CommandId::from_hex(id) ? link_of_user(db, user, id) : std::nullopt;
     if (!link || !link->since) {
         throw link_refusal("link_unknown");
     }
@@ -241,7 +241,7 @@ void store_link_answer(
     } else if (!answer.ok()) {
         delete_refused_link(tx, id);
     } else if (const auto link = accept_user_link(tx, id, time_stated_in(answer.json, "since"))) {
-        const Json event = user_link_event(gateway, id, link->peer, link->account);
+        const Json event = user_link_event(tx, id, link->peer, link->account);
         gateway.outbox().webhook("link.created", "operator " + id, event);
         gateway.count("links_created");
     }
@@ -253,20 +253,22 @@ Json send_consent(Gateway& gateway, const User& user, const Consent& consent) {
     const std::string id = link_of_ticket(consent.ticket);
     const std::string message = "link " + id;
     try {
-        if (!link_of_user(gateway, user, id)) {
+        if (!link_of_user(gateway.db(), user, id)) {
             queue_consent(gateway, consent, message);
         }
     } catch (const Problem&) {
-        if (!link_of_user(gateway, user, id)) {  // else a duplicate request has used the ticket
+        if (!link_of_user(
+                gateway.db(), user, id
+            )) {  // else a duplicate request has used the ticket
             throw;
         }
     }
-    auto link = link_of_user(gateway, user, id);
+    auto link = link_of_user(gateway.db(), user, id);
     if (link && !link->since && !link->ended) {
         if (const Answer answer = gateway.outbox().deliver(message); !answer.ok()) {
             throw link_refusal(answer.code());
         }
-        link = link_of_user(gateway, user, id);
+        link = link_of_user(gateway.db(), user, id);
     }
     if (!link || link->ended) {
         throw link_refusal("ticket_unknown");
@@ -317,7 +319,7 @@ Json link_at_counter(Gateway& gateway, const User& user, const Call& call) {
 }
 
 Json list_user_links(Gateway& gateway, const User& user, const Call&) {
-    return json_object({{"data", links_of(gateway, user.account)}});
+    return json_object({{"data", links_of(gateway.db(), user.account)}});
 }
 
 // Of the provider's answer to `status`, only what the specification names. Null if its days are
@@ -373,7 +375,7 @@ Json ask_rides_of_link(Gateway& gateway, const User& user, UserLink& link, bool 
         gateway.db().transaction([&](Transaction& tx) {
             end_link(gateway, tx, LinkSide::wallet, id, reason, KnownTo::this_side);
         });
-        link = link_of_user(gateway, user, id).value_or(link);
+        link = link_of_user(gateway.db(), user, id).value_or(link);
     }
     const bool has_rides =
         status.ok() && (!link.ended || number_of(status.json, "covers_until") > 0);
@@ -383,7 +385,7 @@ Json ask_rides_of_link(Gateway& gateway, const User& user, UserLink& link, bool 
 }
 
 Json user_link_status(Gateway& gateway, const User& user, const Call& call, bool wants_days) {
-    UserLink link = link_in_path(gateway, user, call);
+    UserLink link = link_in_path(gateway.db(), user, call);
     const Json rides = ask_rides_of_link(gateway, user, link, wants_days);
     return link_json(link).add({{"text", find_terms(gateway.db(), link.terms)}, {"rides", rides}});
 }
@@ -401,10 +403,10 @@ Json show_user_link(Gateway& gateway, const User& user, const Call& call) {
 
 Json end_user_link(Gateway& gateway, const User& user, const Call& call) {
     call.fields().finish();
-    const std::string id = link_in_path(gateway, user, call).id;
+    const std::string id = link_in_path(gateway.db(), user, call).id;
     need_right_to_withdraw(gateway, call, user);
     gateway.db().transaction([&](Transaction& tx) { withdraw_link(gateway, tx, id); });
-    return link_json(link_in_path(gateway, user, call));
+    return link_json(link_in_path(gateway.db(), user, call));
 }
 
 // The same complaint has the same id, so a retry reaches the provider once.
@@ -412,7 +414,7 @@ Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
     if (call.key == nullptr) {
         need_right_to_help(gateway, call, user);  // a thief could use up the holder's cases
     }
-    const UserLink link = link_in_path(gateway, user, call);
+    const UserLink link = link_in_path(gateway.db(), user, call);
     FieldReader in = call.fields();
     const Dispute dispute = read_dispute(in);
     if (dispute.day > to_text(civil_from_day(today()))) {
@@ -432,7 +434,7 @@ Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
         if (gateway.outbox().queue_for_peer("dispute " + id, link.peer, "dispute", message)) {
             const std::string person = gateway.mac({"disputes", user.account}).substr(0, 16);
             gateway.limit(tx, "disputes:" + person, 1, disputes_a_day);
-            keep_dispute(gateway, tx, link, id, dispute);
+            keep_dispute(tx, link, id, dispute);
         }
     });
     return json_object({{"dispute", id}});
@@ -440,8 +442,8 @@ Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
 
 }  // namespace
 
-void tell_holder_of_ending(Gateway& gateway, const std::string& id, LinkState state) {
-    const auto link = gateway.db().one(
+void tell_holder_of_ending(Database& db, const std::string& id, LinkState state) {
+    const auto link = db.one(
         "SELECT account, hint FROM user_links JOIN users USING (account) "
         "WHERE id = $1 AND since IS NOT NULL AND closes_at IS NULL",
         {id}
@@ -470,21 +472,21 @@ void tell_holder_of_ending(Gateway& gateway, const std::string& id, LinkState st
     } else {
         return;
     }
-    add_message(gateway, message);
+    add_message(db, message);
 }
 
 Json user_link_event(
-    Gateway& gateway, const std::string& id, const std::string& peer, const std::string& account
+    Database& db, const std::string& id, const std::string& peer, const std::string& account
 ) {
     User unknown{};
     unknown.account = account;
-    return user_json(user_of_account(gateway, account).value_or(unknown))
+    return user_json(user_of_account(db, account).value_or(unknown))
         .add({{"link", id}, {"provider", peer}});
 }
 
-Json links_of(Gateway& gateway, std::string_view account) {
+Json links_of(Database& db, std::string_view account) {
     const auto links = find_user_links(
-        gateway.db(),
+        db,
         "WHERE account = $1 AND since IS NOT NULL AND (ended IS NULL OR ended > $2)"
         " ORDER BY since, id",
         {account, now() - endings_repeat_s}
@@ -556,7 +558,7 @@ void add_operator_links(Gateway& gateway) {
                 fmt::format("{} /v1/users/{{user}}/links{}", method, path),
                 "users",
                 [&gateway, counter](Call& call) {
-                    return counter(gateway, user_named(gateway, call.parameter("user")), call);
+                    return counter(gateway, user_named(gateway.db(), call.parameter("user")), call);
                 }
             );
         };

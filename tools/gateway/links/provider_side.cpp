@@ -152,7 +152,7 @@ void note_card_lookup(Gateway& gateway, Call& call, const std::string& card) {
     gateway.db().transaction([&](Transaction& tx) {
         gateway.charge(tx, call, "card_lookups");
         if (const auto links = links_of_card(tx, card); !links.empty()) {
-            audit_object(gateway, call, links.front().id);
+            audit_object(tx, call, links.front().id);
         }
     });
 }
@@ -274,7 +274,7 @@ Json issue_ticket(Gateway& gateway, Call& call) {
             const Message mismatch = note_card_shape(tx, digest, card.shape, scenes);
             need(mismatch.empty() || !call.staff, 409, "card_shape", mismatch);
         }
-        audit_object(gateway, call, link);
+        audit_object(tx, call, link);
         gateway.charge(tx, call, "tickets");
         const std::vector<CardLink> links = links_of_card(tx, digest);
         std::vector<CardLink> others = links;
@@ -345,7 +345,7 @@ Json end_links_of_card(Gateway& gateway, Call& call) {
         note_card_lookup(gateway, call, key);
     }
     if (until > 0) {
-        audit_details(gateway, call, fmt::format("until={}", until));
+        audit_details(gateway.db(), call, fmt::format("until={}", until));
     }
     const std::string where = is_by_id ? " WHERE id = $1" : " WHERE card = $1";
     std::vector<std::string> ended;
@@ -372,7 +372,7 @@ Json end_links_of_card(Gateway& gateway, Call& call) {
             );
             if (end_link(gateway, tx, LinkSide::provider, link.id, LinkState::unlinked)) {
                 ended.push_back(link.id);
-                audit_object(gateway, call, link.id);
+                audit_object(tx, call, link.id);
             }
         }
         if (ended.empty() && until == 0) {
@@ -383,7 +383,7 @@ Json end_links_of_card(Gateway& gateway, Call& call) {
             );
             need_unlinking_approval(tx, call, key, covering, until);
             for (const CardLink& link : covering) {
-                audit_object(gateway, call, link.id);
+                audit_object(tx, call, link.id);
                 end_link(gateway, tx, LinkSide::provider, link.id, LinkState::withdrawn);
             }
         }
@@ -431,8 +431,8 @@ struct LinkStart {
 
 // Whether all these links had ended by then. An ending that was learned just after a restore
 // happened at some time in the lost period.
-bool had_all_ended(Gateway& gateway, const std::vector<CardLink>& links, TimeS time) {
-    const auto lost = last_restore(gateway);
+bool had_all_ended(Database& db, const std::vector<CardLink>& links, TimeS time) {
+    const auto lost = last_restore(db);
     return std::ranges::all_of(links, [&](const CardLink& link) {
         const TimeS ended = link.ended.value_or(time_s_max);
         const bool is_relearned = lost && ended <= lost->until + relearning_s;
@@ -443,7 +443,7 @@ bool had_all_ended(Gateway& gateway, const std::vector<CardLink>& links, TimeS t
 // A link continues the card's latest one if that is the same account's, and is live or was
 // interrupted. It never reaches back beyond an erasure. `links` are those of links_of_card().
 LinkStart plan_link_start(
-    Gateway& gateway,
+    Database& db,
     const std::string& peer,
     const Consent& consent,
     const FormerLink& former,
@@ -468,7 +468,7 @@ LinkStart plan_link_start(
     start.since = start_of_link(links, consent.first_day);
     if (start.continued) {
         start.since = std::min(start.since, start.continued->since);
-    } else if (former.since > 0 && had_all_ended(gateway, links, former.since)) {
+    } else if (former.since > 0 && had_all_ended(db, links, former.since)) {
         start.since = std::min(start.since, former.since);
         start.resumes = true;
     }
@@ -542,7 +542,7 @@ TimeS store_link(
     } else if (!is_for_own_wallet(gateway, consent)) {
         throw link_refusal("ticket_unknown");
     }
-    const LinkStart start = plan_link_start(gateway, peer, consent, former, links);
+    const LinkStart start = plan_link_start(tx, peer, consent, former, links);
     if (start.continued) {
         const std::string& older = start.continued->id;
         delete_unsent_rides(tx, older, scenes);
@@ -594,9 +594,9 @@ Json accept_consent(Gateway& gateway, const PeerCall& call) {
     }
     FieldReader in = FieldReader(call.message).object("former");
     // Just after a restore, the operator may not know yet that its live link is lost.
-    const auto lost = last_restore(gateway);
+    const auto lost = last_restore(gateway.db());
     const bool may_be_unaware =
-        lost && (now() <= lost->until + relearning_s || has_untold_losses(gateway, call.from));
+        lost && (now() <= lost->until + relearning_s || has_untold_losses(gateway.db(), call.from));
     const TimeS live_since = may_be_unaware ? in.integer("live_since", 0, time_s_max, 0) : 0;
     const FormerLink former{
         .since = std::max(in.integer("since", 0, time_s_max, 0), live_since),
@@ -646,7 +646,7 @@ CardLink link_of_peer(Gateway& gateway, const PeerCall& call) {
         find_card_links(gateway.db(), "WHERE id = $1 AND peer = $2", {id, call.from});
     if (links.empty()) {
         need(
-            !open_restore(gateway) && !is_succession_due(gateway, call.from),
+            !open_restore(gateway.db()) && !is_succession_due(gateway, call.from),
             409,
             "recovery_open",
             tr("the provider is restoring its data")

@@ -50,7 +50,7 @@ std::optional<EndedLink> end_provider_link(
 );
 
 // At an operator: sends the holder a message, unless they have ended the link themselves.
-void tell_holder_of_ending(Gateway& gateway, const std::string& id, LinkState state);
+void tell_holder_of_ending(Database& db, const std::string& id, LinkState state);
 
 // Deletes the ticket that would create this link. Returns whether there was one.
 bool void_ticket(Database& db, const std::string& id);
@@ -60,7 +60,7 @@ void delete_old_provider_links(Gateway& gateway, TimeS ended_before);
 
 // The data of a webhook at an operator: the user, link and provider.
 Json user_link_event(
-    Gateway& gateway, const std::string& id, const std::string& peer, const std::string& account
+    Database& db, const std::string& id, const std::string& peer, const std::string& account
 );
 
 // Applies an erasure that the link's operator reports.
@@ -71,11 +71,7 @@ void forget_link(
 struct Dispute;
 // At an operator: opens the case of a dispute that was just queued for the provider.
 void keep_dispute(
-    Gateway& gateway,
-    Transaction& tx,
-    const UserLink& link,
-    const std::string& id,
-    const Dispute& dispute
+    Transaction& tx, const UserLink& link, const std::string& id, const Dispute& dispute
 );
 
 // Stores a consent text under its digest, and returns that.

@@ -20,7 +20,7 @@ std::map<std::string, std::string> due_successions(Gateway& gateway, bool is_fre
     std::map<std::string, std::string> due;
     for (const std::string& member : operators_of_links(gateway.db())) {
         if (read_peer(gateway, member, is_fresh).text_in("status") == "removed") {
-            const auto successors = read_successors(gateway);
+            const auto successors = read_successors(gateway.node());
             if (const auto found = successors.find(member); found != successors.end()) {
                 due.insert(*found);
             }

@@ -22,8 +22,8 @@ struct CurrentPreviews {
 const Mark<std::int64_t> restored_cases_mark{"office.restored_cases"};
 
 // Requests up to this case wait, because a restore may have undone their approval or rejection.
-std::int64_t last_held_case(Gateway& gateway) {
-    return open_restore(gateway) ? restored_cases_mark.read_or_default(gateway.db()) : 0;
+std::int64_t last_held_case(Database& db) {
+    return open_restore(db) ? restored_cases_mark.read_or_default(db) : 0;
 }
 
 void hold_requests(Transaction& tx, const LostPeriod& /*lost*/) {
@@ -34,7 +34,7 @@ void hold_requests(Transaction& tx, const LostPeriod& /*lost*/) {
 void report_held_requests(Gateway& gateway, RecoveryReport& report) {
     for (const Row& row : gateway.db().all(
              "SELECT id FROM cases WHERE source = 'request' AND closed IS NULL AND id <= $1",
-             {last_held_case(gateway)}
+             {last_held_case(gateway.db())}
          )) {
         report.waiting.push_back(tr(
             "the approval of case {}, because it may already have been decided", row.integer("id")
@@ -110,10 +110,10 @@ Json approve_request(Gateway& gateway, Call& call) {
     const std::int64_t manager = call.staff.value().number;
     Json result = nullptr;
     gateway.db().exclusively(fmt::format("approval {}", number_parameter(call, "case")), true, [&] {
-        const Row row = case_in_path(gateway, call);
+        const Row row = case_in_path(gateway.db(), call);
         need_open_case(state_of_case(row) != CaseState::closed);
         need(
-            row.integer("id") > last_held_case(gateway),
+            row.integer("id") > last_held_case(gateway.db()),
             409,
             "recovery_open",
             tr("this request comes from a restored backup, and may already have been decided. "

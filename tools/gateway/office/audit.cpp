@@ -14,10 +14,10 @@ namespace {
 // The status of a row whose call has not ended, or has crashed.
 constexpr int unfinished = 0;
 
-void begin_audit_row(Gateway& gateway, Call& call) {
+void begin_audit_row(Database& db, Call& call) {
     if (call.audit_row == 0) {
         call.audit_row = audit_event(
-            gateway,
+            db,
             {.staff = call.staff.value().number,
              .address = call.address,
              .action = call.route,
@@ -36,9 +36,9 @@ std::string object_of_call(const Call& call) {
 }
 
 // An invalid amount is dropped, because it may be a phone number in the wrong field.
-void end_audit_row(Gateway& gateway, const Call& call, int status, const std::string& code = {}) {
+void end_audit_row(Database& db, const Call& call, int status, const std::string& code = {}) {
     if (call.audit_row != 0) {
-        gateway.db().run(
+        db.run(
             "UPDATE audit SET status = $2, object = COALESCE(object, NULLIF($3, '')), ground = "
             "COALESCE(NULLIF($4, ''), ground), refusal = NULLIF($5, ''), "
             "details = CASE WHEN $5 <> 'fields_invalid' THEN details END WHERE id = $1",
@@ -79,7 +79,7 @@ Json audit_row_json(Gateway& gateway, const Row& row) {
     return json_object({
         {"id", row.integer("id")},
         {"time", row.integer("at")},
-        {"staff", staff_json(gateway, row.integer("staff"))},
+        {"staff", staff_json(gateway.db(), row.integer("staff"))},
         {"address", or_null(row.text("address"))},
         {"action", row.text("action")},
         {"object", or_null(row.text("object"))},
@@ -111,9 +111,9 @@ std::string details_of_request(const JsonValue& body) {
     return fmt::format("{}", fmt::join(details, " "));
 }
 
-std::int64_t audit_event(Gateway& gateway, const AuditEvent& event) {
+std::int64_t audit_event(Database& db, const AuditEvent& event) {
     std::int64_t id = 0;
-    gateway.db().transaction([&](Transaction& tx) {
+    db.transaction([&](Transaction& tx) {
         id = next_number(tx, "audit");
         tx.run(
             "INSERT INTO audit (id, at, staff, address, action, object, status, details) VALUES "
@@ -131,19 +131,19 @@ std::int64_t audit_event(Gateway& gateway, const AuditEvent& event) {
     return id;
 }
 
-void audit_person(Gateway& gateway, Call& call, std::string_view account, std::string_view ground) {
+void audit_person(Database& db, Call& call, std::string_view account, std::string_view ground) {
     assert(!is_in_transaction());  // a refusal must not roll the row back
-    begin_audit_row(gateway, call);
-    gateway.db().run(
+    begin_audit_row(db, call);
+    db.run(
         "UPDATE audit SET account = $2, ground = $3 WHERE id = $1",
         {call.audit_row, account, ground}
     );
 }
 
-void audit_object(Gateway& gateway, Call& call, std::string_view id) {
+void audit_object(Database& db, Call& call, std::string_view id) {
     if (call.staff) {
-        begin_audit_row(gateway, call);
-        gateway.db().run(
+        begin_audit_row(db, call);
+        db.run(
             "UPDATE audit SET object = NULLIF(COALESCE(object || ' ', '') || $2, '') WHERE id = $1 "
             "AND COALESCE(object, '') <> $2",
             {call.audit_row, id}
@@ -151,29 +151,29 @@ void audit_object(Gateway& gateway, Call& call, std::string_view id) {
     }
 }
 
-void audit_details(Gateway& gateway, const Call& call, std::string_view details) {
+void audit_details(Database& db, const Call& call, std::string_view details) {
     if (call.audit_row == 0) {
         return;
     }
-    gateway.db().run(
+    db.run(
         "UPDATE audit SET details = COALESCE(details || ' ', '') || $2 WHERE id = $1",
         {call.audit_row, details}
     );
 }
 
-Json run_audited(Gateway& gateway, Call& call, const std::function<Json()>& handle) {
+Json run_audited(Database& db, Call& call, const std::function<Json()>& handle) {
     if (call.route.starts_with("POST") && call.parameter("dry_run") != "true") {
-        begin_audit_row(gateway, call);
+        begin_audit_row(db, call);
     }
     try {
         Json answer = handle();
-        end_audit_row(gateway, call, call.status);
+        end_audit_row(db, call, call.status);
         return answer;
     } catch (const Problem& problem) {
         if (problem.status == 403) {
-            begin_audit_row(gateway, call);
+            begin_audit_row(db, call);
         }
-        end_audit_row(gateway, call, problem.status, problem.code);
+        end_audit_row(db, call, problem.status, problem.code);
         throw;
     }
 }

@@ -16,22 +16,22 @@ namespace tanji::gateway {
 // Logs that this call of staff reads or changes a person's data. The person sees it. `ground` is a
 // fixed word and at most a number, such as "case 17". REQUIRES: before any of the data is returned
 // or changed.
-void audit_person(Gateway& gateway, Call& call, std::string_view account, std::string_view ground);
+void audit_person(Database& db, Call& call, std::string_view account, std::string_view ground);
 
 // Logs this call, if it is of staff, and adds an ID to the row's object. With an empty ID, the
 // object is the path's parameter. REQUIRES: the ID is no free text.
-void audit_object(Gateway& gateway, Call& call, std::string_view id = {});
+void audit_object(Database& db, Call& call, std::string_view id = {});
 
 // Words such as `points=500 roles=clerk,data`. It takes only numbers and the names of roles, so the
 // request need not be valid.
 std::string details_of_request(const JsonValue& body);
 // Adds such words to the row of a POST of staff, for what its request does not state. REQUIRES:
 // they have no free text.
-void audit_details(Gateway& gateway, const Call& call, std::string_view details);
+void audit_details(Database& db, const Call& call, std::string_view details);
 
 // Logs each POST of staff with its amounts and roles, each call that is refused with 403, and the
 // status of each call that has a row.
-Json run_audited(Gateway& gateway, Call& call, const std::function<Json()>& handle);
+Json run_audited(Database& db, Call& call, const std::function<Json()>& handle);
 
 // An action outside a session, such as a login attempt or a command at the terminal.
 struct AuditEvent {
@@ -42,7 +42,7 @@ struct AuditEvent {
     std::string details = {};
     int status = 200;
 };
-std::int64_t audit_event(Gateway& gateway, const AuditEvent& event);
+std::int64_t audit_event(Database& db, const AuditEvent& event);
 
 void delete_old_audit_rows(Gateway& gateway);
 void add_audit_route(Gateway& gateway);

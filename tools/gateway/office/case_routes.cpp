@@ -48,7 +48,7 @@ Json case_message_json(Gateway& gateway, const Row& row) {
     return json_object({
         {"time", row.integer("at")},
         {"kind", row.text("kind")},
-        {"author", staff_json(gateway, row.integer("author"))},
+        {"author", staff_json(gateway.db(), row.integer("author"))},
         {"peer", or_null(row.text("peer"))},
         {"text", or_null(row.text("wording"))},
         {"text_zh", or_null(row.text("wording_zh"))},
@@ -58,7 +58,7 @@ Json case_message_json(Gateway& gateway, const Row& row) {
 }
 
 Json show_case(Gateway& gateway, Call& call) {
-    const Row row = case_in_path(gateway, call);
+    const Row row = case_in_path(gateway.db(), call);
     auto messages = gateway.db().all(
         "SELECT * FROM messages WHERE case_id = $1 AND id > $2 ORDER BY id LIMIT $3",
         {row.integer("id"), number_parameter(call, "after"), office_page_rows + 1}
@@ -75,30 +75,26 @@ Json show_case(Gateway& gateway, Call& call) {
 }
 
 // An erasure may have deleted the case since it was read.
-void add_note(
-    Gateway& gateway, Transaction& tx, const Call& call, std::int64_t id, const std::string& text
-) {
+void add_note(Transaction& tx, const Call& call, std::int64_t id, const std::string& text) {
     need_open_case(lock_case(tx, id));
     add_message(
-        gateway,
+        tx,
         {.kind = "note", .case_id = id, .author = call.staff.value().number, .text = Message(text)}
     );
 }
 
 Json note_case(Gateway& gateway, Call& call) {
-    const Row row = case_in_path(gateway, call);
+    const Row row = case_in_path(gateway.db(), call);
     FieldReader in = call.fields();
     const std::string text = in.document("text", note_bytes_max);
     in.finish();
-    gateway.db().transaction([&](Transaction& tx) {
-        add_note(gateway, tx, call, row.integer("id"), text);
-    });
+    gateway.db().transaction([&](Transaction& tx) { add_note(tx, call, row.integer("id"), text); });
     return json_object({});
 }
 
 // Closes an alarm, or rejects or withdraws a request. The other cases end with their answer.
 Json dismiss_case(Gateway& gateway, Call& call) {
-    const Row row = case_in_path(gateway, call);
+    const Row row = case_in_path(gateway.db(), call);
     FieldReader in = call.fields();
     const std::string text = in.has("text") ? in.document("text", note_bytes_max) : "";
     in.finish();
@@ -129,7 +125,7 @@ Json dismiss_case(Gateway& gateway, Call& call) {
     gateway.db().transaction([&](Transaction& tx) {
         need_open_case(close_case(tx, row.integer("id"), outcome, closer));
         if (!text.empty()) {
-            add_note(gateway, tx, call, row.integer("id"), text);
+            add_note(tx, call, row.integer("id"), text);
         }
     });
     return json_object({{"outcome", outcome}});
@@ -137,10 +133,10 @@ Json dismiss_case(Gateway& gateway, Call& call) {
 
 }  // namespace
 
-Row case_in_path(Gateway& gateway, Call& call) {
+Row case_in_path(Database& db, Call& call) {
     const Staff& staff = call.staff.value();
     const std::int64_t id = number_parameter(call, "case");
-    auto row = gateway.db().one("SELECT * FROM cases WHERE id = $1", {id});
+    auto row = db.one("SELECT * FROM cases WHERE id = $1", {id});
     need(
         row && (sees_all_of(staff, row->text("source")) || row->integer("author") == staff.number),
         404,
@@ -148,7 +144,7 @@ Row case_in_path(Gateway& gateway, Call& call) {
         tr("there is no such case for your roles")
     );
     if (!row->is_null("account")) {
-        audit_person(gateway, call, row->text("account"), fmt::format("case {}", id));
+        audit_person(db, call, row->text("account"), fmt::format("case {}", id));
     }
     return *std::move(row);
 }
@@ -166,11 +162,11 @@ Json case_json(Gateway& gateway, const Row& row) {
         {"times", row.integer("times")},
         {"peer", or_null(row.text("peer"))},
         {"holder", or_null(row.text("holder"))},
-        {"author", staff_json(gateway, row.integer("author"))},
+        {"author", staff_json(gateway.db(), row.integer("author"))},
         {"opened", row.integer("opened")},
         {"due", integer_or_null(row, "due")},
         {"closed", integer_or_null(row, "closed")},
-        {"closer", staff_json(gateway, row.integer("closer"))},
+        {"closer", staff_json(gateway.db(), row.integer("closer"))},
         {"outcome", or_null(row.text("outcome"))},
     });
 }

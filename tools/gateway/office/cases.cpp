@@ -86,18 +86,14 @@ OpenedCase open_case(Database& db, const NewCase& fields) {
 }
 
 OpenedCase open_citizen_case(
-    Gateway& gateway,
-    Transaction& tx,
-    const std::string& reference,
-    NewCase fields,
-    const std::string& text
+    Transaction& tx, const std::string& reference, NewCase fields, const std::string& text
 ) {
     fields.source = "citizen";
     fields.topic = "citizen " + reference;
     fields.due = now() + case_due_s;
     const OpenedCase opened = open_case(tx, fields);
     if (opened.is_new) {
-        add_message(gateway, {.kind = "complaint", .case_id = opened.id, .text = Message(text)});
+        add_message(tx, {.kind = "complaint", .case_id = opened.id, .text = Message(text)});
     }
     return opened;
 }
@@ -197,28 +193,27 @@ bool lock_case(Transaction& tx, std::int64_t id) {
     return tx.run("UPDATE cases SET times = times WHERE id = $1", {id}) == 1;
 }
 
-void add_message(Gateway& gateway, const NewMessage& message) {
+void add_message(Database& db, const NewMessage& message) {
     // Staff who lost the answer send their note or step again.
     if (message.author && message.case_id && !message.points) {
         const bool is_repeat =
-            gateway.db()
-                .one(
-                    "SELECT id FROM messages WHERE kind = $2 AND author = $3 AND "
-                    "COALESCE(wording, '') = $4 AND "
-                    "id = (SELECT MAX(id) FROM messages WHERE case_id = $1)",
-                    {message.case_id, message.kind, message.author, message.text.english}
-                )
+            db.one(
+                  "SELECT id FROM messages WHERE kind = $2 AND author = $3 AND "
+                  "COALESCE(wording, '') = $4 AND "
+                  "id = (SELECT MAX(id) FROM messages WHERE case_id = $1)",
+                  {message.case_id, message.kind, message.author, message.text.english}
+            )
                 .has_value();
         if (is_repeat) {
             return;
         }
     }
-    gateway.db().run(
+    db.run(
         "INSERT INTO messages (id, at, kind, account, case_id, author, peer, wording, wording_zh, "
         "points) "
         "VALUES ($1, $2, $3, NULLIF($4, ''), $5, $6, NULLIF($7, ''), NULLIF($8, ''), NULLIF($9, "
         "''), $10)",
-        {next_number(gateway.db(), "messages"),
+        {next_number(db, "messages"),
          now(),
          message.kind,
          message.account,
@@ -231,11 +226,11 @@ void add_message(Gateway& gateway, const NewMessage& message) {
     );
 }
 
-void keep_alarm(Gateway& gateway, Transaction& tx, std::string_view kind, const Message& text) {
+void keep_alarm(Transaction& tx, std::string_view kind, const Message& text) {
     const OpenedCase opened = open_case(
         tx, {.source = "alarm", .kind = std::string(kind), .topic = fmt::format("alarm {}", kind)}
     );
-    add_message(gateway, {.kind = "alarm", .case_id = opened.id, .text = text});
+    add_message(tx, {.kind = "alarm", .case_id = opened.id, .text = text});
     tx.run(
         "DELETE FROM messages WHERE case_id = $1 AND kind = 'alarm' AND id NOT IN "
         "(SELECT id FROM messages WHERE case_id = $1 AND kind = 'alarm' ORDER BY id DESC LIMIT $2)",

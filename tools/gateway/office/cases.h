@@ -54,11 +54,7 @@ struct OpenedCase {
 OpenedCase open_case(Database& db, const NewCase& fields);
 // Stores a citizen's case, and their text if it is new.
 OpenedCase open_citizen_case(
-    Gateway& gateway,
-    Transaction& tx,
-    const std::string& reference,
-    NewCase fields,
-    const std::string& text
+    Transaction& tx, const std::string& reference, NewCase fields, const std::string& text
 );
 // Opens the case that a peer has sent.
 void open_peer_case(
@@ -113,10 +109,10 @@ struct NewMessage {
     Message text = {};
     std::optional<Amount> points = {};
 };
-void add_message(Gateway& gateway, const NewMessage& message);
+void add_message(Database& db, const NewMessage& message);
 
 // Keeps one open case for each kind of alarm, with the latest texts.
-void keep_alarm(Gateway& gateway, Transaction& tx, std::string_view kind, const Message& text);
+void keep_alarm(Transaction& tx, std::string_view kind, const Message& text);
 
 // The last word of the case's topic, by which a peer knows a forwarded case.
 std::string reference_of_case(const Row& row);
@@ -140,7 +136,7 @@ void delete_old_cases(Gateway& gateway);
 
 // The case of the path. Throws 404 unless the caller's roles may see it. If it concerns a person,
 // the read is logged.
-Row case_in_path(Gateway& gateway, Call& call);
+Row case_in_path(Database& db, Call& call);
 // Throws 409 `case_closed` unless the condition holds.
 void need_open_case(bool is_open);
 // A case's summary. It has no account or text, so listing cases needs no audit row for each person.

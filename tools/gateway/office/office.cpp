@@ -136,7 +136,7 @@ void add_office(Gateway& gateway, FieldReader& in) {
          .authenticate = std::bind_front(staff_of_session, std::ref(gateway)),
          .run =
              [&gateway](Call& call, const Gateway::Handler& handler) {
-                 return run_audited(gateway, call, [&] {
+                 return run_audited(gateway.db(), call, [&] {
                      return run_or_defer(gateway, call, handler);
                  });
              }}
@@ -148,7 +148,7 @@ void add_office(Gateway& gateway, FieldReader& in) {
     gateway.describe("office", [&settings, node] {
         return json_object({{"node", node}, {"demo", settings.is_demo}});
     });
-    gateway.on_alarm(std::bind_front(keep_alarm, std::ref(gateway)));
+    gateway.on_alarm(keep_alarm);
     add_sessions(gateway);
     add_staff(gateway, in);
     add_audit_route(gateway);

@@ -60,8 +60,8 @@ Json begin_session(Gateway& gateway, Transaction& tx, const Call& call, std::int
         {gateway.token_mac({"session", token}), number, time}
     );
     record_staff_login(tx, number, time);
-    audit_event(gateway, {.staff = number, .address = call.address, .action = call.route});
-    return staff_json(gateway, number).add("token", token);
+    audit_event(tx, {.staff = number, .address = call.address, .action = call.route});
+    return staff_json(tx, number).add("token", token);
 }
 
 Json log_in_staff(Gateway& gateway, const Call& call) {
@@ -79,7 +79,7 @@ Json log_in_staff(Gateway& gateway, const Call& call) {
     });
     const auto person = db.one("SELECT * FROM staff WHERE login = $1", {login});
     const bool knows_password = is_password_of(person ? person->text("password") : "", password);
-    const bool is_held = knows_password && is_staff_held(gateway, person->integer("id"));
+    const bool is_held = knows_password && is_staff_held(db, person->integer("id"));
     CodeCheck check;
     Json session = nullptr;
     db.transaction([&](Transaction& tx) {
@@ -93,8 +93,7 @@ Json log_in_staff(Gateway& gateway, const Call& call) {
         } else {
             const std::int64_t number = person ? person->integer("id") : 0;
             audit_event(
-                gateway,
-                {.staff = number, .address = call.address, .action = call.route, .status = 401}
+                tx, {.staff = number, .address = call.address, .action = call.route, .status = 401}
             );
         }
     });
@@ -171,7 +170,7 @@ Json enrol_staff(Gateway& gateway, const Call& call) {
         {digest, credential_time()}
     );
     need_invitation(person.has_value());
-    need_not_held(is_staff_held(gateway, person->integer("id")));
+    need_not_held(is_staff_held(gateway.db(), person->integer("id")));
     in.allow_unset({"login", "name"});
     const bool is_first = person->is_null("login");
     const std::string login = is_first ? read_login(in) : person->text("login");
@@ -225,7 +224,7 @@ Staff staff_of_session(Gateway& gateway, const Call& call) {
     std::optional<Staff> staff =
         session ? find_staff(gateway, session->integer("staff")) : std::nullopt;
     need(staff.has_value(), 401, "session_invalid", tr("the session has ended: log in again"));
-    need_not_held(is_staff_held(gateway, staff->number));
+    need_not_held(is_staff_held(gateway.db(), staff->number));
     if (!call.is_background && session->integer("used") + session_touch_s < time) {
         gateway.db().run("UPDATE sessions SET used = $2 WHERE token = $1", {token, time});
     }
@@ -256,7 +255,7 @@ void add_sessions(Gateway& gateway) {
     route("POST /v1/session/enrol", staff_role::no_login, enrol_staff);
     route("POST /v1/session/password", staff_role::any, change_password);
     gateway.office_route("GET /v1/session", staff_role::any, [&gateway](const Call& call) {
-        return staff_json(gateway, call.staff.value().number);
+        return staff_json(gateway.db(), call.staff.value().number);
     });
     gateway.office_route("POST /v1/session/end", staff_role::any, [&gateway](const Call& call) {
         gateway.db().run(

@@ -75,18 +75,17 @@ Json listed_staff_json(Gateway& gateway, const Call& call, const Row& person) {
     );
 }
 
-Row staff_in_path(Gateway& gateway, const Call& call) {
-    auto person =
-        gateway.db().one("SELECT * FROM staff WHERE id = $1", {number_parameter(call, "staff")});
+Row staff_in_path(Database& db, const Call& call) {
+    auto person = db.one("SELECT * FROM staff WHERE id = $1", {number_parameter(call, "staff")});
     need(person.has_value(), 404, "not_found", tr("the office has no such member of staff"));
     return *std::move(person);
 }
 
 std::int64_t insert_staff(
-    Gateway& gateway, const std::string& login, const std::string& name, StaffRoles roles
+    Database& db, const std::string& login, const std::string& name, StaffRoles roles
 ) {
-    const std::int64_t number = next_number(gateway.db(), "staff");
-    gateway.db().run(
+    const std::int64_t number = next_number(db, "staff");
+    db.run(
         "INSERT INTO staff (id, login, name, roles) VALUES ($1, NULLIF($2, ''), $3, $4)",
         {number, login, name, roles}
     );
@@ -191,8 +190,8 @@ Json invite_new_staff(Gateway& gateway, const Call& call) {
         const Json preview =
             json_object({{"login", login}, {"name", name}, {"roles", names_of_roles(roles)}});
         need_approval(tx, call, {.kind = "staff_invitation", .preview = preview});
-        const std::int64_t number = insert_staff(gateway, login, name, roles);
-        audit_details(gateway, call, fmt::format("staff={}", number));
+        const std::int64_t number = insert_staff(tx, login, name, roles);
+        audit_details(tx, call, fmt::format("staff={}", number));
         invitation = invite(gateway, tx, number, login, new_invitation_code());
     });
     return invitation.json();
@@ -204,7 +203,7 @@ Json reset_staff(Gateway& gateway, const Call& call) {
     in.finish();
     Invitation invitation;
     gateway.db().transaction([&](Transaction& tx) {
-        const Row person = staff_in_path(gateway, call);
+        const Row person = staff_in_path(tx, call);
         Json preview = staff_row_json(person).add("state", state_of_staff(gateway, person));
         // Only an administrator could read the new invitation's code.
         if (check_last_of_role(tx, person.integer("id"), staff_role::administrator, allows_last)) {
@@ -223,7 +222,7 @@ Json change_roles(Gateway& gateway, const Call& call) {
     const bool allows_last = in.boolean("allow_last", false);
     in.finish();
     gateway.db().transaction([&](Transaction& tx) {
-        const Row person = staff_in_path(gateway, call);
+        const Row person = staff_in_path(tx, call);
         need(
             !call.approval || call.approval->manager != person.integer("id"),
             403,
@@ -238,7 +237,7 @@ Json change_roles(Gateway& gateway, const Call& call) {
         need_approval(tx, call, {.kind = "staff_roles", .preview = preview});
         tx.run("UPDATE staff SET roles = $2 WHERE id = $1", {person.integer("id"), roles});
     });
-    return listed_staff_json(gateway, call, staff_in_path(gateway, call));
+    return listed_staff_json(gateway, call, staff_in_path(gateway.db(), call));
 }
 
 // Disabling needs no approval, so that a stolen login ends at once.
@@ -246,7 +245,7 @@ Json disable_at_once(Gateway& gateway, const Call& call) {
     FieldReader in = call.fields();
     const bool allows_last = in.boolean("allow_last", false);
     in.finish();
-    const Row person = staff_in_path(gateway, call);
+    const Row person = staff_in_path(gateway.db(), call);
     const std::int64_t number = person.integer("id");
     need(
         number != call.staff.value().number,
@@ -265,7 +264,7 @@ Json disable_at_once(Gateway& gateway, const Call& call) {
             );
         }
     });
-    return listed_staff_json(gateway, call, staff_in_path(gateway, call));
+    return listed_staff_json(gateway, call, staff_in_path(gateway.db(), call));
 }
 
 // `tanji found` prints the links before there is a database, so the settings have their digests.
@@ -280,12 +279,12 @@ void add_first_invitations(Gateway& gateway, FieldReader& in) {
     gateway.on_start([&gateway, digests] {
         gateway.db().transaction([&](Transaction& tx) {
             tx.lock("staff");
-            const bool may_be_used = last_restore(gateway).has_value();
+            const bool may_be_used = last_restore(tx).has_value();
             if (may_be_used || tx.one("SELECT id FROM staff LIMIT 1")) {
                 return;
             }
             for (const auto& [roles, digest] : digests) {
-                store_invitation(gateway, insert_staff(gateway, "", "", roles), digest);
+                store_invitation(gateway, insert_staff(tx, "", "", roles), digest);
             }
         });
     });
@@ -325,7 +324,7 @@ void report_held_staff(Gateway& gateway, RecoveryReport& report) {
     }
     const std::string& origin = gateway.state<OfficeSettings>().origin;
     report.office = tr("Staff work in the office, the gateway's web pages at {}", origin);
-    if (!logins.empty() && open_restore(gateway)) {
+    if (!logins.empty() && open_restore(gateway.db())) {
         const Message list(fmt::to_string(fmt::join(logins, ", ")));
         report.waiting.push_back(
             tr("the logins of these staff, with their roles in brackets (a number stands for an "
@@ -342,7 +341,7 @@ void report_held_staff(Gateway& gateway, RecoveryReport& report) {
                origin,
                gateway_command(gateway, invite));
     }
-    if (open_restore(gateway)) {
+    if (open_restore(gateway.db())) {
         const Message logins_changed = tr("disabling a colleague's login, or changing their roles");
         report.untraced.push_back(
             with_screen(gateway, logins_changed, tr_in("office", "Staff and audit"), "")
@@ -392,14 +391,12 @@ std::optional<Staff> find_staff(Gateway& gateway, std::int64_t number) {
     return Staff{.number = number, .roles = roles_of_row(*person), .key = key};
 }
 
-bool is_staff_held(Gateway& gateway, std::int64_t number) {
-    return gateway.db().one("SELECT id FROM held_staff WHERE id = $1", {number}) &&
-           open_restore(gateway);
+bool is_staff_held(Database& db, std::int64_t number) {
+    return db.one("SELECT id FROM held_staff WHERE id = $1", {number}) && open_restore(db);
 }
 
-Json staff_json(Gateway& gateway, std::int64_t number) {
-    const auto person =
-        gateway.db().one("SELECT id, login, name, roles FROM staff WHERE id = $1", {number});
+Json staff_json(Database& db, std::int64_t number) {
+    const auto person = db.one("SELECT id, login, name, roles FROM staff WHERE id = $1", {number});
     return person ? staff_row_json(*person) : nullptr;
 }
 
@@ -443,15 +440,14 @@ Invitation invite_from_terminal(
         const std::string valid_name = in.text("name", 64);
         const StaffRoles valid_roles = read_roles(in);
         in.finish();
-        const std::int64_t number =
-            old ? old->integer("id") : insert_staff(gateway, valid_login, "", 0);
+        const std::int64_t number = old ? old->integer("id") : insert_staff(tx, valid_login, "", 0);
         tx.run(
             "UPDATE staff SET name = $2, roles = $3 WHERE id = $1",
             {number, valid_name, valid_roles}
         );
         invitation = invite(gateway, tx, number, valid_login, "");
         audit_event(
-            gateway,
+            tx,
             {.action = "staff invite",
              .object = std::to_string(number),
              .details = details_of_request(fields)}

@@ -22,9 +22,9 @@ StaffRoles roles_named(const std::vector<std::string>& names);
 std::optional<Staff> find_staff(Gateway& gateway, std::int64_t number);
 // Whether the person's login or invitation waits for an open recovery, because the restore may
 // have undone its disabling. A new invitation ends the wait.
-bool is_staff_held(Gateway& gateway, std::int64_t number);
+bool is_staff_held(Database& db, std::int64_t number);
 // Number, login, name and roles. Null for 0, which stands for the gateway or its terminal.
-Json staff_json(Gateway& gateway, std::int64_t number);
+Json staff_json(Database& db, std::int64_t number);
 
 // Adds an error unless the field has 2 to 32 lower-case letters, digits, dots, hyphens or
 // underscores.

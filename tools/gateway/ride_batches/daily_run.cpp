@@ -247,7 +247,7 @@ void RideRun::drop_forbidden(const DueRide& due) {
 void RideRun::plan_page(std::span<const DueRide> page) {
     const Amount grams = gateway_.state<RideSetup>().settings.daily_grams;
     const DayTotals heavy = heavy_days(db_, page, grams * micrograms_per_gram);
-    const std::map<std::string, RideHold> held = held_rides(gateway_, page);
+    const std::map<std::string, RideHold> held = held_rides(gateway_.db(), page);
     const std::set<std::string> paired =
         has_ride_pairs(db_) ? paired_tags(db_, tags_of(page)) : std::set<std::string>();
     std::map<RideState, PlannedRides> settled;

@@ -31,19 +31,18 @@ TimeS submitted_s(const client::Batch& batch) {
 }
 
 // Reports the rides of a lost batch that cannot be sent again.
-void note_lost_rides(Gateway& gateway, const std::string& batch) {
+void note_lost_rides(Database& db, const std::string& batch) {
     const Row rides =
-        gateway.db()
-            .one(
-                "SELECT COUNT(*) AS n FROM rides LEFT JOIN links ON id = link WHERE batch = $1"
-                " AND COALESCE(sent, counted) IS NOT NULL AND (id IS NULL"
-                " OR (links.ended IS NOT NULL AND rides.ended > COALESCE(covers_until, 0)))",
-                {batch}
-            )
+        db.one(
+              "SELECT COUNT(*) AS n FROM rides LEFT JOIN links ON id = link WHERE batch = $1"
+              " AND COALESCE(sent, counted) IS NOT NULL AND (id IS NULL"
+              " OR (links.ended IS NOT NULL AND rides.ended > COALESCE(covers_until, 0)))",
+              {batch}
+        )
             .value();
     if (rides.integer("n") > 0) {
         note_loss(
-            gateway,
+            db,
             "rides",
             tr("{} rides of batch {}, which the gateway cannot send again because their cards are "
                "no longer linked",
@@ -74,12 +73,12 @@ Message lost_batch_text(const client::Batch& batch, const std::vector<BatchRecor
 }
 
 // Only its header still tells which rides this lost batch may have had.
-void note_pruned_batch(Gateway& gateway, Transaction& tx, const client::Batch& batch) {
+void note_pruned_batch(Transaction& tx, const client::Batch& batch) {
     const TimeS first = required_number(batch.header, "period_start");
     const TimeS last = required_number(batch.header, "period_end");
     hold_rides_between(tx, first, last);
     note_loss(
-        gateway,
+        tx,
         "pruned",
         tr("the list of rides in batch {}, which was revoked or rejected, and which the node has "
            "since deleted. Ask the verifier which rides of {} to {} it had, and cancel the false "
@@ -98,17 +97,17 @@ void rewind_rides(Gateway& gateway, const LedgerCut& cut) {
     for (const Row& row : db.all(
              "SELECT id, state FROM ride_batches WHERE COALESCE(changed, $2) >= $1 OR sent_at >= "
              "$1",
-             {cut.time - clock_tolerance_ms / ms_per_s, watched_since(gateway)}
+             {cut.time - clock_tolerance_ms / ms_per_s, watched_since(db)}
          )) {
         gateway.need_running();
         const std::string& state = row.text("state");
-        const auto batch = find_batch(gateway, row.text("id"));
+        const auto batch = find_batch(gateway.node(), row.text("id"));
         const bool keeps_verdict = batch && (state == "submitted" || state == batch->state ||
                                              (was_issued(state) && was_issued(batch->state)));
         if (!keeps_verdict) {
             db.transaction([&](Transaction& tx) {
                 if (!batch) {
-                    note_lost_rides(gateway, row.text("id"));
+                    note_lost_rides(tx, row.text("id"));
                 }
                 rewind_ride_batch(tx, row.text("id"), batch.has_value());
             });
@@ -134,9 +133,9 @@ public:
                 first_due_.emplace(slug_of(rules->methodology.ref), time_s_max).first->second;
             due = std::min(due, first_due.try_emplace(rules->scene.key, time_s_max).first->second);
         }
-        compared_ =
-            std::max({since_, watched_since(gateway) + 1, compared_rides_mark.read_or_default(db_)}
-            );
+        compared_ = std::max(
+            {since_, watched_since(gateway.db()) + 1, compared_rides_mark.read_or_default(db_)}
+        );
     }
 
     void run() {
@@ -233,7 +232,7 @@ private:
             for (const Row& row : page) {
                 const std::string& id = row.text("id");
                 if (listed.contains(CommandId::from_hex(id).value_or(CommandId{})) ||
-                    find_batch(gateway_, id)) {
+                    find_batch(gateway_.node(), id)) {
                     continue;
                 }
                 gateway_.alarm(
@@ -254,12 +253,12 @@ private:
         const auto row = [&] { return db_.one("SELECT * FROM ride_batches WHERE id = $1", {id}); };
         std::optional<std::vector<BatchRecord>> records;
         if (may_be_lost(batch, row()) &&
-            is_lost_entry(gateway_, read_entry(gateway_, batch.leaves.at(0)))) {
+            is_lost_entry(db_, read_entry(gateway_.node(), batch.leaves.at(0)))) {
             records = gateway_.node().read_records(id);
             commit_lost_entry(gateway_, submitted_s(batch), [&](Transaction& tx) {
-                note_found(gateway_, "rides", submitted_s(batch), lost_batch_text(batch, *records));
+                note_found(tx, "rides", submitted_s(batch), lost_batch_text(batch, *records));
                 if (records->empty() && (batch.state == "revoked" || batch.state == "rejected")) {
-                    note_pruned_batch(gateway_, tx, batch);
+                    note_pruned_batch(tx, batch);
                 }
                 return adopt_lost_batch(tx, id, submitted_s(batch), *records);
             });

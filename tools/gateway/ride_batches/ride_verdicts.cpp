@@ -30,14 +30,14 @@ RecordIndexes records_in_ranges(const JsonValue::Array& ranges) {
 
 // The records that a verdict names as wrong. Of a rejection, only the leaf has them. An issued
 // batch has released them, but with later leaves also those that were revoked or corrected.
-RecordIndexes records_named_wrong(Gateway& gateway, const client::Batch& batch) {
+RecordIndexes records_named_wrong(NodeClient& node, const client::Batch& batch) {
     if (batch.state == "rejected") {
-        const LedgerEntry verdict = read_entry(gateway, batch.leaves.at(batch.leaves.size() - 1));
+        const LedgerEntry verdict = read_entry(node, batch.leaves.at(batch.leaves.size() - 1));
         return records_in_ranges(list_of(verdict.body, "except"));
     }
     RecordIndexes named = batch.issued_at ? record_indexes(batch.released) : RecordIndexes();
     if (!named.empty() && batch.leaves.size() > 2) {
-        for (const BatchRecord& each : gateway.node().read_records(batch.id)) {
+        for (const BatchRecord& each : node.read_records(batch.id)) {
             if (each.later != "excluded") {
                 named.erase(each.index);
             }
@@ -47,10 +47,10 @@ RecordIndexes records_named_wrong(Gateway& gateway, const client::Batch& batch) 
 }
 
 // The records that the batch's revocations name. Its leaves outlast its records.
-RecordIndexes records_named_revoked(Gateway& gateway, const client::Batch& batch) {
+RecordIndexes records_named_revoked(NodeClient& node, const client::Batch& batch) {
     RecordIndexes named;
     for (std::size_t i = 2; i < batch.leaves.size(); ++i) {
-        const LedgerEntry entry = read_entry(gateway, batch.leaves[i]);
+        const LedgerEntry entry = read_entry(node, batch.leaves[i]);
         if (entry.type != "activity.revoke") {
             continue;
         }
@@ -67,7 +67,7 @@ RecordIndexes records_named_revoked(Gateway& gateway, const client::Batch& batch
 void adopt_own_revocations(Gateway& gateway, const client::Batch& batch) {
     Database& db = gateway.db();
     for (std::size_t i = 2; i < batch.leaves.size(); ++i) {
-        const LedgerEntry entry = read_entry(gateway, batch.leaves[i]);
+        const LedgerEntry entry = read_entry(gateway.node(), batch.leaves[i]);
         if (entry.type != "activity.revoke" || !entry.is_of_gateway ||
             !flag_of(entry.body, "free")) {
             continue;
@@ -76,12 +76,12 @@ void adopt_own_revocations(Gateway& gateway, const client::Batch& batch) {
         const auto adopt = [&](Transaction& tx) {
             const Message text =
                 tr("the revocation of {} rides of batch {}", records.size(), batch.id);
-            note_found(gateway, "rides", entry.time, text);
+            note_found(tx, "rides", entry.time, text);
             return adopt_revocation(tx, batch.id, records);
         };
         if (has_counted_rides(db, batch.id, records)) {
-            is_lost_entry(gateway, entry) ? commit_lost_entry(gateway, entry.time, adopt)
-                                          : db.transaction(adopt);
+            is_lost_entry(db, entry) ? commit_lost_entry(gateway, entry.time, adopt)
+                                     : db.transaction(adopt);
         }
     }
 }
@@ -152,7 +152,7 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
     }
     const bool is_issued = state == BatchState::issued || state == BatchState::revoked;
     const bool is_rejected = state == BatchState::rejected;
-    const RecordIndexes refused = records_named_wrong(gateway, batch);
+    const RecordIndexes refused = records_named_wrong(node, batch);
     const RecordIndexes conflicts = records_in_conflict(node, batch);
     const TimeS correctable_until = is_issued ? batch.correctable_until.value() / ms_per_s : 0;
     const bool has_caps = versions_with_caps(gateway).contains(batch.methodology);
@@ -206,7 +206,7 @@ void apply_revocations(Gateway& gateway, const client::Batch& batch) {
     if (!batch.released || has_counted_rides(db, batch.id, record_indexes(batch.released))) {
         const std::vector<BatchRecord> records = gateway.node().read_records(batch.id);
         if (records.empty()) {  // the node has pruned them
-            revoked = records_named_revoked(gateway, batch);
+            revoked = records_named_revoked(gateway.node(), batch);
         }
         for (const BatchRecord& each : records) {
             if (!each.later.empty() && each.later != "replaced" && each.outcome != "capped") {
@@ -289,9 +289,8 @@ void follow_ride_verdicts(Gateway& gateway) {
     }
 }
 
-bool is_lost_entry(Gateway& gateway, const LedgerEntry& entry) {
-    return entry.is_of_gateway &&
-           !gateway.db().one("SELECT id FROM outbox WHERE id = $1", {entry.id});
+bool is_lost_entry(Database& db, const LedgerEntry& entry) {
+    return entry.is_of_gateway && !db.one("SELECT id FROM outbox WHERE id = $1", {entry.id});
 }
 
 void commit_lost_entry(

@@ -23,7 +23,7 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id);
 void apply_revocations(Gateway& gateway, const client::Batch& batch);
 
 // Whether a gateway of this member has sent the command, and this database's outbox lacks it.
-bool is_lost_entry(Gateway& gateway, const LedgerEntry& entry);
+bool is_lost_entry(Database& db, const LedgerEntry& entry);
 // Runs `adopt`, doubts the rides that it returns, and reports the loss, in one transaction.
 void commit_lost_entry(
     Gateway& gateway, TimeS time, const std::function<std::vector<LostChange>(Transaction&)>& adopt

@@ -18,10 +18,10 @@ const Mark<std::int64_t> next_delivery_mark{"rides.delivery"};
 
 // Adds to a mark that is at least `min`, and returns its value before.
 std::int64_t advance_mark(
-    Gateway& gateway, const Mark<std::int64_t>& mark, std::int64_t min, std::int64_t step
+    Database& db, const Mark<std::int64_t>& mark, std::int64_t min, std::int64_t step
 ) {
-    const std::int64_t next = std::max(min, mark.read_or_default(gateway.db()));
-    mark.write(gateway.db(), next + step);
+    const std::int64_t next = std::max(min, mark.read_or_default(db));
+    mark.write(db, next + step);
     return next;
 }
 
@@ -94,14 +94,12 @@ void with_deliveries_locked(Database& db, const std::function<void()>& work) {
     db.exclusively("deliveries", true, work);
 }
 
-facts::Stamp take_stamps(Gateway& gateway, Transaction& /*tx*/, std::int64_t count) {
-    return advance_mark(
-        gateway, next_stamp_mark, clock_ms() * (stamps_per_s / ms_per_s), 2 * count
-    );
+facts::Stamp take_stamps(Transaction& tx, std::int64_t count) {
+    return advance_mark(tx, next_stamp_mark, clock_ms() * (stamps_per_s / ms_per_s), 2 * count);
 }
 
-void insert_delivery(Gateway& gateway, Transaction& tx, DeliveryRow& delivery) {
-    delivery.id = static_cast<facts::DeliveryId>(advance_mark(gateway, next_delivery_mark, 1, 1));
+void insert_delivery(Transaction& tx, DeliveryRow& delivery) {
+    delivery.id = static_cast<facts::DeliveryId>(advance_mark(tx, next_delivery_mark, 1, 1));
     delivery.arrived = now();
     tx.run(
         "INSERT INTO deliveries (id, scene, name, name_key, fingerprint, map, arrived, as_of,"

@@ -74,9 +74,9 @@ void with_deliveries_locked(Database& db, const std::function<void()>& work);
 // Stamps order deliveries and requests, so that the newest statement about a ride decides. This
 // reserves `count` stamps that are later than all before, and returns the first. They are two
 // apart, because an inherited fact may have to lie between them.
-facts::Stamp take_stamps(Gateway& gateway, Transaction& tx, std::int64_t count = 1);
+facts::Stamp take_stamps(Transaction& tx, std::int64_t count = 1);
 // Sets `id` and `arrived`. No id is used twice.
-void insert_delivery(Gateway& gateway, Transaction& tx, DeliveryRow& delivery);
+void insert_delivery(Transaction& tx, DeliveryRow& delivery);
 // Stores its state, time, row count and decision. With `marks_due`, its account days are derived
 // again.
 void update_delivery(Transaction& tx, const DeliveryRow& delivery, bool marks_due);

@@ -20,8 +20,8 @@ using facts::Fact;
 const Mark<Day> facts_floor_mark{"rides.floor"};
 
 // The first day whose facts are still kept.
-Day facts_floor(Gateway& gateway) {
-    return facts_floor_mark.read_or_default(gateway.db());
+Day facts_floor(Database& db) {
+    return facts_floor_mark.read_or_default(db);
 }
 
 std::pair<TimeS, std::size_t> key_of_fact(const Fact& fact) {
@@ -103,7 +103,7 @@ std::int64_t StoredRide::checksum() const {
 FactPage::FactPage(Gateway& gateway, const Deliveries& assumed)
     : gateway_(gateway),
       db_(gateway.db()),
-      floor_(facts_floor(gateway)),
+      floor_(facts_floor(gateway.db())),
       deliveries_(assumed.begin(), assumed.end()) {
     deliveries_[facts::inherited] = {.is_live = true, .is_dated = true};
 }
@@ -558,7 +558,7 @@ void delete_old_facts(Gateway& gateway, Day day) {
             db.transaction([&](Transaction& tx) {
                 lock_facts(tx);
                 // The floor never falls, because a longer retention period restores no fact.
-                facts_floor_mark.write(tx, std::max(facts_floor(gateway), day));
+                facts_floor_mark.write(tx, std::max(facts_floor(tx), day));
                 deleted = delete_page(tx);
             });
         }

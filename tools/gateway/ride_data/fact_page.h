@@ -240,8 +240,8 @@ void purge_facts_of(Gateway& gateway, Transaction& tx, const std::string& accoun
 void derive_rides_of(Gateway& gateway, const UserId& account);
 
 // For the beginning and the end of a recovery of the database.
-void begin_repeats(Gateway& gateway, Transaction& tx);
-void end_repeats(Gateway& gateway, Transaction& tx);
+void begin_repeats(Transaction& tx);
+void end_repeats(Transaction& tx);
 
 // Deletes the facts that ended before `day`, and the deliveries that have no later ones.
 void delete_old_facts(Gateway& gateway, Day day);

@@ -41,29 +41,29 @@ facts::Stamp stamp_after(const LostValues& lost) {
 
 }  // namespace
 
-void begin_repeats(Gateway& gateway, Transaction& tx) {
+void begin_repeats(Transaction& tx) {
     if (!repeats_ended_mark.is_cleared(tx)) {
         // A reverted gateway takes corrections until the loss is detected, and the repeats must not
         // undo them. So the period begins where the surviving data has certainly ended.
-        const TimeS data_ends = open_restore(gateway).value().from + unnoticed_absence_s;
+        const TimeS data_ends = open_restore(tx).value().from + unnoticed_absence_s;
         repeats_began_mark.write(tx, std::min(present_stamp(), data_ends * stamps_per_s));
         repeats_ended_mark.clear(tx);
     }
 }
 
-void end_repeats(Gateway& gateway, Transaction& tx) {
-    if (open_restore(gateway)) {
+void end_repeats(Transaction& tx) {
+    if (open_restore(tx)) {
         repeats_ended_mark.write(tx, present_stamp());
     }
 }
 
 const FactPage::RepeatPeriod& FactPage::repeat_period() {
     if (!repeats_) {
-        const TimeS detected = last_restore(gateway_).value_or(LostPeriod()).until;
+        const TimeS detected = last_restore(gateway_.db()).value_or(LostPeriod()).until;
         repeats_ = RepeatPeriod{
             .detected = detected,
             .since = repeats_began_mark.read(gateway_.db()).value_or(detected * stamps_per_s),
-            .is_open = open_restore(gateway_).has_value(),
+            .is_open = open_restore(gateway_.db()).has_value(),
         };
     }
     return repeats_.value();

@@ -128,8 +128,8 @@ void pair_moved_rides(Transaction& tx, const std::map<std::string, std::string>&
 
 // The tags of new rides that may be lost records under other tags. A gate ride's tag changes with
 // its times, and another ride's only with its number. A wrong time zone adds less than a day.
-std::set<std::string> find_duplicates(Gateway& gateway, std::span<const DueRide> due) {
-    const auto restore = last_restore(gateway);
+std::set<std::string> find_duplicates(Database& db, std::span<const DueRide> due) {
+    const auto restore = last_restore(db);
     std::map<std::string, std::vector<const DueRide*>> by_shape;
     for (const DueRide& ride : due) {
         if (restore && ride.wanted && !ride.counted && ride.ended < restore->until + tools::day_s) {
@@ -138,7 +138,7 @@ std::set<std::string> find_duplicates(Gateway& gateway, std::span<const DueRide>
     }
     std::set<std::string> duplicates;
     for (const Row& row : run_in_bulk(
-             gateway.db(),
+             db,
              "SELECT ride_holds.* FROM ride_holds CROSS JOIN rides WHERE shape IN ({})"
              " AND rides.tag = ride_holds.tag"
              " AND COALESCE(sent, counted, CASE WHEN link IS NULL THEN refused END) LIKE '#%'",
@@ -212,9 +212,8 @@ void hold_rides_between(Transaction& tx, TimeS first, TimeS last) {
     tx.run("UPDATE ride_holds SET is_released = 0 WHERE is_released = 1");
 }
 
-bool may_hold_rides(Gateway& gateway) {
-    return open_restore(gateway) || has_ride_holds(gateway.db()) ||
-           held_periods_mark.read(gateway.db());
+bool may_hold_rides(Database& db) {
+    return open_restore(db) || has_ride_holds(db) || held_periods_mark.read(db);
 }
 
 void review_ride_holds(
@@ -299,15 +298,14 @@ void share_ride_holds(Transaction& tx, std::span<const RidePair> pairs) {
     review_ride_holds(tx, tags);
 }
 
-std::map<std::string, RideHold> held_rides(Gateway& gateway, std::span<const DueRide> due) {
-    Database& db = gateway.db();
+std::map<std::string, RideHold> held_rides(Database& db, std::span<const DueRide> due) {
     StoredHolds holds;
     std::set<std::string> duplicates;
     if (has_ride_holds(db)) {
         holds = read_holds(db, tags_of(due));
-        duplicates = find_duplicates(gateway, due);
+        duplicates = find_duplicates(db, due);
     }
-    const std::optional<LostPeriod> open = open_restore(gateway);
+    const std::optional<LostPeriod> open = open_restore(db);
     for (const auto& [first, last] : held_periods_mark.read_or_default(db)) {
         for (const DueRide& ride : due) {
             if (ride.wanted && ride.wanted != ride.counted && ride.ended >= first &&

@@ -46,7 +46,7 @@ struct LostValues {
 
 bool has_ride_holds(Database& db);
 // If not, held_rides() finds none.
-bool may_hold_rides(Gateway& gateway);
+bool may_hold_rides(Database& db);
 
 // Doubts the rides of a lost entry of that time, and notes what it has undone.
 void doubt_rides(Transaction& tx, TimeS time, std::span<const LostChange> changes);
@@ -81,7 +81,7 @@ enum class RideHold : std::uint8_t {
     duplicate,
 };
 // The held ones among a page of due_rides() or contested_rides(), by tag.
-std::map<std::string, RideHold> held_rides(Gateway& gateway, std::span<const DueRide> due);
+std::map<std::string, RideHold> held_rides(Database& db, std::span<const DueRide> due);
 // A person has decided that the `wanted` of these rides is right.
 void release_rides(Transaction& tx, std::span<const DueRide> due);
 

@@ -7,13 +7,13 @@
 
 namespace tanji::gateway {
 
-std::vector<Message> ending_versions(Gateway& gateway, const RideRules& rules) {
+std::vector<Message> ending_versions(NodeClient& node, const RideRules& rules) {
     constexpr TimeMs notice_ms = 30 * ms_per_day;
     constexpr TimeMs never = INT64_MAX;
     const SceneSettings& scene = rules.scene;
     TimeMs used_until = 0;
     TimeMs others_until = 0;
-    for (const auto& each : gateway.node().list<reply::Document>("/v1/methodologies")) {
+    for (const auto& each : node.list<reply::Document>("/v1/methodologies")) {
         TimeMs end = each.withdrawn_from.value_or(never);
         const auto used = std::ranges::find(rules.versions, each.ref, &ledger::Methodology::ref);
         if (used != rules.versions.end()) {
@@ -47,7 +47,7 @@ std::vector<Message> ending_versions(Gateway& gateway, const RideRules& rules) {
             scene.is_pinned ? tr("set follow_versions = true beside `methodology`")
                             : tr("adapt its map to another version, name that in `methodology`"));
     }
-    for (const auto& each : gateway.node().list<reply::Document>("/v1/factors")) {
+    for (const auto& each : node.list<reply::Document>("/v1/factors")) {
         if (each.superseded && !scene.factors.empty() && each.ref == rules.factors.front().ref()) {
             add(each.ref,
                 *each.superseded + ledger::factor_grace_ms,
@@ -59,13 +59,13 @@ std::vector<Message> ending_versions(Gateway& gateway, const RideRules& rules) {
 
 void alarm_of_ending_versions(Gateway& gateway) {
     for (const RideRulesPtr& rules : gateway.state<RideSetup>().last_valid_rules(gateway)) {
-        for (const Message& ending : ending_versions(gateway, *rules)) {
+        for (const Message& ending : ending_versions(gateway.node(), *rules)) {
             gateway.alarm("version_ending", ending.english, ending);
         }
     }
 }
 
-bool has_scene_ended(Gateway& gateway, const RideRules& rules, Day day) {
+bool has_scene_ended(NodeClient& node, const RideRules& rules, Day day) {
     const auto continues = [&](const reply::Document& version) {
         const auto expiry = parse_date(version.valid_to.value_or(""));
         return slug_of(version.ref) == slug_of(rules.methodology.ref) &&
@@ -73,8 +73,7 @@ bool has_scene_ended(Gateway& gateway, const RideRules& rules, Day day) {
                (!expiry || day < day_from_civil(*expiry));
     };
     const auto versions = tools::try_call([&] {
-        return read_replies<reply::Document>(gateway.node().anonymous().get_list("/v1/methodologies"
-        ));
+        return read_replies<reply::Document>(node.anonymous().get_list("/v1/methodologies"));
     });
     return versions && std::ranges::none_of(*versions, continues);
 }
@@ -82,7 +81,7 @@ bool has_scene_ended(Gateway& gateway, const RideRules& rules, Day day) {
 bool have_all_scenes_ended(Gateway& gateway) {
     return std::ranges::all_of(
         gateway.state<RideSetup>().last_valid_rules(gateway),
-        [&](const RideRulesPtr& rules) { return has_scene_ended(gateway, *rules, today()); }
+        [&](const RideRulesPtr& rules) { return has_scene_ended(gateway.node(), *rules, today()); }
     );
 }
 

@@ -37,7 +37,7 @@ std::int64_t delivery_of_ride(FactPage& page, const std::string& tag) {
 std::map<HeldGroup, std::vector<DueRide>> group_held_rides(
     Gateway& gateway, std::span<const DueRide> rides, bool are_contested
 ) {
-    const std::map<std::string, RideHold> held = held_rides(gateway, rides);
+    const std::map<std::string, RideHold> held = held_rides(gateway.db(), rides);
     const auto tags = std::views::keys(held);
     FactPage page(gateway);
     page.load({}, {tags.begin(), tags.end()});
@@ -63,7 +63,7 @@ void each_held_group(
     const std::function<void(const RideRules&, HeldGroup, std::span<const DueRide>)>& visit
 ) {
     Database& db = gateway.db();
-    if (!gateway.has("rides") || !may_hold_rides(gateway)) {
+    if (!gateway.has("rides") || !may_hold_rides(db)) {
         return;
     }
     derive_due(gateway);
@@ -161,7 +161,7 @@ void report_lost_deliveries(Gateway& gateway, const LostPeriod& lost, RecoveryRe
                                     "backup, which arrived at {})",
                                     last->name,
                                     tools::local_time_text(last->arrived * ms_per_s))
-                               : tr("every file that you delivered {}", lost_since(gateway));
+                               : tr("every file that you delivered {}", lost_since(db));
     const Message screen = tr_in("office", "Deliveries");
     if (const auto& inbox = gateway.state<RideSetup>().settings.inbox; !inbox.empty()) {
         const std::string folder = absolute(inbox).lexically_normal().string();
@@ -186,7 +186,7 @@ void report_lost_deliveries(Gateway& gateway, const LostPeriod& lost, RecoveryRe
     report.to_resend.push_back(
         tr("If your own software reports rides with POST /v1/rides, have it repeat the requests "
            "that it made {}, oldest first, including those after the restore.",
-           lost_since(gateway))
+           lost_since(db))
     );
     for (const DeliveryRow& held : find_deliveries(db, "WHERE state = 'held' ORDER BY id", {})) {
         const Message decision =
@@ -243,7 +243,7 @@ void release_delivery(Gateway& gateway, std::int64_t delivery) {
 
 void report_ride_recovery(Gateway& gateway, RecoveryReport& report) {
     Database& db = gateway.db();
-    if (const auto lost = open_restore(gateway)) {
+    if (const auto lost = open_restore(db)) {
         report_lost_deliveries(gateway, *lost, report);
     }
     for (const auto& [group, sum] : sum_held_rides(gateway, report.deadline)) {

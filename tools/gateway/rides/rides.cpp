@@ -136,7 +136,7 @@ Part::Files first_ride_files(const JsonValue* section) {
 }
 
 Json show_ride_rows(Gateway& gateway, Call& call) {
-    audit_object(gateway, call);
+    audit_object(gateway.db(), call);
     const std::string batch = call.parameter("batch");
     Database& db = gateway.db();
     need(
@@ -189,7 +189,7 @@ void check_ride_supply(Gateway& gateway) {
             newest && newest->name.empty() ? 2 * tools::day_s : tools::day_s;
         if (scenes.size() > 1 &&
             now() - (newest ? newest->arrived : gateway.since()) > silence_max_s &&
-            !has_scene_ended(gateway, *rules, today())) {
+            !has_scene_ended(gateway.node(), *rules, today())) {
             gateway.alarm(
                 "no_rides",
                 scene.name,
@@ -340,7 +340,7 @@ void check_scene(Gateway& gateway, const RideRules& rules) {
             );
         }
     }
-    for (const Message& ending : ending_versions(gateway, rules)) {
+    for (const Message& ending : ending_versions(gateway.node(), rules)) {
         gateway.warn(ending);
     }
     const std::string& programme = rules.scene.programme;
@@ -414,12 +414,12 @@ void add_rides(Gateway& gateway, FieldReader& in) {
             .name = "rides",
             .on_restore =
                 [&gateway, &setup](Transaction& tx, const LostPeriod& lost) {
-                    begin_repeats(gateway, tx);
+                    begin_repeats(tx);
                     if (!setup.settings.inbox.empty()) {
                         note_files_of_outage(gateway, lost);
                     }
                 },
-            .on_finish = [&gateway](Transaction& tx) { end_repeats(gateway, tx); },
+            .on_finish = [](Transaction& tx) { end_repeats(tx); },
             .reconcile = std::bind_front(reconcile_rides, std::ref(gateway)),
             .report = std::bind_front(report_ride_recovery, std::ref(gateway)),
         }
@@ -427,7 +427,7 @@ void add_rides(Gateway& gateway, FieldReader& in) {
 
     // This comes before the inbox, so that files which are delivered again count as new statements.
     gateway.every_round("rides_reconcile", [&gateway] { reconcile_if_due(gateway, "rides"); });
-    gateway.every_round("rides_tidy", [&gateway] { discard_unread_deliveries(gateway); });
+    gateway.every_round("rides_tidy", [&gateway] { discard_unread_deliveries(gateway.db()); });
     if (!setup.settings.inbox.empty()) {
         const auto inbox = std::make_shared<RideInbox>(gateway);
         gateway.every_round("rides_inbox", [inbox] { inbox->read_files(); });

@@ -144,7 +144,8 @@ void add_ride_deadlines(
             {rules->scene.key}
         );
         const Day first = unsent->is_null("oldest") ? today() : day_of(unsent->integer("oldest"));
-        if (today() - first >= unsent_patience_days && !has_scene_ended(gateway, *rules, first)) {
+        if (today() - first >= unsent_patience_days &&
+            !has_scene_ended(gateway.node(), *rules, first)) {
             const Day last = day_of(unsent->integer("newest"));
             add("unsent", rules->scene.name, windows.next_loss(rules->scene.key, first, last));
         }

@@ -79,7 +79,7 @@ Json import_coupons(Gateway& gateway, Call& call) {
     const std::vector<std::string> codes = read_coupon_codes(in);
     const auto valid_until = read_valid_until(in);
     in.finish();
-    need_command_type(gateway, "offer.restock");
+    need_command_type(gateway.node(), "offer.restock");
     const std::string offer = offer_in_path(gateway, call);
     const client::Offer published = read_offer(gateway, offer);
     need(

@@ -176,7 +176,7 @@ void alarm_waiting_coupon(Gateway& gateway, const JsonValue& order) {
 
 void serve_coupon_order(Gateway& gateway, CouponOffer& offer, const JsonValue& order) {
     bool is_served = false;
-    if (wants_coupon(order) && open_restore(gateway)) {
+    if (wants_coupon(order) && open_restore(gateway.db())) {
         if (offer.unserved == 0) {  // once a round, because each alarm is a transaction
             alarm_waiting_coupon(gateway, order);
         }
@@ -273,7 +273,7 @@ void update_coupon_pause(Gateway& gateway, const std::string& id, const JsonValu
     const auto is_due = [&](const client::Offer& offer) {
         if (has_codes || !suits_coupons(offer)) {
             return pause_of(offer.terms, clock_ms()) == client::Pause::for_codes &&
-                   !open_restore(gateway);
+                   !open_restore(db);
         }
         return flag_of(published, "open") && offer.terms.opens_at <= clock_ms() &&
                required_amount(member_of(published, "stock"), "remaining") > 0;
@@ -380,7 +380,7 @@ void repeat_lost_coupon_sale(Gateway& gateway, const Row& coupon) {
         } else {
             finish_coupon(tx, offer, id, false);
             note_loss(
-                gateway,
+                tx,
                 "coupons",
                 tr("the coupon sale {} of {}: its code is burned, which means that it is not sold "
                    "again, because the buyer may have seen it",
@@ -468,7 +468,7 @@ void report_waiting_coupons(
 }
 
 void report_coupon_recovery(Gateway& gateway, RecoveryReport& report) {
-    const auto lost = open_restore(gateway);
+    const auto lost = open_restore(gateway.db());
     if (!lost) {
         return;
     }
@@ -503,7 +503,7 @@ void report_coupon_recovery(Gateway& gateway, RecoveryReport& report) {
     if (offers.empty()) {
         return;
     }
-    if (open_restore(gateway)) {
+    if (open_restore(db)) {
         report_waiting_coupons(gateway, offers, report);
     }
     report.untraced.push_back(with_screen(
@@ -519,7 +519,7 @@ void report_coupon_recovery(Gateway& gateway, RecoveryReport& report) {
 void serve_coupons(Gateway& gateway) {
     Database& db = gateway.db();
     reconcile_if_due(gateway, "coupons");
-    const auto lost = last_restore(gateway);
+    const auto lost = last_restore(db);
     const bool may_lack_offers = lost && now() < lost->until + coupon_recovery_s;
     if (!may_lack_offers && !db.one("SELECT offer FROM coupon_offers LIMIT 1")) {
         return;

@@ -192,7 +192,7 @@ Json take_signed_details(Gateway& gateway, const Call& call, const WalletUrls& o
 
 // Setting details is idempotent, so the caller's retry replaces the outbox.
 Json set_own_details(Gateway& gateway, const Call& call, const WalletUrls& wallets) {
-    need_command_type(gateway, "offer.revise");
+    need_command_type(gateway.node(), "offer.revise");
     const std::string offer = offer_in_path(gateway, call);
     need_offer_role(call, [&] { return suits_coupons(read_offer(gateway, offer)); });
     FieldReader in = call.fields();
@@ -240,7 +240,7 @@ Json show_own_details(Gateway& gateway, const Call& call) {
     });
 }
 
-Json list_details(Gateway& gateway, const Call& call) {
+Json list_details(Database& db, const Call& call) {
     const std::string list = call.parameter("offers");
     std::vector<std::string> offers;
     for (const auto offer : std::views::split(list, ',')) {
@@ -255,7 +255,7 @@ Json list_details(Gateway& gateway, const Call& call) {
     );
     std::vector<Json> found;
     for (const std::string& offer : offers) {
-        if (auto details = stored_details(gateway.db(), offer)) {
+        if (auto details = stored_details(db, offer)) {
             found.push_back(*std::move(details));
         }
     }
@@ -346,7 +346,7 @@ void follow_withheld_offers(Gateway& gateway) {
 void add_offer_details(Gateway& gateway, FieldReader&) {
     if (gateway.has("wallet") || gateway.has("shop")) {
         gateway.route("GET /v1/offer-details?offers", anyone, [&gateway](const Call& call) {
-            return list_details(gateway, call);
+            return list_details(gateway.db(), call);
         });
         every(gateway, withheld_check_s, "withheld_details", follow_withheld_offers);
     }

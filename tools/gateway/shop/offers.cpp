@@ -104,7 +104,7 @@ Json send_offer_command(
     const std::function<tools::Draft()>& draft,
     const std::function<void(Transaction&)>& alongside = {}
 ) {
-    need_command_type(gateway, type);
+    need_command_type(gateway.node(), type);
     const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
         return Submission{.body = gateway.node().command(id, draft()), .alongside = alongside};
     });
@@ -209,9 +209,9 @@ Json change_own_offer(Gateway& gateway, Call& call) {
 
 }  // namespace
 
-void need_command_type(Gateway& gateway, std::string_view type) {
+void need_command_type(NodeClient& node, std::string_view type) {
     need(
-        gateway.node().may_sign(type),
+        node.may_sign(type),
         403,
         "key_insufficient",
         tr("the gateway's key may not sign {}; it needs a service key with that type", type)

@@ -204,7 +204,7 @@ Json reserve_at_counter(Gateway& gateway, Call& call) {
     const std::string order = in.document("order", 10'000);
     in.finish();
     const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
-        const std::string account = user_named(gateway, user).account;
+        const std::string account = user_named(gateway.db(), user).account;
         const client::OfferTerms terms = read_offer(gateway, offer).terms;
         // The ledger refuses a total that is not the price, so the bound changes no valid one.
         const Amount price = std::min(terms.price, FieldReader::integer_max);
@@ -297,15 +297,16 @@ void rewind_sales(Gateway& gateway, const std::optional<LedgerCut>& cut) {
 
 // The outbox knows each lost command, unless the database went back too.
 void report_lost_sales(Gateway& gateway, RecoveryReport& report) {
-    if (open_rewind(gateway) && (report.lost.contains("redemption") ||
-                                 report.lost.contains("offer") || open_restore(gateway))) {
+    if (open_rewind(gateway.db()) &&
+        (report.lost.contains("redemption") || report.lost.contains("offer") ||
+         open_restore(gateway.db()))) {
         report.to_resend.push_back(
             tr("Repeat your requests for offers, sales and refunds {}, each with its "
                "Idempotency-Key. Do this at once: a sale stays unpaid if its order has expired.",
-               lost_since(gateway))
+               lost_since(gateway.db()))
         );
     }
-    if (open_rewind(gateway)) {
+    if (open_rewind(gateway.db())) {
         report.untraced.push_back(
             tr("selling, refunding or changing an offer, at a till or in the office (`tanji sales` "
                "lists the sales that the ledger still has; repeat the others at once, before their "

@@ -27,7 +27,7 @@ JsonValue execute_once(
 std::string sales_after(Gateway& gateway, std::string_view leaf, int limit);
 
 // Throws 403 `key_insufficient` unless the gateway's key may sign this type.
-void need_command_type(Gateway& gateway, std::string_view type);
+void need_command_type(NodeClient& node, std::string_view type);
 // The full ID of this merchant's offer in the request's path. Throws 404 `offer_unknown`.
 std::string offer_in_path(const Gateway& gateway, const Call& call);
 // An offer as the node shows it. Throws 404 `offer_unknown`.

@@ -32,7 +32,7 @@ Amount points_for_yuan(const GrantTerms& terms, std::int64_t yuan) {
 }
 
 GrantTermsPtr need_goodwill_terms(Gateway& gateway, const std::string& account) {
-    const auto user = user_of_account(gateway, account);
+    const auto user = user_of_account(gateway.db(), account);
     need(
         !user || !user->is_suspended(),
         409,
@@ -88,8 +88,8 @@ Amount goodwill_of_month(Gateway& gateway, const std::string& account) {
 
 // The ID of a case's goodwill grant changes only after a grant has failed, so the ledger pays a
 // case once.
-std::string grant_id_of_case(Gateway& gateway, const Row& row) {
-    const auto failed = gateway.db().one(
+std::string grant_id_of_case(Database& db, const Row& row) {
+    const auto failed = db.one(
         "SELECT COUNT(*) AS n FROM messages WHERE case_id = $1 AND kind = 'unpaid'",
         {row.integer("id")}
     );
@@ -114,7 +114,7 @@ void give_goodwill(
     const bool exceeds_clerk =
         gateway.count(fmt::format("goodwill:{}", answer.author.value()), points) >
         points_for_yuan(terms, limits.clerk_day);
-    const std::string id = grant_id_of_case(gateway, row);
+    const std::string id = grant_id_of_case(tx, row);
     // A case that a restore has lost returns with another number, so only a person can tell.
     const bool may_repeat = !unclaimed_grants(gateway, account, "goodwill").empty();
     const bool is_known = state_of_grant(gateway, account, id).has_value();  // it pays nothing
@@ -148,7 +148,7 @@ void give_goodwill(
 }
 
 Json answer_case(Gateway& gateway, Call& call) {
-    const Row row = workable_case(gateway, call, "citizen");
+    const Row row = workable_case(gateway.db(), call, "citizen");
     const std::int64_t id = row.integer("id");
     const std::int64_t clerk = call.staff.value().number;
     FieldReader in = call.fields();
@@ -173,14 +173,15 @@ Json answer_case(Gateway& gateway, Call& call) {
         } else {
             close_case(tx, id, "answered", clerk);
         }
-        add_message(gateway, answer);
+        add_message(tx, answer);
     });
     return json_object({{"state", terms ? "waiting" : "closed"}});
 }
 
 // Nothing while that is undecided. A grant that is `revoking` may still stay paid.
 std::optional<bool> is_goodwill_paid(Gateway& gateway, const Row& row) {
-    const auto grant = state_of_grant(gateway, row.text("account"), grant_id_of_case(gateway, row));
+    const auto grant =
+        state_of_grant(gateway, row.text("account"), grant_id_of_case(gateway.db(), row));
     if (!grant) {
         return false;
     }
@@ -222,8 +223,8 @@ void follow_goodwill(Gateway& gateway) {
     }
 }
 
-TimeS lost_goodwill_since(Gateway& gateway) {
-    return lost_goodwill_mark.read(gateway.db()).value_or(time_s_max);
+TimeS lost_goodwill_since(Database& db) {
+    return lost_goodwill_mark.read(db).value_or(time_s_max);
 }
 
 // No clerk can answer a closed case again, so the gateway repeats its grant after a rewind. One
@@ -240,10 +241,10 @@ void repeat_lost_goodwill(Gateway& gateway) {
         for (const Row& row : tx.all(
                  "SELECT cases.*, points FROM cases JOIN messages ON case_id = cases.id"
                  " WHERE outcome = 'compensated' AND closed >= $1 AND messages.kind = 'answer'",
-                 {lost_goodwill_since(gateway)}
+                 {lost_goodwill_since(tx)}
              )) {
             const Grant grant{
-                .id = grant_id_of_case(gateway, row),
+                .id = grant_id_of_case(tx, row),
                 .account = row.text("account"),
                 .points = row.integer("points"),
                 .reason = "goodwill",
@@ -257,10 +258,10 @@ void repeat_lost_goodwill(Gateway& gateway) {
 }
 
 void add_goodwill_job(Gateway& gateway) {
-    const auto on_rewind = [&gateway](Transaction& tx, const LedgerCut& cut) {
+    const auto on_rewind = [](Transaction& tx, const LedgerCut& cut) {
         tx.lock(lost_goodwill_mark.name());
         const TimeS since = std::max<TimeS>(cut.time - clock_tolerance_ms / ms_per_s, 0);
-        lost_goodwill_mark.write(tx, std::min(since, lost_goodwill_since(gateway)));
+        lost_goodwill_mark.write(tx, std::min(since, lost_goodwill_since(tx)));
     };
     add_recovery_steps(gateway, {.name = "goodwill", .on_rewind = on_rewind});
     gateway.every_round("goodwill", [&gateway] {

@@ -49,7 +49,7 @@ void need_own_subject(Gateway& gateway, const NewCase& fields) {
     }
     need(
         fields.redemption.empty() ||
-            read_case_order(gateway, fields.redemption).text_in("account") == fields.account,
+            read_case_order(gateway.node(), fields.redemption).text_in("account") == fields.account,
         404,
         "redemption_unknown",
         tr("there is no such purchase")
@@ -78,7 +78,7 @@ Json open_own_case(Gateway& gateway, const Call& call) {
     Database& db = gateway.db();
     Json opened = nullptr;
     db.transaction([&](Transaction& tx) {
-        const OpenedCase one = open_citizen_case(gateway, tx, reference, fields, text);
+        const OpenedCase one = open_citizen_case(tx, reference, fields, text);
         const auto open = tx.all(
             "SELECT id FROM cases WHERE account = $1 AND source = 'citizen' AND closed IS NULL "
             "AND kind <> 'rebind'",
@@ -98,9 +98,9 @@ Json open_own_case(Gateway& gateway, const Call& call) {
 
 // `rows` is a table with a condition on the account, $1.
 std::vector<Row> own_newest_rows(
-    Gateway& gateway, const Call& call, const User& user, std::string_view rows
+    Database& db, const Call& call, const User& user, std::string_view rows
 ) {
-    return gateway.db().all(
+    return db.all(
         fmt::format("SELECT * FROM {} AND id < $2 ORDER BY id DESC LIMIT $3", rows),
         {user.account,
          number_parameter(call, "after", FieldReader::integer_max),
@@ -111,18 +111,21 @@ std::vector<Row> own_newest_rows(
 Json list_own_cases(Gateway& gateway, const Call& call) {
     const User user = user_seeking_help(gateway, call);
     return page_of(
-        own_newest_rows(gateway, call, user, "cases WHERE account = $1 AND source = 'citizen'"),
+        own_newest_rows(
+            gateway.db(), call, user, "cases WHERE account = $1 AND source = 'citizen'"
+        ),
         std::bind_front(own_case_json, std::ref(gateway))
     );
 }
 
 Json list_own_messages(Gateway& gateway, const Call& call) {
     const User user = user_of_token(gateway, call);
-    auto rows = own_newest_rows(gateway, call, user, "messages WHERE account = $1");
+    auto rows = own_newest_rows(gateway.db(), call, user, "messages WHERE account = $1");
     const auto is_of_case = [](const Row& row) { return !row.is_null("case_id"); };
     if (std::ranges::any_of(rows, is_of_case) && !may_use_help(gateway, call, user)) {
-        rows =
-            own_newest_rows(gateway, call, user, "messages WHERE account = $1 AND case_id IS NULL");
+        rows = own_newest_rows(
+            gateway.db(), call, user, "messages WHERE account = $1 AND case_id IS NULL"
+        );
     }
     return page_of(std::move(rows), [](const Row& row) {
         return json_object({
@@ -139,15 +142,15 @@ Json list_own_messages(Gateway& gateway, const Call& call) {
 
 // The order of an open case, as a clerk may see it: with days instead of times, and without its
 // pickup code. Null if the node does not answer, so that the case stays readable.
-Json purchase_json(Gateway& gateway, const Row& row) {
+Json purchase_json(NodeClient& node, const Row& row) {
     if (row.is_null("redemption") || state_of_case(row) == CaseState::closed) {
         return nullptr;
     }
-    const Answer order = gateway.node().get("/v1/redemptions/" + row.text("redemption"));
+    const Answer order = node.get("/v1/redemptions/" + row.text("redemption"));
     if (!order.ok()) {
         return nullptr;
     }
-    const auto redemption = client::read_redemption(order.json, gateway.node().rules());
+    const auto redemption = client::read_redemption(order.json, node.rules());
     const auto day = [](std::optional<TimeMs> time) {
         return time ? Json(text_of_day(day_of((*time - 1) / ms_per_s))) : Json(nullptr);
     };
@@ -167,14 +170,14 @@ Json purchase_json(Gateway& gateway, const Row& row) {
 
 Json case_with_context(Gateway& gateway, const Row& row) {
     Json card = nullptr;
-    if (const auto link = card_of_case(gateway, row)) {
+    if (const auto link = card_of_case(gateway.db(), row)) {
         card =
             json_object({{"peer", link->text("peer")}, {"hint", hint_of_card(link->text("hint"))}});
     }
     return case_json(gateway, row)
         .add({
             {"card", card},
-            {"purchase", purchase_json(gateway, row)},
+            {"purchase", purchase_json(gateway.node(), row)},
             {"goodwill", goodwill_json(gateway, row)},
         });
 }
@@ -220,8 +223,8 @@ NewCase read_case_subject(FieldReader& in, bool is_forwarded) {
     return fields;
 }
 
-Row workable_case(Gateway& gateway, Call& call, std::string_view source) {
-    Row row = case_in_path(gateway, call);
+Row workable_case(Database& db, Call& call, std::string_view source) {
+    Row row = case_in_path(db, call);
     need(row.text("source") == source, 409, "other_source", tr("this is another kind of case"));
     need(
         row.text("kind") != "recovery_disputed",
@@ -233,15 +236,15 @@ Row workable_case(Gateway& gateway, Call& call, std::string_view source) {
     return row;
 }
 
-std::optional<Row> card_of_case(Gateway& gateway, const Row& row) {
+std::optional<Row> card_of_case(Database& db, const Row& row) {
     const char* const table = row.is_null("peer") ? "user_links" : "links";
-    return gateway.db().one(
+    return db.one(
         fmt::format("SELECT peer, hint FROM {} WHERE id = $1", table), {row.text("link")}
     );
 }
 
-JsonValue read_case_order(Gateway& gateway, const std::string& order) {
-    Answer answer = gateway.node().get("/v1/redemptions/" + order);
+JsonValue read_case_order(NodeClient& node, const std::string& order) {
+    Answer answer = node.get("/v1/redemptions/" + order);
     if (!answer.ok() && answer.status != 400 && answer.status != 404 &&
         answer.code() != "forbidden") {
         throw answer.problem();

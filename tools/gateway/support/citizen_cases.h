@@ -17,11 +17,11 @@ namespace tanji::gateway {
 NewCase read_case_subject(FieldReader& in, bool is_forwarded);
 
 // Like case_in_path(), but throws 409 unless it is open, from this source, and waits for no grant.
-Row workable_case(Gateway& gateway, Call& call, std::string_view source);
+Row workable_case(Database& db, Call& call, std::string_view source);
 // The `peer` of a case's link, and the `hint` of its card.
-std::optional<Row> card_of_case(Gateway& gateway, const Row& row);
+std::optional<Row> card_of_case(Database& db, const Row& row);
 // The order as the node shows it. Null if this member may not read it, or the node has pruned it.
-JsonValue read_case_order(Gateway& gateway, const std::string& order);
+JsonValue read_case_order(NodeClient& node, const std::string& order);
 // Whether goodwill is possible. Null unless it is a citizen's open case.
 Json goodwill_json(Gateway& gateway, const Row& row);
 

@@ -60,16 +60,16 @@ Answer send_case(
 }
 
 Json forward_case(Gateway& gateway, Call& call) {
-    const Row row = workable_case(gateway, call, "citizen");
+    const Row row = workable_case(gateway.db(), call, "citizen");
     call.fields().finish();
     Json message = json_object({{"case", reference_of_case(row)}, {"kind", row.text("kind")}});
     std::string peer;
     JsonValue order;
-    if (const auto card = card_of_case(gateway, row)) {
+    if (const auto card = card_of_case(gateway.db(), row)) {
         peer = card->text("peer");
         message.add({{"link", row.text("link")}, {"day", row.text("day")}});
     } else if (!row.is_null("redemption")) {
-        order = read_case_order(gateway, row.text("redemption"));
+        order = read_case_order(gateway.node(), row.text("redemption"));
         peer = order.text_in("merchant");
         message.add("order", row.text("redemption"));
     }
@@ -81,7 +81,7 @@ Json forward_case(Gateway& gateway, Call& call) {
     const std::int64_t clerk = call.staff.value().number;
     gateway.db().transaction([&](Transaction& tx) {
         if (set_case_holder(tx, id, result == "forwarded" ? peer : "")) {
-            add_message(gateway, {.kind = result, .case_id = id, .author = clerk, .peer = peer});
+            add_message(tx, {.kind = result, .case_id = id, .author = clerk, .peer = peer});
         } else {  // the case was erased meanwhile
             forget_case_at(gateway, peer, row);
         }
@@ -104,7 +104,7 @@ Json take_case_reply(Gateway& gateway, const PeerCall& call) {
             {id, call.from}
         );
         if (last && last->text("kind") != "reply") {
-            add_message(gateway, {.kind = "reply", .case_id = id, .peer = call.from, .text = text});
+            add_message(tx, {.kind = "reply", .case_id = id, .peer = call.from, .text = text});
         } else if (!last || last->text("wording") != text.english) {
             throw Problem(404, "case_unknown", tr("no such case waits for your reply"));
         }
@@ -121,7 +121,7 @@ Json take_forwarded_case(Gateway& gateway, const PeerCall& call) {
     const std::string proof = fields.redemption.empty() ? "" : in.hex("proof", 64);
     in.finish();
     if (!fields.redemption.empty()) {
-        const JsonValue order = read_case_order(gateway, fields.redemption);
+        const JsonValue order = read_case_order(gateway.node(), fields.redemption);
         const bool is_own = order.text_in("merchant") == gateway.member() &&
                             proof == proof_of_order(call.from, order);
         need(is_own, 404, "redemption_unknown", tr("there is no such purchase"));
@@ -136,7 +136,7 @@ Json take_forwarded_case(Gateway& gateway, const PeerCall& call) {
 }
 
 Json reply_to_case(Gateway& gateway, Call& call) {
-    const Row row = workable_case(gateway, call, "peer");
+    const Row row = workable_case(gateway.db(), call, "peer");
     FieldReader in = call.fields();
     const Message text = read_reply_text(in);
     in.finish();
@@ -153,7 +153,7 @@ Json reply_to_case(Gateway& gateway, Call& call) {
     const std::int64_t clerk = call.staff.value().number;
     gateway.db().transaction([&](Transaction& tx) {
         need_open_case(close_case(tx, id, outcome, clerk));
-        add_message(gateway, {.kind = outcome, .case_id = id, .author = clerk, .text = text});
+        add_message(tx, {.kind = outcome, .case_id = id, .author = clerk, .text = text});
     });
     return json_object({{"outcome", outcome}});
 }

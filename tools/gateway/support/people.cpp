@@ -43,14 +43,14 @@ std::string search_account(Gateway& gateway, const std::string& typed) {
     if (!UserId::from_hex(query)) {
         return account_of_phone(gateway, query).value_or("");
     }
-    if (user_of_account(gateway, query)) {
+    if (user_of_account(gateway.db(), query)) {
         return query;
     }
     const Answer order = gateway.node().get("/v1/redemptions/" + query);
     if (!order.ok() && order.status != 403 && order.status != 404) {
         throw order.problem();
     }
-    const auto user = user_of_account(gateway, text_of(order.json, "account"));
+    const auto user = user_of_account(gateway.db(), text_of(order.json, "account"));
     return user ? user->account : "";
 }
 
@@ -102,7 +102,7 @@ Json find_person(Gateway& gateway, Call& call) {
         is_code ? tr("This support code is wrong, used or expired. Ask the person for a new one")
                 : tr("Nobody has this phone number, account or order. Ask for a support code")
     );
-    audit_person(gateway, call, account, is_code ? "code" : "search");
+    audit_person(db, call, account, is_code ? "code" : "search");
     return json_object({{"account", account}});
 }
 
@@ -117,13 +117,12 @@ struct PersonAccess {
 };
 
 // Finds the person of the path and the caller's ground for access, and logs both.
-PersonAccess open_person(Gateway& gateway, Call& call) {
+PersonAccess open_person(Database& db, Call& call) {
     const std::string account = call.parameter("account");
     PersonAccess access{
-        .user =
-            need_user(UserId::from_hex(account) ? user_of_account(gateway, account) : std::nullopt),
+        .user = need_user(UserId::from_hex(account) ? user_of_account(db, account) : std::nullopt),
         // `source || ''` keeps the planner from scanning all citizens' open cases.
-        .open_cases = gateway.db().all(
+        .open_cases = db.all(
             "SELECT id, kind, link, day FROM cases WHERE account = $1 AND source || '' = 'citizen' "
             "AND closed IS NULL ORDER BY id LIMIT $2",
             {account, office_page_rows}
@@ -133,7 +132,7 @@ PersonAccess open_person(Gateway& gateway, Call& call) {
     const auto own_case = std::ranges::find_if(access.open_cases, [](const Row& row) {
         return row.text("kind") != "rebind";
     });
-    if (const auto code = gateway.db().one(
+    if (const auto code = db.one(
             "SELECT until FROM support_codes WHERE account = $1 AND staff = $2 AND until > $3",
             {account, call.staff.value().number, credential_time()}
         )) {
@@ -142,12 +141,12 @@ PersonAccess open_person(Gateway& gateway, Call& call) {
     } else if (own_case != access.open_cases.end()) {
         access.ground = fmt::format("case {}", own_case->integer("id"));
     }
-    audit_person(gateway, call, account, access.ground);
+    audit_person(db, call, account, access.ground);
     return access;
 }
 
 Json show_person(Gateway& gateway, Call& call) {
-    const PersonAccess access = open_person(gateway, call);
+    const PersonAccess access = open_person(gateway.db(), call);
     const std::string& account = access.user.account;
     const std::string after = call.parameter("orders_after");
     const Json cases = json_array(access.open_cases, [](const Row& row) {
@@ -176,8 +175,8 @@ Json show_person(Gateway& gateway, Call& call) {
         });
 }
 
-User open_person_details(Gateway& gateway, Call& call) {
-    const PersonAccess access = open_person(gateway, call);
+User open_person_details(Database& db, Call& call) {
+    const PersonAccess access = open_person(db, call);
     need(
         access.has_details(),
         403,
@@ -188,13 +187,13 @@ User open_person_details(Gateway& gateway, Call& call) {
 }
 
 Json show_person_link(Gateway& gateway, Call& call) {
-    return person_link_days(gateway, open_person_details(gateway, call), call);
+    return person_link_days(gateway, open_person_details(gateway.db(), call), call);
 }
 
 // The person is a member of the group, such as the one who has complained.
 Json hide_person_group(Gateway& gateway, Call& call) {
     call.fields().finish();
-    const std::string account = open_person_details(gateway, call).account;
+    const std::string account = open_person_details(gateway.db(), call).account;
     const std::string group = call.parameter("id");
     need(
         UserId::from_hex(group) && hide_group_name(gateway.db(), account, group),
@@ -227,18 +226,16 @@ void freeze_for_staff(
 }
 
 // The holder's phone can still read the message.
-void end_stolen_logins(
-    Gateway& gateway, Transaction& tx, const Call& call, const std::string& account
-) {
-    const auto logins = logins_of(gateway, need_user(user_of_account(gateway, account)));
-    audit_details(gateway, call, fmt::format("logins={}", logins.size()));
+void end_stolen_logins(Transaction& tx, const Call& call, const std::string& account) {
+    const auto logins = logins_of(tx, need_user(user_of_account(tx, account)));
+    audit_details(tx, call, fmt::format("logins={}", logins.size()));
     if (logins.empty()) {
         return;
     }
     drop_other_logins(tx, account);
     drop_first_login(tx, account);
     add_message(
-        gateway,
+        tx,
         {.kind = "login_ended",
          .account = account,
          .author = call.staff.value().number,
@@ -255,7 +252,7 @@ Json freeze_person(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
     const bool is_login_stolen = in.boolean("login_stolen", false);
     in.finish();
-    const std::string account = open_person(gateway, call).user.account;
+    const std::string account = open_person(gateway.db(), call).user.account;
     const std::string counter = fmt::format("staff_freezes:{}", call.staff.value().number);
     delete_claim_code(gateway.db(), account);  // whoever has found it would end the freeze
     std::int64_t uncharged = 0;
@@ -270,7 +267,7 @@ Json freeze_person(Gateway& gateway, Call& call) {
     if (is_login_stolen) {
         gateway.db().transaction([&](Transaction& tx) {
             gateway.limit(tx, counter, uncharged, gateway.state<PeopleSettings>().freezes_a_day);
-            end_stolen_logins(gateway, tx, call, account);
+            end_stolen_logins(tx, call, account);
         });
     }
     return json_object({});
@@ -285,7 +282,7 @@ void end_staff_freeze(
     }
     if (answer.ok()) {
         add_message(
-            gateway,
+            tx,
             {.kind = "frozen",
              .account = text_of(note, "account"),
              .author = static_cast<std::int64_t>(number_of(note, "staff")),
@@ -372,8 +369,8 @@ void add_people(Gateway& gateway, FieldReader&) {
 
 }  // namespace
 
-User person_in_path(Gateway& gateway, Call& call) {
-    return open_person(gateway, call).user;
+User person_in_path(Database& db, Call& call) {
+    return open_person(db, call).user;
 }
 
 Part people_part() {

@@ -14,7 +14,7 @@ namespace tanji::gateway {
 
 // The account's state, which a clerk sees without a support code, in order to freeze it.
 Json person_state(Gateway& gateway, const std::string& account);
-Json person_links(Gateway& gateway, const std::string& account);
+Json person_links(Database& db, const std::string& account);
 // Points, their recent changes, links, and the page of orders that follows `after`.
 Json person_details(Gateway& gateway, const std::string& account, const std::string& after);
 // The link of the path, with its counts by day and outcome. It has only known words, because a
@@ -22,7 +22,7 @@ Json person_details(Gateway& gateway, const std::string& account, const std::str
 Json person_link_days(Gateway& gateway, const User& user, const Call& call);
 
 // The user whose account the path names. Logs the access with its ground.
-User person_in_path(Gateway& gateway, Call& call);
+User person_in_path(Database& db, Call& call);
 
 void add_privacy_requests(Gateway& gateway);
 void add_sanctions(Gateway& gateway);

@@ -114,7 +114,7 @@ Json person_state(Gateway& gateway, const std::string& account) {
     NodeClient& node = gateway.node();
     const auto view = client::read_account(node.read("/v1/accounts/" + account), node.rules());
     const bool is_frozen = view.state == "frozen";
-    const User user = user_of_account(gateway, account).value_or(User());
+    const User user = user_of_account(gateway.db(), account).value_or(User());
     return json_object({
         {"account", account},
         {"phone", or_null(phone_hint(gateway, account))},
@@ -127,8 +127,8 @@ Json person_state(Gateway& gateway, const std::string& account) {
     });
 }
 
-Json person_links(Gateway& gateway, const std::string& account) {
-    const JsonValue links = json_of(json_object({{"data", links_of(gateway, account)}}));
+Json person_links(Database& db, const std::string& account) {
+    const JsonValue links = json_of(json_object({{"data", links_of(db, account)}}));
     return json_array(list_of(links, "data"), link_for_clerk);
 }
 
@@ -154,8 +154,8 @@ Json person_details(Gateway& gateway, const std::string& account, const std::str
         {"history_more", history.next.has_value()},
         {"orders", json_array(orders.data, order_for_clerk)},
         {"orders_next", orders.next},
-        {"links", person_links(gateway, account)},
-        {"groups", groups_for_clerk(gateway, account)},
+        {"links", person_links(gateway.db(), account)},
+        {"groups", groups_for_clerk(gateway.db(), account)},
     });
 }
 

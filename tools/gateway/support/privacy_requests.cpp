@@ -63,7 +63,7 @@ bool withdraw_phone_of(
 }
 
 Json record_withdrawal(Gateway& gateway, Call& call) {
-    const std::string account = person_in_path(gateway, call).account;
+    const std::string account = person_in_path(gateway.db(), call).account;
     FieldReader in = call.fields();
     in.allow_unset({"link"});
     const std::string consent = in.word("consent", {"phone", "pooling", "links"});
@@ -91,16 +91,16 @@ Json record_withdrawal(Gateway& gateway, Call& call) {
                 tr("Customer service has unlinked your card or meter. If you did not ask for this, "
                    "contact us");
         }
-        audit_details(gateway, call, fmt::format("{}={}", consent, ended));
+        audit_details(tx, call, fmt::format("{}={}", consent, ended));
         if (ended > 0) {
-            add_message(gateway, message);
+            add_message(tx, message);
         }
     });
     return json_object({});
 }
 
 Json show_closure_balances(Gateway& gateway, Call& call) {
-    const std::string account = person_in_path(gateway, call).account;
+    const std::string account = person_in_path(gateway.db(), call).account;
     const auto view = gateway.node().read_as<reply::Balances>("/v1/accounts/" + account);
     need(
         view.keys.empty(),

@@ -32,27 +32,27 @@ void need_proven_number(bool holds) {
 }
 
 // The rebinding of the path's account. The read is logged.
-Rebinding rebinding_in_path(Gateway& gateway, Call& call) {
+Rebinding rebinding_in_path(Database& db, Call& call) {
     const std::string account = call.parameter("account");
-    auto rebinding = UserId::from_hex(account) ? find_rebinding(gateway, account) : std::nullopt;
+    auto rebinding = UserId::from_hex(account) ? find_rebinding(db, account) : std::nullopt;
     need_proven_number(rebinding.has_value());
-    audit_person(gateway, call, account, fmt::format("case {}", rebinding->case_id));
+    audit_person(db, call, account, fmt::format("case {}", rebinding->case_id));
     return *std::move(rebinding);
 }
 
 Json show_rebinding(Gateway& gateway, Call& call) {
-    const Rebinding rebinding = rebinding_in_path(gateway, call);
+    const Rebinding rebinding = rebinding_in_path(gateway.db(), call);
     const bool is_asked = rebinding.state == "asked";
     const auto requests = open_requests_about(gateway.db(), rebinding.account, rebinding.case_id);
     return rebinding.json().add({
         {"phone", or_null(phone_hint(gateway, rebinding.account))},
-        {"links", is_asked ? person_links(gateway, rebinding.account) : Json::raw("[]")},
+        {"links", is_asked ? person_links(gateway.db(), rebinding.account) : Json::raw("[]")},
         {"approval", requests.empty() ? Json(nullptr) : Json(requests.back())},
     });
 }
 
 Json approve_rebinding(Gateway& gateway, Call& call) {
-    const std::string account = rebinding_in_path(gateway, call).account;
+    const std::string account = rebinding_in_path(gateway.db(), call).account;
     FieldReader in = call.fields();
     const std::int64_t case_id = in.integer("case", 1, FieldReader::integer_max);
     const std::string identified_by = in.word("identified_by", {"id_document", "account_details"});
@@ -61,7 +61,7 @@ Json approve_rebinding(Gateway& gateway, Call& call) {
     const auto view = read_account(gateway, account);
     std::optional<Rebinding> rebinding;
     gateway.db().transaction([&](Transaction& tx) {
-        rebinding = lock_rebinding(gateway, tx, account);
+        rebinding = lock_rebinding(tx, account);
         need_proven_number(
             rebinding && rebinding->state == "asked" && rebinding->case_id == case_id
         );

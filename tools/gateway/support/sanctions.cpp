@@ -25,7 +25,7 @@ Json suspension_preview(const User& user, const std::string& reason) {
 }
 
 Json present_suspension_preview(Gateway& gateway, const Call& call) {
-    const User user = need_user(user_of_account(gateway, call.parameter("account")));
+    const User user = need_user(user_of_account(gateway.db(), call.parameter("account")));
     return suspension_preview(user, text_of(call.body, "reason"));
 }
 
@@ -77,7 +77,7 @@ Json request_suspension_change(
 }
 
 Json suspend_person(Gateway& gateway, Call& call) {
-    const User user = person_in_path(gateway, call);
+    const User user = person_in_path(gateway.db(), call);
     FieldReader in = call.fields();
     const std::string reason =
         in.word("reason", {"fraud", "unlawful_content", "legal_order", "other"});
@@ -86,7 +86,7 @@ Json suspend_person(Gateway& gateway, Call& call) {
 }
 
 Json reinstate_person(Gateway& gateway, Call& call) {
-    const User user = person_in_path(gateway, call);
+    const User user = person_in_path(gateway.db(), call);
     call.fields().finish();
     return request_suspension_change(gateway, call, user, "");
 }
@@ -120,7 +120,7 @@ void end_suspension_change(
             tr("The operator has suspended your account. You keep your points, but cannot earn or "
                "spend any. To object, contact customer service");
     }
-    add_message(gateway, message);
+    add_message(tx, message);
 }
 
 }  // namespace

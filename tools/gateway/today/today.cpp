@@ -23,10 +23,8 @@ constexpr TimeS chat_only_interval_s = 3'600;
 const Mark<JsonValue> source_mark{"today"};
 const Mark<JsonValue> peer_stops_mark{"today stops"};
 
-void store_source(
-    Gateway& gateway, const std::string& name, std::string_view state, const Json& body
-) {
-    const JsonValue old = source_mark.of(name).read_or_default(gateway.db());
+void store_source(Database& db, const std::string& name, std::string_view state, const Json& body) {
+    const JsonValue old = source_mark.of(name).read_or_default(db);
     const bool is_silent = state == "silent";
     const Json source = json_object({
         {"state", state},
@@ -34,16 +32,16 @@ void store_source(
         {"reported", is_silent ? Json(number_of(old, "reported")) : Json(now())},
         {"body", is_silent ? Json(member_of(old, "body")) : body},
     });
-    source_mark.of(name).write(gateway.db(), source);
+    source_mark.of(name).write(db, source);
 }
 
-void store_from_node(Gateway& gateway, const std::string& name, const std::function<Json()>& read) {
+void store_from_node(Database& db, const std::string& name, const std::function<Json()>& read) {
     try {
-        store_source(gateway, name, "answers", read());
+        store_source(db, name, "answers", read());
     } catch (const Problem&) {
-        store_source(gateway, name, "silent", nullptr);
+        store_source(db, name, "silent", nullptr);
     } catch (const tools::Failure&) {
-        store_source(gateway, name, "silent", nullptr);
+        store_source(db, name, "silent", nullptr);
     }
 }
 
@@ -55,7 +53,7 @@ void ask_for_summary(Gateway& gateway, const std::string& peer) {
                                    : answer.code() == "summary_not_shared" ? "not_shared"
                                    : answer.code() == "peer_unknown"       ? "refuses"
                                                                            : "silent";
-    store_source(gateway, peer, state, summary);
+    store_source(gateway.db(), peer, state, summary);
     if (state != "silent") {
         peer_stops_mark.of(peer).write(
             gateway.db(), summary ? Json(member_of(answer.json, "stops")) : nullptr
@@ -77,15 +75,15 @@ void store_ledger_items(Gateway& gateway) {
     for (const std::string& peer : gateway.outbox().peers()) {
         stops.emplace(peer, peer_stops_mark.of(peer).read_or_default(gateway.db()));
     }
-    store_from_node(gateway, "/ledger", [&] { return read_ledger_items(gateway, stops); });
+    store_from_node(gateway.db(), "/ledger", [&] { return read_ledger_items(gateway, stops); });
 }
 
 void store_month_items(Gateway& gateway) {
-    store_from_node(gateway, "/months", [&] { return read_month_items(gateway); });
+    store_from_node(gateway.db(), "/months", [&] { return read_month_items(gateway); });
 }
 
 void store_deadline_items(Gateway& gateway) {
-    store_from_node(gateway, "/deadlines", [&] { return read_deadline_items(gateway); });
+    store_from_node(gateway.db(), "/deadlines", [&] { return read_deadline_items(gateway); });
 }
 
 // A case that has an outcome is answered, and waits only for the payment of its goodwill.
@@ -196,7 +194,7 @@ private:
     // These stay also when their alarms' cases are closed. Peers learn only of the alarms, because
     // a gateway refuses a summary with other kinds.
     void add_database_items() {
-        if (const auto since = recovery_open_since(gateway_)) {
+        if (const auto since = recovery_open_since(gateway_.db())) {
             add(json_of(TodayItem{"recovery_open", gateway_.member()}.add(*since).json()));
         }
         if (const auto gap = backup_gap(gateway_)) {

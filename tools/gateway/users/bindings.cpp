@@ -46,17 +46,17 @@ std::int64_t count_lost_phones(Gateway& gateway, const std::string& account, std
 
 // Replaces the account's login of this way.
 void store_other_login(
-    Gateway& gateway, const std::string& login, const std::string& account, const std::string& adder
+    Database& db, const std::string& login, const std::string& account, const std::string& adder
 ) {
-    gateway.db().run(
+    db.run(
         "INSERT INTO other_logins (login, account, way, adder) VALUES ($1, $2, $3, $4) "
         "ON CONFLICT (account, way) DO UPDATE SET login=excluded.login, adder=excluded.adder",
         {login, account, way_of_login(login), adder}
     );
 }
 
-void drop_added_login(Gateway& gateway, const User& user, const std::string& way) {
-    gateway.db().run(
+void drop_added_login(Database& db, const User& user, const std::string& way) {
+    db.run(
         "DELETE FROM other_logins WHERE account=$1 AND way IN ($2, $3)",
         {user.account, way, way == "wechat" && !began_with_wechat(user) ? "union" : ""}
     );
@@ -73,23 +73,21 @@ void replace_wechat_login(Database& db, const User& user, const std::string& log
     }
 }
 
-std::vector<Row> added_logins_of(Gateway& gateway, const User& user) {
-    return gateway.db().all(
+std::vector<Row> added_logins_of(Database& db, const User& user) {
+    return db.all(
         "SELECT * FROM other_logins WHERE account=$1 AND way<>'union' ORDER BY way", {user.account}
     );
 }
 
 // If a person got two accounts before the unionid was known, the first to log in keeps it.
-void store_union_login(
-    Gateway& gateway, Transaction& tx, const Session& session, const User& user
-) {
+void store_union_login(Transaction& tx, const Session& session, const User& user) {
     const std::string& login = session.union_login;
     if (login.empty() || (began_with_wechat(user) && session.login != user.login)) {
         return;
     }
     tx.lock("login " + login);
-    if (!user_of_login(gateway, login)) {
-        store_other_login(gateway, login, user.account, "");
+    if (!user_of_login(tx, login)) {
+        store_other_login(tx, login, user.account, "");
     }
 }
 
@@ -100,8 +98,8 @@ bool has_first_login_ended(Gateway& gateway, const User& user, const client::Acc
 
 }  // namespace
 
-std::optional<User> user_of_login(Gateway& gateway, std::string_view login) {
-    const auto row = gateway.db().one(
+std::optional<User> user_of_login(Database& db, std::string_view login) {
+    const auto row = db.one(
         "SELECT * FROM users WHERE login=$1 UNION ALL "
         "SELECT u.* FROM other_logins o JOIN users u ON u.account=o.account WHERE o.login=$1",
         {login}
@@ -109,8 +107,8 @@ std::optional<User> user_of_login(Gateway& gateway, std::string_view login) {
     return row ? std::optional(user_of_row(*row)) : std::nullopt;
 }
 
-void need_no_account(Gateway& gateway, const std::string& login) {
-    if (const auto user = user_of_login(gateway, login)) {
+void need_no_account(Database& db, const std::string& login) {
+    if (const auto user = user_of_login(db, login)) {
         throw Problem(
             409,
             "account_exists",
@@ -120,38 +118,38 @@ void need_no_account(Gateway& gateway, const std::string& login) {
     }
 }
 
-std::vector<std::string> logins_of(Gateway& gateway, const User& user) {
+std::vector<std::string> logins_of(Database& db, const User& user) {
     std::vector<std::string> logins(user.login.empty() ? 0 : 1, user.login);
     for (const Row& row :
-         gateway.db().all("SELECT login FROM other_logins WHERE account=$1", {user.account})) {
+         db.all("SELECT login FROM other_logins WHERE account=$1", {user.account})) {
         logins.push_back(row.text("login"));
     }
     return logins;
 }
 
-std::vector<std::string> login_ways_of(Gateway& gateway, const User& user) {
+std::vector<std::string> login_ways_of(Database& db, const User& user) {
     std::vector<std::string> ways(user.login.empty() ? 0 : 1, way_of_login(user.login));
-    for (const Row& row : added_logins_of(gateway, user)) {
+    for (const Row& row : added_logins_of(db, user)) {
         ways.push_back(row.text("way"));
     }
     return ways;
 }
 
-std::optional<User> recognise_login(Gateway& gateway, const Session& session) {
-    std::optional<User> user = user_of_login(gateway, session.login);
+std::optional<User> recognise_login(Database& db, const Session& session) {
+    std::optional<User> user = user_of_login(db, session.login);
     if (session.union_login.empty() ||
-        user.has_value() == user_of_login(gateway, session.union_login).has_value()) {
+        user.has_value() == user_of_login(db, session.union_login).has_value()) {
         return user;
     }
-    gateway.db().transaction([&](Transaction& tx) {
+    db.transaction([&](Transaction& tx) {
         tx.lock("login " + session.login);
-        if (user = user_of_login(gateway, session.login); user) {
-            store_union_login(gateway, tx, session, *user);
-        } else if (user = user_of_login(gateway, session.union_login); user) {
+        if (user = user_of_login(tx, session.login); user) {
+            store_union_login(tx, session, *user);
+        } else if (user = user_of_login(tx, session.union_login); user) {
             replace_wechat_login(tx, *user, session.login);
         }
     });
-    return user_of_login(gateway, session.login);
+    return user_of_login(db, session.login);
 }
 
 bool bind_login(
@@ -163,29 +161,29 @@ bool bind_login(
 ) {
     const std::string& login = session.login;
     tx.lock("login " + login);
-    if (const auto known = user_of_login(gateway, login)) {
+    if (const auto known = user_of_login(tx, login)) {
         return known->account == account;
     }
     const bool is_first = set_first_login(tx, account, login);
     if (!is_first && (adder.empty() || count_lost_phones(gateway, account, 0) > 0)) {
         return false;
     }
-    const User user = need_user(user_of_account(gateway, account));
+    const User user = need_user(user_of_account(tx, account));
     if (!is_first) {
         const std::string issuer = issuer_of_login(login);
         const auto has_issuer = [&](const Row& row) {
             return issuer_of_login(row.text("login")) == issuer;
         };
         if (issuer_of_login(user.login) == issuer ||
-            std::ranges::any_of(added_logins_of(gateway, user), has_issuer)) {
+            std::ranges::any_of(added_logins_of(tx, user), has_issuer)) {
             return false;
         }
-        drop_added_login(gateway, user, way_of_login(login));  // of a former issuer or AppID
-        store_other_login(gateway, login, account, adder);
+        drop_added_login(tx, user, way_of_login(login));  // of a former issuer or AppID
+        store_other_login(tx, login, account, adder);
         const User added{.account = account, .name = user.name, .login = login};
         gateway.outbox().webhook("login.added", random_id(), user_json(added));
     }
-    store_union_login(gateway, tx, session, user);
+    store_union_login(tx, session, user);
     return true;
 }
 
@@ -210,12 +208,11 @@ bool is_login_key_removed(const User& user, const client::AccountView& view) {
            std::ranges::any_of(view.keys.value(), is_older_and_stays);
 }
 
-std::string key_of_session(Gateway& gateway, const Session& session, const User& user) {
+std::string key_of_session(Database& db, const Session& session, const User& user) {
     if (session.login.empty()) {
         return session.key;
     }
-    const auto added =
-        gateway.db().one("SELECT adder FROM other_logins WHERE login=$1", {session.login});
+    const auto added = db.one("SELECT adder FROM other_logins WHERE login=$1", {session.login});
     return added ? added->text("adder") : user.login_key;
 }
 
@@ -230,16 +227,16 @@ void drop_logins_of_ended_keys(
     }
     // The user is read again, because the holder may have bound their own login meanwhile.
     if (view && has_first_login_ended(gateway, user, *view) &&
-        user_of_account(gateway, user.account).value_or(user).login == user.login) {
+        user_of_account(tx, user.account).value_or(user).login == user.login) {
         drop_first_login(tx, user.account);
         drop_other_logins(tx, user.account);  // so that one of them can become the first
-        if (!phone_digest(gateway, user.account).empty()) {
+        if (!phone_digest(tx, user.account).empty()) {
             delete_phone(gateway, tx, user.account);  // only that login can have verified it
         }
     }
-    for (const Row& row : added_logins_of(gateway, user)) {
+    for (const Row& row : added_logins_of(tx, user)) {
         if (!view || !view->has_valid_key(row.text("adder"))) {
-            drop_added_login(gateway, user, row.text("way"));
+            drop_added_login(tx, user, row.text("way"));
         }
     }
 }

@@ -33,10 +33,10 @@ FlagMark contested_login_mark(const Gateway& gateway, const std::string& account
     return FlagMark("login contested " + gateway.mac({"login contested", account}));
 }
 
-void set_rebinding_state(Gateway& gateway, Rebinding& rebinding, std::string state) {
+void set_rebinding_state(Database& db, Rebinding& rebinding, std::string state) {
     rebinding.at = now() + (state == "waiting" ? rebinding_wait_seconds : 0);
     rebinding.state = std::move(state);
-    gateway.db().run(
+    db.run(
         "UPDATE rebindings SET state=$2, at=$3, case_id=$4 WHERE account=$1",
         {rebinding.account, rebinding.state, rebinding.at, rebinding.case_id}
     );
@@ -47,13 +47,13 @@ void set_rebinding_state(Gateway& gateway, Rebinding& rebinding, std::string sta
 void notify_of_rebinding(
     Gateway& gateway, const User& user, const std::string& state, TimeS at, const Message& text
 ) {
-    add_message(gateway, {.kind = "rebind_" + state, .account = user.account, .text = text});
+    add_message(gateway.db(), {.kind = "rebind_" + state, .account = user.account, .text = text});
     gateway.outbox().webhook(
         "login.rebinding", random_id(), user_json(user).add({{"state", state}, {"at", at}})
     );
 }
 
-std::int64_t open_rebinding_case(Gateway& gateway, const std::string& account) {
+std::int64_t open_rebinding_case(Database& db, const std::string& account) {
     const NewCase fields{
         .source = "citizen",
         .kind = "rebind",
@@ -61,18 +61,18 @@ std::int64_t open_rebinding_case(Gateway& gateway, const std::string& account) {
         .account = account,
         .due = now() + rebinding_wait_seconds,
     };
-    return open_case(gateway.db(), fields).id;
+    return open_case(db, fields).id;
 }
 
 // The gateway's key cannot end the freeze, so staff get a case.
 void stop_waiting_rebinding(
     Gateway& gateway, Rebinding& rebinding, const std::string& state, const Message& text
 ) {
-    rebinding.case_id = open_rebinding_case(gateway, rebinding.account);
-    set_rebinding_state(gateway, rebinding, state);
+    rebinding.case_id = open_rebinding_case(gateway.db(), rebinding.account);
+    set_rebinding_state(gateway.db(), rebinding, state);
     contested_login_mark(gateway, rebinding.account).set(gateway.db());
     request_user_review(gateway.db(), rebinding.account);  // it may have been thawed already
-    const User user = need_user(user_of_account(gateway, rebinding.account));
+    const User user = need_user(user_of_account(gateway.db(), rebinding.account));
     notify_of_rebinding(gateway, user, state, now(), text);
 }
 
@@ -80,9 +80,9 @@ void stop_waiting_rebinding(
 bool change_login(
     Gateway& gateway, Transaction& tx, const std::string& login, const std::string& account
 ) {
-    const User before = need_user(user_of_account(gateway, account));
+    const User before = need_user(user_of_account(tx, account));
     tx.lock("login " + login);
-    if (user_of_login(gateway, login).value_or(before).account != account) {
+    if (user_of_login(tx, login).value_or(before).account != account) {
         return false;
     }
     drop_other_logins(tx, account);
@@ -96,8 +96,8 @@ bool change_login(
 
 // The keys that earlier logins brought say nothing for the new one, so a ruling for them must end
 // it (drop_overruled_logins). Their rows stay, or they would pass for keys that staff recovered.
-void disown_brought_keys(Gateway& gateway, const std::string& account) {
-    gateway.db().run("UPDATE recovered_keys SET until=-1 WHERE account=$1 AND until=0", {account});
+void disown_brought_keys(Database& db, const std::string& account) {
+    db.run("UPDATE recovered_keys SET until=-1 WHERE account=$1 AND until=0", {account});
 }
 
 // Whether a recovery is pending that the gateway has signed.
@@ -118,7 +118,7 @@ Json request_rebinding(Gateway& gateway, const Call& call) {
     refuse_partner_login(session);
     call.fields().finish();
     need_phone(session);
-    need_no_account(gateway, session.login);
+    need_no_account(gateway.db(), session.login);
     Database& db = gateway.db();
     const std::string account = account_of_phone(gateway, session.phone).value_or("");
     need(
@@ -128,11 +128,11 @@ Json request_rebinding(Gateway& gateway, const Call& call) {
         "rebinding_impossible",
         tr("No account can be moved with this number. Contact the operator")
     );
-    need_unsuspended(need_user(user_of_account(gateway, account)));
+    need_unsuspended(need_user(user_of_account(db, account)));
     db.transaction([&](Transaction& tx) {
-        const auto last = lock_rebinding(gateway, tx, account);
+        const auto last = lock_rebinding(tx, account);
         tx.lock("login " + session.login);
-        if (is_pending_rebinding(find_rebinding(gateway, session.login))) {
+        if (is_pending_rebinding(find_rebinding(tx, session.login))) {
             return;
         }
         need(
@@ -141,21 +141,19 @@ Json request_rebinding(Gateway& gateway, const Call& call) {
             "rebinding_pending",
             tr("Another login has already asked for this account. Contact the operator")
         );
-        gateway.limit(
-            tx, "rebindings:" + phone_digest(gateway, account), 1, rebinding_requests_a_day
-        );
+        gateway.limit(tx, "rebindings:" + phone_digest(tx, account), 1, rebinding_requests_a_day);
         tx.run("DELETE FROM rebindings WHERE account=$1 OR login=$2", {account, session.login});
         tx.run(
             "INSERT INTO rebindings (account, login, state, case_id, at) "
             "VALUES ($1, $2, 'asked', $3, $4)",
-            {account, session.login, open_rebinding_case(gateway, account), now()}
+            {account, session.login, open_rebinding_case(tx, account), now()}
         );
         request_user_review(tx, account);  // which repeats the next step, if that fails
     });
     if (const auto view = read_account(gateway, account)) {
         dispute_contested_recovery(gateway, *view);
     }
-    return find_rebinding(gateway, session.login).value().json();
+    return find_rebinding(db, session.login).value().json();
 }
 
 // A request that is not approved yet is for staff to decide. Otherwise a thief could cancel each
@@ -167,7 +165,7 @@ Json cancel_own_rebinding(Gateway& gateway, const Call& call) {
     call.fields().finish();
     bool was_waiting = false;
     gateway.db().transaction([&](Transaction& tx) {
-        const auto rebinding = lock_rebinding(gateway, tx, user.account);
+        const auto rebinding = lock_rebinding(tx, user.account);
         was_waiting = rebinding && rebinding->state == "waiting";
         if (!was_waiting) {
             return;
@@ -188,38 +186,38 @@ Json cancel_own_rebinding(Gateway& gateway, const Call& call) {
 void overrule_rebinding(
     Gateway& gateway, Transaction& tx, const std::string& account, TimeS decided
 ) {
-    auto rebinding = lock_rebinding(gateway, tx, account);
+    auto rebinding = lock_rebinding(tx, account);
     if (!rebinding || rebinding->state != "waiting" ||
         tx.one("SELECT id FROM cases WHERE id=$1 AND closed>$2", {rebinding->case_id, decided})) {
         return;
     }
-    set_rebinding_state(gateway, *rebinding, "cancelled");
-    const User user = need_user(user_of_account(gateway, account));
+    set_rebinding_state(tx, *rebinding, "cancelled");
+    const User user = need_user(user_of_account(tx, account));
     const Message text = tr("A decision about your account has cancelled the change of login");
     notify_of_rebinding(gateway, user, "cancelled", now(), text);
 }
 
 // Staff have identified the holder of the new key, and nobody's login. That key binds one again.
-void end_contested_logins(Gateway& gateway, const std::string& account) {
-    const auto user = user_of_account(gateway, account);
-    if (!user || logins_of(gateway, *user).empty()) {
+void end_contested_logins(Database& db, const std::string& account) {
+    const auto user = user_of_account(db, account);
+    if (!user || logins_of(db, *user).empty()) {
         return;
     }
-    drop_other_logins(gateway.db(), account);
-    drop_first_login(gateway.db(), account);
+    drop_other_logins(db, account);
+    drop_first_login(db, account);
     const Message text =
         tr("Two logins claimed your account, so its recovery has ended all logins. Once the "
            "recovery is complete, add your own login with the new key");
-    add_message(gateway, {.kind = "login_ended", .account = account, .text = text});
+    add_message(db, {.kind = "login_ended", .account = account, .text = text});
 }
 
 bool was_claimed_twice(Gateway& gateway, const std::string& account) {
-    return find_rebinding(gateway, account) ||
+    return find_rebinding(gateway.db(), account) ||
            contested_login_mark(gateway, account).is_set(gateway.db());
 }
 
-bool is_signed_by_staff(Gateway& gateway, const reply::Notice& notice) {
-    return !read_entry(gateway, leaf_of_notice(notice)).is_of_gateway;
+bool is_signed_by_staff(NodeClient& node, const reply::Notice& notice) {
+    return !read_entry(node, leaf_of_notice(notice)).is_of_gateway;
 }
 
 // The recovery may be over before a review sees it, and its notice names no keys. They are those
@@ -250,9 +248,9 @@ void restart_rebinding_waits(Gateway& gateway) {
     const TimeS restarted = now() + rebinding_wait_seconds - 300;
     for (const Row& row : db.all("SELECT account FROM rebindings WHERE state='waiting'")) {
         db.transaction([&](Transaction& tx) {
-            auto rebinding = lock_rebinding(gateway, tx, row.text("account"));
+            auto rebinding = lock_rebinding(tx, row.text("account"));
             if (rebinding && rebinding->state == "waiting" && rebinding->at < restarted &&
-                user_of_account(gateway, rebinding->account)) {
+                user_of_account(tx, rebinding->account)) {
                 begin_rebinding_wait(gateway, tx, *rebinding);
             }
         });
@@ -260,7 +258,7 @@ void restart_rebinding_waits(Gateway& gateway) {
 }
 
 void report_held_rebindings(Gateway& gateway, RecoveryReport& report) {
-    if (!open_restore(gateway)) {
+    if (!open_restore(gateway.db())) {
         return;
     }
     for (const Row& row :
@@ -281,8 +279,8 @@ Json Rebinding::json() const {
 }
 
 // An erasure deletes the case, which also ends the request.
-std::optional<Rebinding> find_rebinding(Gateway& gateway, std::string_view account_or_login) {
-    const auto row = gateway.db().one(
+std::optional<Rebinding> find_rebinding(Database& db, std::string_view account_or_login) {
+    const auto row = db.one(
         "SELECT r.*, c.id AS open_case FROM rebindings r LEFT JOIN cases c ON c.id=r.case_id "
         "AND c.closed IS NULL WHERE r.account=$1 OR r.login=$1",
         {account_or_login}
@@ -300,18 +298,16 @@ std::optional<Rebinding> find_rebinding(Gateway& gateway, std::string_view accou
     };
 }
 
-std::optional<Rebinding> lock_rebinding(
-    Gateway& gateway, Transaction& tx, const std::string& account
-) {
+std::optional<Rebinding> lock_rebinding(Transaction& tx, const std::string& account) {
     tx.lock("rebinding " + account);
-    return find_rebinding(gateway, account);
+    return find_rebinding(tx, account);
 }
 
-void begin_rebinding_wait(Gateway& gateway, Transaction& /*tx*/, Rebinding& rebinding) {
-    set_rebinding_state(gateway, rebinding, "waiting");
+void begin_rebinding_wait(Gateway& gateway, Transaction& tx, Rebinding& rebinding) {
+    set_rebinding_state(tx, rebinding, "waiting");
     notify_of_rebinding(
         gateway,
-        need_user(user_of_account(gateway, rebinding.account)),
+        need_user(user_of_account(tx, rebinding.account)),
         "waiting",
         rebinding.at,
         tr("Somebody has proved your phone number, and asked to use your account with another "
@@ -328,13 +324,13 @@ void note_earlier_freeze(Gateway& gateway, Transaction& tx, const client::Accoun
 }
 
 void cancel_rebinding(Gateway& gateway, Transaction& tx, const std::string& account) {
-    auto rebinding = lock_rebinding(gateway, tx, account);
+    auto rebinding = lock_rebinding(tx, account);
     if (!is_pending_rebinding(rebinding)) {
         return;
     }
     if (rebinding->state == "asked") {
         close_case(tx, rebinding->case_id, "cancelled", 0);
-        set_rebinding_state(gateway, *rebinding, "cancelled");
+        set_rebinding_state(tx, *rebinding, "cancelled");
     } else {
         const Message text =
             tr("The change of login was cancelled. The operator was asked to end the freeze");
@@ -377,7 +373,7 @@ void dispute_contested_recovery(Gateway& gateway, const client::AccountView& vie
     if (!is_recovered_by_login(gateway, view)) {
         return;
     }
-    const auto rebinding = find_rebinding(gateway, view.account);
+    const auto rebinding = find_rebinding(gateway.db(), view.account);
     if (!rebinding || !is_pending_rebinding(rebinding)) {
         return;
     }
@@ -389,13 +385,13 @@ void dispute_contested_recovery(Gateway& gateway, const client::AccountView& vie
 }
 
 bool is_login_contested(Gateway& gateway, const client::AccountView& view) {
-    return is_pending_rebinding(find_rebinding(gateway, view.account)) ||
+    return is_pending_rebinding(find_rebinding(gateway.db(), view.account)) ||
            (view.state == "frozen" &&
             contested_login_mark(gateway, view.account).is_set(gateway.db()));
 }
 
 void need_uncontested_login(Gateway& gateway, Transaction& tx, const client::AccountView& view) {
-    lock_rebinding(gateway, tx, view.account);
+    lock_rebinding(tx, view.account);
     need(
         !is_login_contested(gateway, view),
         409,
@@ -409,8 +405,8 @@ void follow_decisions(Gateway& gateway, const std::vector<reply::Notice>& notice
     for (const reply::Notice& notice : notices) {
         const std::string& kind = notice.kind;
         const std::string& account = notice.account;
-        const bool is_recovery = kind == "recovery" && is_signed_by_staff(gateway, notice);
-        if (is_recovery && user_of_account(gateway, account)) {
+        const bool is_recovery = kind == "recovery" && is_signed_by_staff(gateway.node(), notice);
+        if (is_recovery && user_of_account(gateway.db(), account)) {
             note_keys_recovered_at(gateway, account, notice.time);
         }
         if ((!is_recovery && kind != "thawed" && kind != "settled") ||
@@ -420,14 +416,14 @@ void follow_decisions(Gateway& gateway, const std::vector<reply::Notice>& notice
         gateway.db().transaction([&](Transaction& tx) {
             overrule_rebinding(gateway, tx, account, notice.time / ms_per_s);
             if (is_recovery) {
-                end_contested_logins(gateway, account);
+                end_contested_logins(tx, account);
             }
         });
     }
 }
 
 void finish_rebindings(Gateway& gateway) {
-    if (open_restore(gateway)) {
+    if (open_restore(gateway.db())) {
         return;
     }
     const std::vector<Row> due = gateway.db().all(
@@ -435,13 +431,13 @@ void finish_rebindings(Gateway& gateway) {
     );
     for (const Row& row : due) {
         gateway.db().transaction([&](Transaction& tx) {
-            auto rebinding = lock_rebinding(gateway, tx, row.text("account"));
+            auto rebinding = lock_rebinding(tx, row.text("account"));
             if (!rebinding || rebinding->state != "waiting" || rebinding->at > now()) {
                 return;
             }
             if (change_login(gateway, tx, rebinding->login, rebinding->account)) {
-                disown_brought_keys(gateway, rebinding->account);
-                set_rebinding_state(gateway, *rebinding, "done");
+                disown_brought_keys(tx, rebinding->account);
+                set_rebinding_state(tx, *rebinding, "done");
             } else {
                 const Message text =
                     tr("Your login stays the same, because the new one has another "
@@ -517,8 +513,8 @@ bool has_recovered_key(Gateway& gateway, const client::AccountView& view, TimeMs
     });
 }
 
-bool may_replace_login(Gateway& gateway, const std::string& account) {
-    return gateway.db()
+bool may_replace_login(Database& db, const std::string& account) {
+    return db
         .one("SELECT until FROM recovered_keys WHERE account=$1 AND until>$2", {account, now()})
         .has_value();
 }

@@ -32,11 +32,9 @@ struct Rebinding {
 };
 bool is_pending_rebinding(const std::optional<Rebinding>& rebinding);
 // The last rebinding of an account, or the one that a login has asked for.
-std::optional<Rebinding> find_rebinding(Gateway& gateway, std::string_view account_or_login);
+std::optional<Rebinding> find_rebinding(Database& db, std::string_view account_or_login);
 // Reads the rebinding after concurrent changes of this account's login have ended.
-std::optional<Rebinding> lock_rebinding(
-    Gateway& gateway, Transaction& tx, const std::string& account
-);
+std::optional<Rebinding> lock_rebinding(Transaction& tx, const std::string& account);
 // Notifies the holder, and starts the three days.
 void begin_rebinding_wait(Gateway& gateway, Transaction& tx, Rebinding& rebinding);
 // Stores whether an approval has found the account frozen, so that its keys cannot cancel.
@@ -80,7 +78,7 @@ void drop_overruled_logins(
 
 // Whether the command key has recovered the account after that time, with a key that is valid.
 bool has_recovered_key(Gateway& gateway, const client::AccountView& view, TimeMs after);
-bool may_replace_login(Gateway& gateway, const std::string& account);
+bool may_replace_login(Database& db, const std::string& account);
 // Throws 403 `key_not_recovered` or 409 `account_exists`. REQUIRES: the key is valid, and has
 // signed for the login's token.
 void replace_login_by_key(

@@ -153,8 +153,8 @@ Credential need_attempt(Gateway& gateway, std::string_view way, std::string_view
     return *std::move(attempt);
 }
 
-void use_attempt(Gateway& gateway, const Credential& attempt) {
-    if (!use_up_credential(gateway.db(), attempt)) {
+void use_attempt(Database& db, const Credential& attempt) {
+    if (!use_up_credential(db, attempt)) {
         throw login_refused();
     }
 }
@@ -380,7 +380,7 @@ std::string openid_phone(
     if (answer.ok() && text_of(answer.json, "sub") == token.subject) {
         return verified_phone_in(answer.json);
     }
-    if (user_of_login(gateway, login)) {
+    if (user_of_login(gateway.db(), login)) {
         return {};
     }
     const Message cause("userinfo, " + (answer.ok() ? "sub" : login_failure(answer, "error")));
@@ -429,7 +429,7 @@ Session openid_login(Gateway& gateway, FieldReader& in) {
     };
     const IdToken token = read_id_token(text_of(answer.json, "id_token"), terms);
     need_valid_claims(gateway, token);
-    use_attempt(gateway, attempt);
+    use_attempt(gateway.db(), attempt);
     oidc.refusals = 0;
     end_login_alarms(gateway, "oidc");
     Session session{
@@ -440,7 +440,7 @@ Session openid_login(Gateway& gateway, FieldReader& in) {
     if (gateway.state<PhoneCheck>().is_required) {
         const std::string access_token = text_of(answer.json, "access_token");
         session.phone = normal_phone(openid_phone(gateway, token, access_token, session.login));
-        if (session.phone.empty() && !user_of_login(gateway, session.login)) {
+        if (session.phone.empty() && !user_of_login(gateway.db(), session.login)) {
             count_failed_phone_check(gateway, "oidc", "phone_number, phone_number_verified");
         }
     }
@@ -528,18 +528,18 @@ Session key_login(Gateway& gateway, FieldReader& in) {
         "change_open",
         tr("You cannot add a login while your account is frozen, or a change of it is pending")
     );
-    if (!other.login.empty() && !user_of_login(gateway, other.login)) {
+    if (!other.login.empty() && !user_of_login(gateway.db(), other.login)) {
         need_unfrozen(view);  // it could become the first login
     }
     gateway.db().transaction([&](Transaction& tx) {
-        use_attempt(gateway, attempt);
+        use_attempt(tx, attempt);
         add_older_user(tx, view);
-        drop_logins_of_ended_keys(gateway, tx, need_user(user_of_account(gateway, account)), view);
+        drop_logins_of_ended_keys(gateway, tx, need_user(user_of_account(tx, account)), view);
         if (replaces) {
             replace_login_by_key(gateway, tx, other.login, account, key);
         }
-        if (!other.login.empty() && !user_of_login(gateway, other.login) &&
-            need_user(user_of_account(gateway, account)).login.empty()) {
+        if (!other.login.empty() && !user_of_login(tx, other.login) &&
+            need_user(user_of_account(tx, account)).login.empty()) {
             note_key_of_first_login(tx, view, key);
         }
         need(
@@ -566,19 +566,20 @@ Json log_in(Gateway& gateway, const Call& call) {
                       : way == "app"    ? partner_login(gateway, in)
                                         : Session{.login = "demo - " + random_id(), .account = {}};
     session.began = credential_time();
-    auto user = way == "key" ? std::nullopt : recognise_login(gateway, session);
+    auto user = way == "key" ? std::nullopt : recognise_login(gateway.db(), session);
     if (user && user->rests_on_key(session.login)) {  // its key may have ended without a notice
         const auto view = read_account(gateway, user->account);
         gateway.db().transaction([&](Transaction& tx) {
             drop_logins_of_ended_keys(gateway, tx, *user, view);
         });
-        session.is_in_doubt = view && may_end_soon(*view, key_of_session(gateway, session, *user));
-        user = user_of_login(gateway, session.login);
+        session.is_in_doubt =
+            view && may_end_soon(*view, key_of_session(gateway.db(), session, *user));
+        user = user_of_login(gateway.db(), session.login);
     }
     if (user) {
         session.union_login.clear();
     }
-    const auto rebinding = find_rebinding(gateway, session.login);
+    const auto rebinding = find_rebinding(gateway.db(), session.login);
     return json_object({
         {"token", token_of(gateway, session)},
         {"expires_at", session.began + token_seconds},
@@ -647,12 +648,12 @@ void forget_refused_logins(Database& db, const std::string& account) {
 
 std::optional<User> user_of_openid(Gateway& gateway, std::string_view openid) {
     const std::string& appid = gateway.state<LoginWays>().wechat.appid;
-    return user_of_login(gateway, fmt::format("wechat {} {}", appid, openid));
+    return user_of_login(gateway.db(), fmt::format("wechat {} {}", appid, openid));
 }
 
 std::string openid_of(Gateway& gateway, const User& user) {
     const std::string prefix = fmt::format("wechat {} ", gateway.state<LoginWays>().wechat.appid);
-    for (const std::string& login : logins_of(gateway, user)) {
+    for (const std::string& login : logins_of(gateway.db(), user)) {
         if (login.starts_with(prefix)) {
             return login.substr(prefix.size());
         }

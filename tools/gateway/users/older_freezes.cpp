@@ -20,7 +20,7 @@ void review_older_freezes(Gateway& gateway) {
     if (older_freezes_mark.is_set(db)) {
         return;
     }
-    const auto lost = open_restore(gateway);
+    const auto lost = open_restore(db);
     const TimeS data_ends = lost ? lost->from : now();
     const TimeMs earliest = (data_ends - (older_rules::freeze_days * 86'400)) * ms_per_s;
     const auto take = [&](const reply::Notice& notice) {
@@ -29,7 +29,7 @@ void review_older_freezes(Gateway& gateway) {
         }
     };
     if (db.one("SELECT account FROM users LIMIT 1") &&
-        !each_notice_after(gateway, notices_since(gateway, earliest), take)) {
+        !each_notice_after(gateway, notices_since(gateway.node(), earliest), take)) {
         request_review_of_all_users(db);
     }
     older_freezes_mark.set(db);

@@ -21,8 +21,8 @@ std::string api_key_id(const Gateway& gateway, std::string_view digest) {
 }
 
 // A restored database has forgotten which tickets were used, so each restore invalidates all.
-std::string login_ticket_purpose(Gateway& gateway) {
-    return fmt::format("login ticket {}", last_restore(gateway).value_or(LostPeriod()).until);
+std::string login_ticket_purpose(Database& db) {
+    return fmt::format("login ticket {}", last_restore(db).value_or(LostPeriod()).until);
 }
 
 // A ticket's content has four lines: the login, the API key, the sealed number and a nonce. A field
@@ -46,7 +46,7 @@ Json issue_login_ticket(Gateway& gateway, const Call& call) {
     );
     const TimeS expires = credential_time() + login_ticket_seconds;
     return json_object({
-        {"ticket", make_credential(gateway, login_ticket_purpose(gateway), content, expires)},
+        {"ticket", make_credential(gateway, login_ticket_purpose(gateway.db()), content, expires)},
         {"expires_at", expires},
     });
 }
@@ -103,7 +103,7 @@ void limit_partner_signups(Gateway& gateway, Transaction& tx, const ApiKey& part
 }
 
 std::optional<Session> redeem_login_ticket(Gateway& gateway, std::string_view ticket) {
-    const auto read = check_credential(gateway, login_ticket_purpose(gateway), ticket);
+    const auto read = check_credential(gateway, login_ticket_purpose(gateway.db()), ticket);
     if (!read) {
         return std::nullopt;
     }

@@ -33,8 +33,8 @@ std::string phone_reservation(Gateway& gateway, std::string_view number) {
     return "phone " + digest_of_phone(gateway, number);
 }
 
-void hold_digest(Gateway& gateway, const std::string& digest, TimeS since = now()) {
-    gateway.db().run(
+void hold_digest(Database& db, const std::string& digest, TimeS since = now()) {
+    db.run(
         "INSERT INTO held_phones (digest, since) VALUES ($1, $2) "
         "ON CONFLICT (digest) DO UPDATE SET since=excluded.since",
         {digest, since}
@@ -47,9 +47,9 @@ TimeS offender_hold_since(Gateway& gateway) {
 }
 
 void hold_number_of(Gateway& gateway, const std::string& account, const std::string& digest) {
-    const auto user = user_of_account(gateway, account);
+    const auto user = user_of_account(gateway.db(), account);
     hold_digest(
-        gateway, digest, user && user->is_suspended() ? offender_hold_since(gateway) : now()
+        gateway.db(), digest, user && user->is_suspended() ? offender_hold_since(gateway) : now()
     );
 }
 
@@ -70,7 +70,7 @@ void store_phone(
 ) {
     tx.lock("phone of " + account);
     const std::string digest = digest_of_phone(gateway, number);
-    if (const std::string old = phone_digest(gateway, account); !old.empty() && old != digest) {
+    if (const std::string old = phone_digest(tx, account); !old.empty() && old != digest) {
         hold_number_of(gateway, account, old);
     }
     tx.run("UPDATE phones SET digest=NULL, number=NULL WHERE digest=$1", {digest});
@@ -173,9 +173,9 @@ std::string phone_hint(Gateway& gateway, std::string_view account) {
     return row ? last_digits(gateway.decrypt("phone", row->text("number"))) : "";
 }
 
-std::string phone_digest(Gateway& gateway, std::string_view account) {
+std::string phone_digest(Database& db, std::string_view account) {
     const auto row =
-        gateway.db().one("SELECT digest FROM phones WHERE account=$1 AND is_proven=1", {account});
+        db.one("SELECT digest FROM phones WHERE account=$1 AND is_proven=1", {account});
     return row ? row->text("digest") : "";
 }
 
@@ -292,7 +292,7 @@ void record_at_counter(
 
 bool delete_phone(Gateway& gateway, Transaction& tx, const std::string& account) {
     tx.lock("phone of " + account);
-    if (const std::string digest = phone_digest(gateway, account); !digest.empty()) {
+    if (const std::string digest = phone_digest(tx, account); !digest.empty()) {
         hold_number_of(gateway, account, digest);
     }
     const std::int64_t deleted = tx.run(
@@ -304,20 +304,20 @@ bool delete_phone(Gateway& gateway, Transaction& tx, const std::string& account)
 }
 
 void release_phone(Gateway& gateway, Transaction& tx, const User& user) {
-    const std::string number = phone_digest(gateway, user.account);
+    const std::string number = phone_digest(tx, user.account);
     delete_phone(gateway, tx, user.account);
     if (!user.name.empty() && gateway.state<PhoneCheck>().is_required) {
-        hold_digest(gateway, gateway.mac({"held", user.name}));
+        hold_digest(tx, gateway.mac({"held", user.name}));
     }
     if (user.is_suspended()) {
         const TimeS since = offender_hold_since(gateway);
         for (const std::string& name : {user.login, user.name}) {
             if (!name.empty()) {
-                hold_digest(gateway, gateway.mac({"held", name}), since);
+                hold_digest(tx, gateway.mac({"held", name}), since);
             }
         }
         if (!number.empty()) {
-            hold_digest(gateway, number, since);
+            hold_digest(tx, number, since);
         }
     }
     tx.run("DELETE FROM phones WHERE account=$1", {user.account});

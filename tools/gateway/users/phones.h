@@ -25,7 +25,7 @@ std::optional<std::string> account_of_phone(Gateway& gateway, std::string_view t
 std::string phone_hint(Gateway& gateway, std::string_view account);
 // The keyed hash of the account's verified number. Empty if it has none: a number that a counter
 // has typed may be a stranger's, so it must cost its owner nothing.
-std::string phone_digest(Gateway& gateway, std::string_view account);
+std::string phone_digest(Database& db, std::string_view account);
 
 struct PhoneCheck {
     bool is_required = false;

@@ -52,7 +52,7 @@ std::set<std::string> accounts_with_doubted_logins(Gateway& gateway, TimeS since
         }
     };
     // The job `notices` may have passed that time before the gateway noticed the loss.
-    if (!each_notice_after(gateway, notices_since(gateway, earliest), take)) {
+    if (!each_notice_after(gateway, notices_since(gateway.node(), earliest), take)) {
         add(db.all("SELECT account FROM users WHERE login IS NOT NULL"));
     }
     return accounts;
@@ -60,7 +60,7 @@ std::set<std::string> accounts_with_doubted_logins(Gateway& gateway, TimeS since
 
 void end_logins_of_lost_period(Gateway& gateway) {
     Database& db = gateway.db();
-    const auto lost = last_restore(gateway);
+    const auto lost = last_restore(db);
     const auto since = doubted_logins_mark.read(db);
     if (!since) {
         return;
@@ -71,7 +71,7 @@ void end_logins_of_lost_period(Gateway& gateway) {
         for (const std::string& account : accounts) {
             end_doubted_logins(gateway, tx, account);
         }
-        if (last_restore(gateway) == lost) {
+        if (last_restore(tx) == lost) {
             doubted_logins_mark.clear(tx);
         }
     });
@@ -80,9 +80,9 @@ void end_logins_of_lost_period(Gateway& gateway) {
 }  // namespace
 
 void end_doubted_logins(Gateway& gateway, Transaction& tx, const std::string& account) {
-    const auto rebinding = lock_rebinding(gateway, tx, account);
-    const auto user = user_of_account(gateway, account);
-    if (!user || logins_of(gateway, *user).empty()) {
+    const auto rebinding = lock_rebinding(tx, account);
+    const auto user = user_of_account(tx, account);
+    if (!user || logins_of(tx, *user).empty()) {
         return;
     }
     if (rebinding && rebinding->state == "waiting") {
@@ -93,7 +93,7 @@ void end_doubted_logins(Gateway& gateway, Transaction& tx, const std::string& ac
     const Message text =
         tr("After a system fault, your account's logins have ended, in case one was stolen. Sign "
            "in again on your phone. If the account is frozen, contact customer service");
-    add_message(gateway, {.kind = "login_ended", .account = account, .text = text});
+    add_message(tx, {.kind = "login_ended", .account = account, .text = text});
 }
 
 void add_restored_logins(Gateway& gateway) {

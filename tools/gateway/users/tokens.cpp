@@ -90,8 +90,8 @@ void check_token(Gateway& gateway, const Call& call) {
         !take_due_key_check(gateway, record.content, session)) {
         return;
     }
-    const auto user = session.key.empty() ? user_of_login(gateway, session.login)
-                                          : user_of_account(gateway, session.account);
+    const auto user = session.key.empty() ? user_of_login(gateway.db(), session.login)
+                                          : user_of_account(gateway.db(), session.account);
     if (!user || (session.key.empty() && !user->rests_on_key(session.login))) {
         return;
     }
@@ -100,14 +100,15 @@ void check_token(Gateway& gateway, const Call& call) {
     if (!view || view->state == "closed") {
         return;
     }
-    if (may_end_soon(*view, key_of_session(gateway, session, *user))) {
+    if (may_end_soon(*view, key_of_session(gateway.db(), session, *user))) {
         make_key_check_due(gateway, record.content);
     }
     gateway.db().transaction([&](Transaction& tx) {
         drop_logins_of_ended_keys(gateway, tx, *user, view);
     });
-    const bool is_valid = session.key.empty() ? user_of_login(gateway, session.login).has_value()
-                                              : view->has_valid_key(session.key);
+    const bool is_valid = session.key.empty()
+                              ? user_of_login(gateway.db(), session.login).has_value()
+                              : view->has_valid_key(session.key);
     if (!is_valid) {
         use_up_credential(gateway.db(), record);
         throw token_invalid();

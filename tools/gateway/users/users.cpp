@@ -37,13 +37,13 @@ User need_user(std::optional<User> user) {
     return *std::move(user);
 }
 
-std::optional<User> user_of_account(Gateway& gateway, std::string_view account) {
-    return user_if(gateway.db().one("SELECT * FROM users WHERE account=$1", {account}));
+std::optional<User> user_of_account(Database& db, std::string_view account) {
+    return user_if(db.one("SELECT * FROM users WHERE account=$1", {account}));
 }
 
-User user_named(Gateway& gateway, std::string_view name) {
+User user_named(Database& db, std::string_view name) {
     return need_user(
-        is_user_name(name) ? user_if(gateway.db().one("SELECT * FROM users WHERE name=$1", {name}))
+        is_user_name(name) ? user_if(db.one("SELECT * FROM users WHERE name=$1", {name}))
                            : std::nullopt
     );
 }
@@ -51,8 +51,8 @@ User user_named(Gateway& gateway, std::string_view name) {
 User user_of_token(Gateway& gateway, const Call& call) {
     const Session session = session_of(gateway, call.bearer);
     return need_user(
-        session.login.empty() ? user_of_account(gateway, session.account)
-                              : user_of_login(gateway, session.login)
+        session.login.empty() ? user_of_account(gateway.db(), session.account)
+                              : user_of_login(gateway.db(), session.login)
     );
 }
 

@@ -38,8 +38,8 @@ struct User {
 // The user of the request's token. Throws 401 `token_invalid` or 404 `account_unknown`.
 User user_of_token(Gateway& gateway, const Call& call);
 // Throws 404 `account_unknown`.
-User user_named(Gateway& gateway, std::string_view name);
-std::optional<User> user_of_account(Gateway& gateway, std::string_view account);
+User user_named(Database& db, std::string_view name);
+std::optional<User> user_of_account(Database& db, std::string_view account);
 // An object with `account`, `user` and `login`, for the data of webhooks.
 Json user_json(const User& user);
 
@@ -77,20 +77,20 @@ Session session_of(Gateway& gateway, std::string_view token);
 // The digest that a recovery in this session has to name.
 std::string evidence_of(Gateway& gateway, const Session& session);
 
-std::optional<User> user_of_login(Gateway& gateway, std::string_view login);
+std::optional<User> user_of_login(Database& db, std::string_view login);
 // By WeChat's OpenID, under the AppID of the settings.
 std::optional<User> user_of_openid(Gateway& gateway, std::string_view openid);
 // Throws 409 `account_exists` if the login has one.
-void need_no_account(Gateway& gateway, const std::string& login);
+void need_no_account(Database& db, const std::string& login);
 // All logins of the user, also the union login.
-std::vector<std::string> logins_of(Gateway& gateway, const User& user);
+std::vector<std::string> logins_of(Database& db, const User& user);
 // The ways of the user's logins, beginning with the first.
-std::vector<std::string> login_ways_of(Gateway& gateway, const User& user);
+std::vector<std::string> login_ways_of(Database& db, const User& user);
 // Those of `wechat` and `oidc` that the settings have.
 std::vector<std::string> identity_providers(Gateway& gateway);
 // The user of a login that has just succeeded, whose union login is then stored. An unknown login
 // replaces the WeChat login of the account that has its union login.
-std::optional<User> recognise_login(Gateway& gateway, const Session& session);
+std::optional<User> recognise_login(Database& db, const Session& session);
 // Returns false if the login has another account, or the account another login. The key
 // `adder`, unless empty, adds a login of an issuer or AppID of which the account has none, except
 // on the day on which a phone was reported lost.
@@ -109,7 +109,7 @@ void note_key_of_first_login(
 // Whether the user's `login_key` has ended or is ending, while a key from before that login stays.
 bool is_login_key_removed(const User& user, const client::AccountView& view);
 // The key with which the session ends. Empty if it rests on none.
-std::string key_of_session(Gateway& gateway, const Session& session, const User& user);
+std::string key_of_session(Database& db, const Session& session, const User& user);
 // Lets new keys log in, however many other keys were refused in this hour.
 void forget_refused_logins(Database& db, const std::string& account);
 // Removes the logins whose key is no longer valid in `view`, which read_account() returned.

@@ -47,7 +47,7 @@ Json read_batch_part(Gateway& gateway, Call& call) {
             ? fmt::format("/v1/activities/{}{}{}", id, part.empty() ? "" : "/", part)
             : fmt::format("/v1/records/{}/{}", id, number_parameter(call, "record"));
     if (target.contains("/records")) {
-        audit_object(gateway, call, id);
+        audit_object(gateway.db(), call, id);
     }
     return relayed(gateway.node().get(target, {{"Tanji-Purpose", "verification"}}));
 }
@@ -59,7 +59,7 @@ Json prove_batch_draw(Gateway& gateway, Call& call) {
     if (!batch) {
         throw Problem(503, "node_unavailable", batch.error().translatable());
     }
-    audit_object(gateway, call, id);
+    audit_object(gateway.db(), call, id);
     const Bytes text = ledger::draw_text(
         gateway.node().ledger().ledger, batch->leaf.id, batch->header.records_root
     );

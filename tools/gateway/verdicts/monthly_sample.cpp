@@ -37,9 +37,9 @@ bool is_readable(const Answer& answer) {
     return answer.ok();
 }
 
-std::vector<Amount> weights_of_batch(Gateway& gateway, const std::string& batch) {
+std::vector<Amount> weights_of_batch(NodeClient& node, const std::string& batch) {
     std::vector<Amount> weights;
-    each_record_line(gateway, batch, [&](const JsonValue& line) {
+    each_record_line(node, batch, [&](const JsonValue& line) {
         const JsonValue& result = member_of(line, "result");
         weights.push_back(tools::drawable_micrograms(
             text_of(result, "outcome"), parse_signed(text_of(result, "ug")).value_or(0)
@@ -69,7 +69,7 @@ Json draw_records(Gateway& gateway, const Hash& seed, const std::vector<Row>& ba
         gateway.need_running();
         const std::string& batch = batches[attempts[n]].text("id");
         if (!weights.contains(batch)) {
-            weights[batch] = weights_of_batch(gateway, batch);
+            weights[batch] = weights_of_batch(gateway.node(), batch);
         }
         const Hash inner = sha256(seed.view(), fmt::format("/{}", n));
         for (const std::uint32_t index : ledger::draw_grams(inner, weights[batch], 1)) {
@@ -175,7 +175,7 @@ void lift_stop(Gateway& gateway, const std::string& month, const Row& sample) {
     });
 }
 
-void store_result(Gateway& gateway, const std::string& month, const Row& sample, FieldReader& in) {
+void store_result(Database& db, const std::string& month, const Row& sample, FieldReader& in) {
     const JsonValue records = json_of(sample.text("records"));
     std::map<std::string, std::string> tags;
     for (const JsonValue& record : *records.array()) {
@@ -207,7 +207,7 @@ void store_result(Gateway& gateway, const std::string& month, const Row& sample,
          {"unchecked", unchecked},
          {"report", report}}
     );
-    gateway.db().transaction([&](Transaction& tx) {
+    db.transaction([&](Transaction& tx) {
         const std::int64_t stored = tx.run(
             "UPDATE samples SET result = $2, stops = COALESCE(stops, $3) WHERE month = $1 "
             "AND (result IS NULL OR result = $2)",
@@ -237,7 +237,7 @@ Json report_sample(Gateway& gateway, const Call& call) {
         in.finish();
         lift_stop(gateway, month, *sample);
     } else {
-        store_result(gateway, month, *sample, in);
+        store_result(gateway.db(), month, *sample, in);
     }
     return show_sample(gateway, month);
 }
@@ -272,19 +272,18 @@ std::string sample_month_of(Day day) {
 }
 
 // A new sample that is overdue would stop the program at once, which only a recovery may.
-std::string require_sample(Gateway& gateway, Day signed_on) {
-    Database& db = gateway.db();
+std::string require_sample(Database& db, Day signed_on) {
     const std::string own = sample_month_of(signed_on);
     const auto sample = db.one("SELECT proof FROM samples WHERE month = $1", {own});
     const bool is_in_time =
-        sample ? sample->is_null("proof") : own >= first_month_in_time() || open_restore(gateway);
+        sample ? sample->is_null("proof") : own >= first_month_in_time() || open_restore(db);
     std::string month = is_in_time ? own : sample_month_of(today());
     db.run("INSERT INTO samples (month) VALUES ($1) ON CONFLICT DO NOTHING", {month});
     return month;
 }
 
-Amount drawable_ug_of(Gateway& gateway, const std::string& batch) {
-    const std::vector<Amount> weights = weights_of_batch(gateway, batch);
+Amount drawable_ug_of(NodeClient& node, const std::string& batch) {
+    const std::vector<Amount> weights = weights_of_batch(node, batch);
     return std::reduce(weights.begin(), weights.end());
 }
 
@@ -326,9 +325,9 @@ Message last_sample_text(Database& db) {
 }
 
 bool each_record_line(
-    Gateway& gateway, const std::string& batch, const std::function<void(const JsonValue&)>& take
+    NodeClient& node, const std::string& batch, const std::function<void(const JsonValue&)>& take
 ) {
-    const Answer lines = gateway.node().get("/v1/activities/" + batch + "/records");
+    const Answer lines = node.get("/v1/activities/" + batch + "/records");
     if (!is_readable(lines)) {
         return false;
     }

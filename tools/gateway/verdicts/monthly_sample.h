@@ -31,9 +31,9 @@ std::string sample_month_of(Day day);
 
 // The program signed a batch on this day. Returns the month whose sample covers it: that day's, or
 // the present one if it is too late for that sample.
-std::string require_sample(Gateway& gateway, Day signed_on);
+std::string require_sample(Database& db, Day signed_on);
 // The batch's weight in a sample, from its records.
-Amount drawable_ug_of(Gateway& gateway, const std::string& batch);
+Amount drawable_ug_of(NodeClient& node, const std::string& batch);
 // The stop that the samples demand now.
 std::optional<VerdictStop> stop_by_samples(Database& db);
 // The newest result, for the public statement.
@@ -42,7 +42,7 @@ Message last_sample_text(Database& db);
 // The lines of a batch's records as JSON, one call each. Returns false if the node refuses for
 // good, as after the correction period.
 bool each_record_line(
-    Gateway& gateway, const std::string& batch, const std::function<void(const JsonValue&)>& take
+    NodeClient& node, const std::string& batch, const std::function<void(const JsonValue&)>& take
 );
 
 // `draw_key` is a key file; empty means the gateway's own key.

@@ -161,7 +161,8 @@ DayFigures issued_figures(Database& db, const SceneDay& of) {
 void read_shares_again(Gateway& gateway, const client::Batch& batch, const std::string& provider) {
     Shares shares{provider};
     const auto take = [&](const JsonValue& line) { shares.add_line(gateway, line, 1); };
-    const bool is_known = batch.state == "revoked" || each_record_line(gateway, batch.id, take);
+    const bool is_known =
+        batch.state == "revoked" || each_record_line(gateway.node(), batch.id, take);
     gateway.db().transaction([&](Transaction& tx) {
         store_followed_leaves(tx, batch);
         if (is_known) {

@@ -71,7 +71,7 @@ public:
             }
         });
         for (const auto& [id, row] : unlisted) {
-            if (gateway_.is_stopping() || find_batch(gateway_, id)) {
+            if (gateway_.is_stopping() || find_batch(gateway_.node(), id)) {
                 continue;
             }
             if (cut_) {
@@ -121,7 +121,9 @@ private:
             return std::cmp_less(leaf, cut_->size);
         });
         if (followed > kept) {
-            note_loss(gateway_, "verdicts", tr("a revocation or correction of batch {}", batch.id));
+            note_loss(
+                gateway_.db(), "verdicts", tr("a revocation or correction of batch {}", batch.id)
+            );
         }
         return row.integer("correctable_until") > 0 &&
                (followed != kept || kept != std::ssize(batch.leaves));
@@ -143,7 +145,7 @@ private:
             }
             add_waiting_batch(tx, batch.id, provider, batch.submitted_at.value() / ms_per_s);
             if (was_by_people) {
-                note_loss(gateway_, "verdicts", tr("your staff's verdict on batch {}", batch.id));
+                note_loss(tx, "verdicts", tr("your staff's verdict on batch {}", batch.id));
                 stop_for_lost_verdict(tx, batch.id);
             }
         });
@@ -153,24 +155,24 @@ private:
     Database& db_;
     const std::vector<std::string>& providers_;
     std::optional<LedgerCut> cut_;
-    TimeS last_run_ = verdicts_reconciled_at(gateway_);
+    TimeS last_run_ = verdicts_reconciled_at(gateway_.db());
 };
 
 void report_held_verdicts(
     Gateway& gateway, const std::vector<std::string>& providers, RecoveryReport& report
 ) {
-    if (open_restore(gateway)) {
+    if (open_restore(gateway.db())) {
         report.untraced.push_back(
             tr("entering the result of a monthly sample (under “Monthly sample” on the node's "
                "page, or with POST /v1/samples/MONTH)")
         );
     }
-    if (open_rewind(gateway)) {
+    if (open_rewind(gateway.db())) {
         report.untraced.push_back(
             tr("signing a verdict or revocation (with `tanji attest` or `tanji revoke`)")
         );
     }
-    if (!open_restore(gateway)) {
+    if (!open_restore(gateway.db())) {
         return;
     }
     std::int64_t batches = 0;
@@ -202,8 +204,8 @@ void report_held_verdicts(
 
 }  // namespace
 
-TimeS verdicts_reconciled_at(Gateway& gateway) {
-    return verdicts_reconciled_mark.read_or_default(gateway.db());
+TimeS verdicts_reconciled_at(Database& db) {
+    return verdicts_reconciled_mark.read_or_default(db);
 }
 
 void settle_verdict(
@@ -230,18 +232,17 @@ void settle_verdict(
         return;
     }
     const TimeS issued = *batch.issued_at / ms_per_s;
-    const bool is_own = batch.method == "program" && batch.verifier == gateway.member() &&
-                        (is_recomputed || read_entry(gateway, batch.leaves.at(1)).is_of_gateway);
+    const bool is_own =
+        batch.method == "program" && batch.verifier == gateway.member() &&
+        (is_recomputed || read_entry(gateway.node(), batch.leaves.at(1)).is_of_gateway);
     std::optional<Amount> drawable_ug;
     if (is_own && !is_recomputed) {  // the program stores its report before it signs
         found_lost_entry(gateway, issued);
-        note_found(
-            gateway, "verdicts", issued, tr("the gateway's automatic verdict on batch {}", id)
-        );
-        drawable_ug = drawable_ug_of(gateway, id);
+        note_found(db, "verdicts", issued, tr("the gateway's automatic verdict on batch {}", id));
+        drawable_ug = drawable_ug_of(gateway.node(), id);
     }
     const bool may_have_waited =
-        row || is_own || issued <= last_restore(gateway).value_or(LostPeriod()).until;
+        row || is_own || issued <= last_restore(db).value_or(LostPeriod()).until;
     db.transaction([&](Transaction& tx) {
         // After a lost database session, another instance may be settling it too.
         tx.lock("verdict " + id);
@@ -252,7 +253,7 @@ void settle_verdict(
             tx, id, required_text(reply.json, "provider"), batch.submitted_at.value() / ms_per_s
         );
         const auto month =
-            is_own ? std::optional(require_sample(gateway, day_of(issued))) : std::nullopt;
+            is_own ? std::optional(require_sample(tx, day_of(issued))) : std::nullopt;
         issue_verdict_batch(tx, batch, month, drawable_ug);
         forget_figures(tx, id);
         if (!may_have_waited) {

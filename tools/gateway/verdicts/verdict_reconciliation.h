@@ -11,7 +11,7 @@ namespace tanji::gateway {
 // The ledger's size at the last daily run. Each batch that waited then has got a row.
 inline const Mark<TreeSize> verdicts_listed_mark{"verdicts listed"};
 // When the last complete reconciliation began.
-TimeS verdicts_reconciled_at(Gateway& gateway);
+TimeS verdicts_reconciled_at(Database& db);
 
 inline bool is_grant(const JsonValue& batch) {
     return batch.find("grants") != nullptr;

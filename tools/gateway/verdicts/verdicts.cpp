@@ -220,12 +220,12 @@ private:
             return;
         }
         std::set<std::int64_t> replaced;
-        each_record_line(gateway_, batch.id, [&](const JsonValue& line) {
+        each_record_line(gateway_.node(), batch.id, [&](const JsonValue& line) {
             if (const JsonValue& old = member_of(line, "replaces"); !old.is_null()) {
                 replaced.insert(required_number(old, "index"));
             }
         });
-        each_record_line(gateway_, *batch.corrects, [&](const JsonValue& line) {
+        each_record_line(gateway_.node(), *batch.corrects, [&](const JsonValue& line) {
             if (replaced.contains(required_number(line, "index"))) {
                 shares.add_line(gateway_, line, -1);
             }
@@ -582,7 +582,8 @@ void attest_waiting(Gateway& gateway, const VerdictSettings& settings) {
     });
     // A batch can wait days for people, and a reconciliation lists months of batches.
     const bool has_grown = verdicts_listed_mark.read(gateway.db()) != size;
-    if ((has_grown && !waiting.empty()) || day_of(verdicts_reconciled_at(gateway)) != today()) {
+    if ((has_grown && !waiting.empty()) ||
+        day_of(verdicts_reconciled_at(gateway.db())) != today()) {
         reconcile(gateway, "verdicts");
     }
     for (const Row& row : gateway.db().all(
@@ -598,7 +599,7 @@ void attest_waiting(Gateway& gateway, const VerdictSettings& settings) {
         verdicts_listed_mark.write(gateway.db(), size);
     }
     // A restored database may lack a sample's stop, and the records that were wrong in it.
-    if (!open_restore(gateway)) {
+    if (!open_restore(gateway.db())) {
         std::ranges::for_each(runs, &Attestation::run);
     }
 }

@@ -20,9 +20,9 @@ bool has_cosigned(Database& db, const LedgerEntry& entry, const std::string& acc
     return text_of(member_of(command, "body"), "account") == account;
 }
 
-void open_recovery_case(Gateway& gateway, const std::string& kind, const std::string& account) {
+void open_recovery_case(Database& db, const std::string& kind, const std::string& account) {
     const std::string topic = fmt::format("alarm {} {}", kind, account);
-    open_case(gateway.db(), {.source = "alarm", .kind = kind, .topic = topic, .account = account});
+    open_case(db, {.source = "alarm", .kind = kind, .topic = topic, .account = account});
 }
 
 // A final refusal, such as for a closed account, must not hold up the notices.
@@ -45,13 +45,13 @@ void check_recovery(Gateway& gateway, const reply::Notice& notice) {
     const std::string& id = notice.id;
     const std::string& account = notice.account;
     const LedgerEntry entry =
-        read_entry(gateway, parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0));
+        read_entry(gateway.node(), parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0));
     if (!entry.is_of_gateway || has_cosigned(gateway.db(), entry, account)) {
         return;
     }
-    if (const auto lost = last_restore(gateway);
+    if (const auto lost = last_restore(gateway.db());
         lost && entry.time >= lost->from && entry.time <= lost->until) {
-        open_recovery_case(gateway, "recovery_forgotten", account);
+        open_recovery_case(gateway.db(), "recovery_forgotten", account);
         return;
     }
     const Message text =
@@ -60,7 +60,7 @@ void check_recovery(Gateway& gateway, const reply::Notice& notice) {
            "stolen: revoke it with `tanji key revoke`",
            gateway.member());
     gateway.alarm("service_key_stolen", past_event("recoveries"), text);
-    open_recovery_case(gateway, "recovery_foreign", account);
+    open_recovery_case(gateway.db(), "recovery_foreign", account);
     freeze_taken_account(gateway, entry, account);
 }
 

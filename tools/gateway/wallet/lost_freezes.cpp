@@ -69,16 +69,16 @@ void add_lost_freezes(Gateway& gateway) {
     gateway.on_start([&gateway] { gateway.db().upgrade("seen_freezes", {seen_freeze_table}); });
     gateway.outbox().on(
         "lost freeze",
-        [&gateway](Transaction& tx, const Answer& answer, const JsonValue& note) {
+        [](Transaction& tx, const Answer& answer, const JsonValue& note) {
             const std::string account = text_of(note, "account");
             if (answer.code() == "command_expired") {
                 tx.run("UPDATE seen_freezes SET is_doubted=1 WHERE account=$1", {account});
-            } else if (answer.ok() && user_of_account(gateway, account)) {
+            } else if (answer.ok() && user_of_account(tx, account)) {
                 const Message text = tr(
                     "A system fault has undone recent steps that protected your account, so it is "
                     "frozen again. Recover it on your phone, or contact customer service"
                 );
-                add_message(gateway, {.kind = "request_lost", .account = account, .text = text});
+                add_message(tx, {.kind = "request_lost", .account = account, .text = text});
             }
         }
     );
@@ -133,7 +133,7 @@ bool may_lack_freeze(Database& db, const std::string& account) {
 void repeat_lost_freezes(Gateway& gateway, const std::string& cursor) {
     Database& db = gateway.db();
     each_notice_after(gateway, cursor, [&](const reply::Notice& notice) {
-        if (const auto user = user_of_account(gateway, notice.account)) {
+        if (const auto user = user_of_account(db, notice.account)) {
             note_seen_freeze(db, *user, notice);
         }
     });
@@ -152,7 +152,7 @@ void repeat_lost_freezes(Gateway& gateway, const std::string& cursor) {
                 const Message text =
                     tr("a recovery that had been stopped took effect. The account is frozen, and "
                        "its logins have ended, so its holder needs a rebinding");
-                note_loss(gateway, "account", text);
+                note_loss(tx, "account", text);
             }
             tx.run("UPDATE seen_freezes SET leaf=NULL, is_doubted=0 WHERE account=$1", {account});
             gateway.outbox().queue("lost freeze " + id, submission);

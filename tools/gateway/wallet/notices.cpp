@@ -42,8 +42,8 @@ constexpr TimeS ruling_due_seconds = TimeS{3} * 86'400;
 
 const Mark<std::string> notice_cursor_mark{"notices"};
 
-std::string recounted_up_to(Gateway& gateway) {
-    return recount_mark.read(gateway.db()).value_or(std::string(recount_done));
+std::string recounted_up_to(Database& db) {
+    return recount_mark.read(db).value_or(std::string(recount_done));
 }
 
 // Collects issued rides and changes of `earned`, and writes them in bulk, with the same result as
@@ -145,7 +145,7 @@ void erase_user(Gateway& gateway, Transaction& tx, const User& user, TimeMs requ
         return;
     }
     tx.run("DELETE FROM earned WHERE account=$1", {user.account});
-    leave_all_groups(gateway, tx, user.account);
+    leave_all_groups(tx, user.account);
     delete_cases_of_account(gateway, tx, user.account);
     delete_support_code(tx, user.account);
     forget_in_campaigns(tx, user.account);
@@ -176,7 +176,7 @@ void forget_closed_accounts(Gateway& gateway) {
 void delete_user(Gateway& gateway, Transaction& tx, const User& user) {
     remember_welcome(gateway, tx, user);
     delete_office_data(gateway, tx, user);
-    leave_all_groups(gateway, tx, user.account);
+    leave_all_groups(tx, user.account);
     tx.run("DELETE FROM earned WHERE account=$1", {user.account});
     delete_claim_code(tx, user.account);
     delete_pooling_data(tx, user.account);
@@ -207,23 +207,21 @@ struct NoticePage {
 
 // Each of these steps may be a thief's. A removal, recovery or closure needs no message, because
 // the wallet warns of it for as long as the holder can object.
-void tell_holder(Gateway& gateway, const User& user, const reply::Notice& notice) {
+void tell_holder(Database& db, const User& user, const reply::Notice& notice) {
     const std::string& kind = notice.kind;
     if (kind == "added" || kind == "erased" || kind == "objected" || kind == "settled" ||
         kind == "spent") {
-        add_message(gateway, {.kind = kind, .account = user.account, .text = notice.text});
+        add_message(db, {.kind = kind, .account = user.account, .text = notice.text});
     }
 }
 
 // A holder who stops the closure, which may be a thief's, would otherwise ride for nothing.
-void tell_of_unlinking(Gateway& gateway, const std::string& account) {
-    if (gateway.db().one(
-            "SELECT id FROM user_links WHERE account=$1 AND ended IS NULL LIMIT 1", {account}
-        )) {
+void tell_of_unlinking(Database& db, const std::string& account) {
+    if (db.one("SELECT id FROM user_links WHERE account=$1 AND ended IS NULL LIMIT 1", {account})) {
         const Message text =
             tr("A request to close this account has unlinked all your cards. If you keep the "
                "account, link them again: until then, your trips earn nothing");
-        add_message(gateway, {.kind = "unlinked", .account = account, .text = text});
+        add_message(db, {.kind = "unlinked", .account = account, .text = text});
     }
 }
 
@@ -244,7 +242,7 @@ void note_change_of_keys(
         forget_refused_logins(tx, account);
     }
     if (kind == "closing") {
-        tell_of_unlinking(gateway, account);
+        tell_of_unlinking(tx, account);
         end_links_of(gateway, tx, account);
     }
 }
@@ -308,7 +306,7 @@ void apply_notice(
     void_claim_code_if_frozen(gateway, notice);
     note_seen_freeze(tx, user, notice);
     note_change_of_keys(gateway, tx, account, kind);
-    tell_holder(gateway, user, notice);
+    tell_holder(tx, user, notice);
     if (gateway.outbox().wants("notice." + kind)) {
         // A ledger that went back uses its leaf indexes again. An expiry's ID has none.
         const std::string event =
@@ -329,7 +327,7 @@ void apply_notices(Gateway& gateway, Transaction& tx, const std::vector<reply::N
             accounts.insert(notice.account);
         }
     }
-    NoticePage page{.earnings = Earnings(gateway), .recounted = recounted_up_to(gateway)};
+    NoticePage page{.earnings = Earnings(gateway), .recounted = recounted_up_to(tx)};
     page.read_users(tx, accounts);
     for (const reply::Notice* const notice : relevant) {
         apply_notice(gateway, tx, *notice, page);
@@ -377,7 +375,7 @@ void follow_notices(Gateway& gateway) {
             "/v1/notices?include=earned,erased&limit=500&after=" + tools::query_value(after)
         );
         if (answer.code() == "pruned") {
-            const std::string next = notices_from_now(gateway);
+            const std::string next = notices_from_now(gateway.node());
             gateway.alarm(
                 "notices_pruned",
                 "",
@@ -453,7 +451,7 @@ Recount read_recount(Gateway& gateway, const client::AccountView& view) {
         const reply::EarnedBatches all = batches_from(month);
         Recount later{.earned = {.as_of = all.as_of}, .is_erasure_lost = true};
         for (const auto& batch : all.batches) {
-            if (read_entry(gateway, batch.leaf_index).time > erased / ms_per_s) {
+            if (read_entry(gateway.node(), batch.leaf_index).time > erased / ms_per_s) {
                 later.earned.months.push_back({batch.month, batch.grams});
             }
         }
@@ -466,12 +464,13 @@ Recount read_recount(Gateway& gateway, const client::AccountView& view) {
     const std::string month = recount.earned.months.front().month;
     const Day earliest = day_from_civil(parse_date(month + "-01").value());
     // During a recovery, staff may yet repeat a lost campaign.
-    if (campaign_between(gateway.db(), "sign-up", earliest, today()) || open_restore(gateway)) {
+    if (campaign_between(gateway.db(), "sign-up", earliest, today()) ||
+        open_restore(gateway.db())) {
         const auto batches = batches_from(month).batches;
         const auto first =
             std::ranges::min_element(batches, {}, &reply::EarnedBatches::Batch::leaf_index);
         recount.first_issue =
-            first == batches.end() ? 0 : read_entry(gateway, first->leaf_index).exact_time;
+            first == batches.end() ? 0 : read_entry(gateway.node(), first->leaf_index).exact_time;
     }
     return recount;
 }
@@ -507,13 +506,13 @@ void store_recount(
         const Message text =
             tr("A system fault has lost your request to erase your records from the ledger. Please "
                "ask again");
-        add_message(gateway, {.kind = "request_lost", .account = user.account, .text = text});
+        add_message(tx, {.kind = "request_lost", .account = user.account, .text = text});
     }
     if (user.is_closing && !view.closed_at) {
         const Message text =
             tr("Your account is no longer being closed. If you still want to close it, please ask "
                "again");
-        add_message(gateway, {.kind = "request_lost", .account = user.account, .text = text});
+        add_message(tx, {.kind = "request_lost", .account = user.account, .text = text});
     }
 }
 
@@ -606,7 +605,7 @@ void review_users(Gateway& gateway) {
     for (std::size_t i = 0; i < due.size() && !gateway.is_stopping(); ++i) {
         review_user(gateway, user_of_row(due[i]), due[i].is_null("counted_to"));
     }
-    const std::string after = recounted_up_to(gateway);
+    const std::string after = recounted_up_to(db);
     if (after == recount_done) {
         return;
     }
@@ -650,7 +649,7 @@ void add_notice_jobs(Gateway& gateway) {
     gateway.on_start([&gateway] {
         gateway.db().exclusively("first notice", true, [&] {
             if (!notice_cursor_mark.read(gateway.db())) {
-                notice_cursor_mark.write(gateway.db(), notices_from_now(gateway));
+                notice_cursor_mark.write(gateway.db(), notices_from_now(gateway.node()));
             }
         });
     });

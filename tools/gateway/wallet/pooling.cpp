@@ -195,7 +195,7 @@ void record_assignment(Gateway& gateway, const std::string& id, bool is_applied)
         "RETURNING account, grams",
         {id}
     );
-    const auto user = row ? user_of_account(gateway, row->text("account")) : std::nullopt;
+    const auto user = row ? user_of_account(gateway.db(), row->text("account")) : std::nullopt;
     if (!user || !is_applied) {
         return;
     }

@@ -39,8 +39,7 @@ std::string current_wallet_month() {
 }
 
 // Decile k is the greatest amount among the lowest k tenths of those who earned this month.
-void compute_deciles(Gateway& gateway) {
-    Database& db = gateway.db();
+void compute_deciles(Database& db) {
     const std::string month = current_wallet_month();
     const std::int64_t people =
         db.one("SELECT COUNT(*) AS n FROM earned WHERE month=$1", {month})->integer("n");
@@ -55,8 +54,8 @@ void compute_deciles(Gateway& gateway) {
     deciles_mark.write(db, json_object({{month, deciles}}));
 }
 
-Json rank_of(Gateway& gateway, const std::string& month, std::int64_t grams) {
-    const JsonValue marked = deciles_mark.read_or_default(gateway.db());
+Json rank_of(Database& db, const std::string& month, std::int64_t grams) {
+    const JsonValue marked = deciles_mark.read_or_default(db);
     const JsonValue::Array& deciles = list_of(marked, month);
     const auto is_below = [grams](const JsonValue& decile) {
         return std::cmp_less(*decile.integer(), grams);
@@ -132,8 +131,8 @@ Json group_json(const Row& group) {
     });
 }
 
-std::vector<Row> groups_of(Gateway& gateway, const std::string& account) {
-    return gateway.db().all(
+std::vector<Row> groups_of(Database& db, const std::string& account) {
+    return db.all(
         "SELECT g.* FROM group_members m JOIN user_groups g ON g.id=m.group_id "
         "WHERE m.account=$1 ORDER BY m.group_id",
         {account}
@@ -187,8 +186,7 @@ Row invited_group(Gateway& gateway, std::string_view invitation) {
     return *std::move(group);
 }
 
-void join_group(Gateway& gateway, const std::string& account, const std::string& group) {
-    Database& db = gateway.db();
+void join_group(Database& db, const std::string& account, const std::string& group) {
     const auto added = db.run(
         "INSERT INTO group_members (account, group_id) VALUES ($1, $2) ON CONFLICT DO NOTHING",
         {account, group}
@@ -197,7 +195,7 @@ void join_group(Gateway& gateway, const std::string& account, const std::string&
         db.run("UPDATE user_groups SET people=people+$2 WHERE id=$1", {group, added}) == 1
     );
     need(
-        std::ssize(groups_of(gateway, account)) <= groups_of_user_max,
+        std::ssize(groups_of(db, account)) <= groups_of_user_max,
         409,
         "too_many_groups",
         tr("You can be in {} groups at most", groups_of_user_max)
@@ -211,20 +209,19 @@ void create_group(
     const auto is_same = [&](const Row& group) {
         return group.text("name") == name && group.text("kind") == kind;
     };
-    if (std::ranges::none_of(groups_of(gateway, account), is_same)) {
+    if (std::ranges::none_of(groups_of(gateway.db(), account), is_same)) {
         const std::string id = random_id();
         gateway.db().run(
             "INSERT INTO user_groups (id, name, kind, people, verdict, founder) "
             "VALUES ($1, $2, $3, 0, NULLIF($4, ''), $5)",
             {id, name, kind, checks_texts(gateway) ? "passed" : "", account}
         );
-        join_group(gateway, account, id);
+        join_group(gateway.db(), account, id);
     }
 }
 
 // A group is deleted when its last member leaves.
-void leave_group(Gateway& gateway, const std::string& account, const std::string& group) {
-    Database& db = gateway.db();
+void leave_group(Database& db, const std::string& account, const std::string& group) {
     if (db.run("DELETE FROM group_members WHERE account=$1 AND group_id=$2", {account, group}) >
         0) {
         db.run("UPDATE user_groups SET people=people-1 WHERE id=$1", {group});
@@ -234,8 +231,8 @@ void leave_group(Gateway& gateway, const std::string& account, const std::string
 
 // The time of a recent restore that may have lost this user's changes, or null. A user without
 // `policy` did not sign up in this database.
-Json restore_concerning(Gateway& gateway, const Row& user) {
-    const auto lost = last_restore(gateway);
+Json restore_concerning(Database& db, const Row& user) {
+    const auto lost = last_restore(db);
     const bool is_concerned = lost && lost->until > now() - restore_shown_seconds &&
                               (user.integer("joined") <= lost->until || user.is_null("policy"));
     return is_concerned ? Json(lost->until) : Json(nullptr);
@@ -248,7 +245,7 @@ std::string key_of_caller(Gateway& gateway, const Call& call, const User& user) 
     }
     const Session session = session_of(gateway, call.bearer);
     const bool is_first = !session.login.empty() && session.login == user.login;
-    return is_first ? "" : key_of_session(gateway, session, user);
+    return is_first ? "" : key_of_session(gateway.db(), session, user);
 }
 
 Json profile_of(Gateway& gateway, const Call& call, const User& user) {
@@ -276,7 +273,7 @@ Json profile_of(Gateway& gateway, const Call& call, const User& user) {
         }
     }
     std::vector<Json> groups;
-    for (const Row& group : groups_of(gateway, user.account)) {
+    for (const Row& group : groups_of(gateway.db(), user.account)) {
         const std::string& id = group.text("id");
         groups.push_back(group_json(group).add({
             {"id", id},
@@ -291,7 +288,7 @@ Json profile_of(Gateway& gateway, const Call& call, const User& user) {
         {"disputed", is_disputed},
     });
     const std::string& current = gateway.state<WalletPolicy>().digest;
-    const auto rebinding = find_rebinding(gateway, user.account);
+    const auto rebinding = find_rebinding(gateway.db(), user.account);
     const bool is_rebinding = rebinding && rebinding->state == "waiting";
     return json_object({
         {"account", user.account},
@@ -300,13 +297,13 @@ Json profile_of(Gateway& gateway, const Call& call, const User& user) {
         {"name_secret",
          call.key != nullptr ? Json(nullptr) : Json(gateway.mac({"name secret", user.account}))},
         {"joined", own.integer("joined")},
-        {"logins", login_ways_of(gateway, user)},
+        {"logins", login_ways_of(gateway.db(), user)},
         {"logins_wanted",
          user.login.empty() ? identity_providers(gateway) : std::vector<std::string>()},
-        {"restored_at", restore_concerning(gateway, own)},
+        {"restored_at", restore_concerning(gateway.db(), own)},
         {"phone", or_null(phone_hint(gateway, user.account))},
         {"rebinds_at", is_rebinding ? Json(rebinding->at) : Json(nullptr)},
-        {"may_replace_login", may_replace_login(gateway, user.account)},
+        {"may_replace_login", may_replace_login(gateway.db(), user.account)},
         {"policy", json_object({{"accepted", or_null(own.text("policy"))}, {"current", current}})},
         {"closes_at", own.is_null("closes_at") ? Json(nullptr) : Json(own.integer("closes_at"))},
         {"recovery", is_disputed || !own.is_null("recovers_at") ? recovery : Json(nullptr)},
@@ -315,13 +312,14 @@ Json profile_of(Gateway& gateway, const Call& call, const User& user) {
         {"undated_grams", undated},
         {"months", months},
         {"suspension", suspension_json(user)},
-        {"ahead_of_percent", user.is_suspended() ? nullptr : rank_of(gateway, month, this_month)},
+        {"ahead_of_percent",
+         user.is_suspended() ? nullptr : rank_of(gateway.db(), month, this_month)},
         {"has_board", true},
         {"board", user.is_suspended() ? nullptr : newest_board_place(gateway.db(), user.account)},
         {"check_in", todays_check_in(gateway, user)},
         {"groups", groups},
         {"looks", or_null(gateway.state<WalletLooks>().digest)},
-        {"links", links_of(gateway, user.account)},
+        {"links", links_of(gateway.db(), user.account)},
     });
 }
 
@@ -385,7 +383,7 @@ Json change_profile(Gateway& gateway, const Call& call, const User& user) {
     Database& db = gateway.db();
     db.transaction([&](Transaction& tx) {
         tx.lock("groups " + user.account);
-        need_user(user_of_account(gateway, user.account));
+        need_user(user_of_account(tx, user.account));
         if (!policy.empty()) {
             need_policy(gateway, policy);
             record_user_consent(tx, user.account, {.policy = policy});
@@ -393,12 +391,12 @@ Json change_profile(Gateway& gateway, const Call& call, const User& user) {
         if (is_over_14) {
             clear_guardian(tx, user.account);
         }
-        leave_group(gateway, user.account, left);
+        leave_group(tx, user.account, left);
         if (creates_group) {
             create_group(gateway, user.account, name, kind);
         }
         if (!invited.empty()) {
-            join_group(gateway, user.account, invited);
+            join_group(tx, user.account, invited);
         }
     });
     return profile_of(gateway, call, user);
@@ -406,16 +404,16 @@ Json change_profile(Gateway& gateway, const Call& call, const User& user) {
 
 }  // namespace
 
-void leave_all_groups(Gateway& gateway, Transaction& tx, const std::string& account) {
+void leave_all_groups(Transaction& tx, const std::string& account) {
     tx.lock("groups " + account);
     tx.run("UPDATE user_groups SET founder=NULL WHERE founder=$1", {account});
-    for (const Row& group : groups_of(gateway, account)) {
-        leave_group(gateway, account, group.text("id"));
+    for (const Row& group : groups_of(tx, account)) {
+        leave_group(tx, account, group.text("id"));
     }
 }
 
-Json groups_for_clerk(Gateway& gateway, const std::string& account) {
-    return json_array(groups_of(gateway, account), [](const Row& group) {
+Json groups_for_clerk(Database& db, const std::string& account) {
+    return json_array(groups_of(db, account), [](const Row& group) {
         return group_json(group).add({{"id", group.text("id")}, {"hidden", has_hidden_name(group)}}
         );
     });
@@ -458,12 +456,12 @@ void add_profiles(Gateway& gateway) {
         return change_profile(gateway, call, user);
     });
     gateway.route("GET /v1/users/{user}", "users", [&gateway](Call& call) {
-        const User user = user_named(gateway, call.parameter("user"));
+        const User user = user_named(gateway.db(), call.parameter("user"));
         return profile_of(gateway, call, user)
             .add({{"available_points", counter_balance_of(gateway, user)}});
     });
     gateway.route("POST /v1/users/{user}", "users", [&gateway](Call& call) {
-        return change_profile(gateway, call, user_named(gateway, call.parameter("user")));
+        return change_profile(gateway, call, user_named(gateway.db(), call.parameter("user")));
     });
     gateway.route("POST /v1/me/groups/preview", anyone, [&gateway](Call& call) {
         session_of(gateway, call.bearer);
@@ -473,7 +471,7 @@ void add_profiles(Gateway& gateway) {
         return group_json(invited_group(gateway, invitation));
     });
     gateway.daily("ranks", [&gateway] {
-        compute_deciles(gateway);
+        compute_deciles(gateway.db());
         compute_group_sums(gateway);
     });
     if (checks_texts(gateway)) {

@@ -104,7 +104,7 @@ std::string account_of_claim_code(Gateway& gateway, std::string_view code) {
 std::string claimed_account(Gateway& gateway, const Session& session, std::string_view code) {
     need_signable(!session.login.empty());
     refuse_partner_login(session);
-    need_no_account(gateway, session.login);
+    need_no_account(gateway.db(), session.login);
     account_of_claim_code(gateway, code);  // a guess must not cause reads at the node
     follow_unread_freezes(gateway);
     return account_of_claim_code(gateway, code);
@@ -126,47 +126,47 @@ bool count_attempt(
 
 // The reservation comes first: it waits for a concurrent end_opening() of this login, so
 // need_no_account() sees the user that it has added.
-void begin_opening(Gateway& gateway, const std::string& login, bool reopens = false) {
-    const bool is_reserved = reserve_opening(gateway.db(), login);
+void begin_opening(Database& db, const std::string& login, bool reopens = false) {
+    const bool is_reserved = reserve_opening(db, login);
     need(is_reserved, 409, "opening_pending", tr("Your account is being opened. Try again soon"));
     if (!reopens) {
-        need_no_account(gateway, login);
+        need_no_account(db, login);
     }
 }
 
 // A database that replaces a lost one would give each known login a second account.
-bool are_signups_held(Gateway& gateway) {
-    const auto lost = open_restore(gateway);
+bool are_signups_held(Database& db) {
+    const auto lost = open_restore(db);
     return lost && lost->from == 0;
 }
 
 void report_user_recovery(Gateway& gateway, RecoveryReport& report) {
-    if (are_signups_held(gateway)) {
+    if (are_signups_held(gateway.db())) {
         report.waiting.push_back(tr("sign-ups, because earlier users would get a second account"));
     }
     const auto add_untraced = [&](const Message& what) {
         const Message screen = tr_in("office", "Customer service");
         report.untraced.push_back(with_screen(gateway, what, screen, "POST /v1/users"));
     };
-    if (open_restore(gateway)) {
+    if (open_restore(gateway.db())) {
         add_untraced(
             tr("signing a user up at the counter, moving an account to a new login, recording a "
                "withdrawn consent, deleting a phone number, or lifting a suspension")
         );
     }
-    if (open_rewind(gateway)) {
+    if (open_rewind(gateway.db())) {
         report.to_prepare.push_back(
             tr("The lost freezes that this gateway had seen are in force again, so the nodes let "
                "this operator's accounts spend.")
         );
         add_untraced(tr("opening, freezing or suspending an account"));
-        if (open_restore(gateway)) {  // then no record of it is left
+        if (open_restore(gateway.db())) {  // then no record of it is left
             add_untraced(tr("ending a stolen login"));
         }
         report.afterwards.push_back(
             tr("Publish a notice that asks users to repeat in their wallets what they did {}: "
                "signing up, freezing, changing the phone, objecting, erasing or closing.",
-               lost_since(gateway))
+               lost_since(gateway.db()))
         );
     }
 }
@@ -231,17 +231,17 @@ Submission opening_submission(
     const JsonValue& body = request.command.body;
     need_signable(text_of(body, "kind") == "user" && member_of(body, "owner").is_null());
     need(
-        !are_signups_held(gateway),
+        !are_signups_held(gateway.db()),
         409,
         "recovery_open",
         tr("Sign-up is paused while the operator restores its data. Try again later")
     );
-    const auto holder = user_of_account(gateway, request.account);
+    const auto holder = user_of_account(gateway.db(), request.account);
     const bool is_lost = holder && is_lost_account(gateway, request.account);
     if (is_lost) {
         need_signable(holder->login == request.session.login);
     } else {
-        need_no_account(gateway, request.session.login);
+        need_no_account(gateway.db(), request.session.login);
         need_no_hold(gateway, "", request.session.login);
     }
     need_age(request.is_over_14);
@@ -262,7 +262,7 @@ Submission opening_submission(
     submission.alongside = [&gateway, &request, from, has_phone, is_lost, partner](Transaction& tx
                            ) {
         const SignupLimits& limits = gateway.state<SignupLimits>();
-        begin_opening(gateway, request.session.login, is_lost);
+        begin_opening(tx, request.session.login, is_lost);
         if (has_phone) {
             const bool yields = is_lost || request.has_no_counter_account;
             const TypedNumber typed = yields ? TypedNumber::yields : TypedNumber::refuses;
@@ -282,7 +282,7 @@ Submission opening_submission(
 Submission claim_submission(Gateway& gateway, const CosignRequest& request) {
     const std::string& account = request.account;
     need_signable(claimed_account(gateway, request.session, request.claim) == account);
-    const auto user = user_of_account(gateway, account);
+    const auto user = user_of_account(gateway.db(), account);
     const auto view = user ? read_account(gateway, account) : std::nullopt;
     if (!user || !is_keyless(view)) {
         throw claim_unknown();
@@ -291,7 +291,7 @@ Submission claim_submission(Gateway& gateway, const CosignRequest& request) {
     need_age(request.is_over_14 || user->is_child);
     Submission submission = signup_submission(gateway, request);
     submission.alongside = [&gateway, &request](Transaction& tx) {
-        begin_opening(gateway, request.session.login);
+        begin_opening(tx, request.session.login);
         if (!request.session.phone.empty()) {
             reserve_phone(gateway, tx, request.session, request.account, TypedNumber::yields);
         }
@@ -367,7 +367,7 @@ void need_cause_for_dispute(const client::AccountView& view, const std::string& 
 }
 
 Submission recovery_submission(Gateway& gateway, const CosignRequest& request) {
-    const auto user = user_of_login(gateway, request.session.login);
+    const auto user = user_of_login(gateway.db(), request.session.login);
     need_signable(user && user->account == request.account);
     // A recovery would supersede the removal of a lost phone, or end its freeze. That phone's
     // finder may own a login that a key has set.
@@ -543,7 +543,7 @@ Json open_at_counter(Gateway& gateway, const Call& call) {
         const Json note = json_object({{"policy", policy}, {"name", name}, {"guardian", guardian}});
         open_keyless(gateway, call, name, note);
     }
-    const User user = user_named(gateway, name);
+    const User user = user_named(gateway.db(), name);
     need(
         user.is_child == !guardian.empty(),
         409,
@@ -562,14 +562,14 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
     const std::string name = in.has("account") ? "" : read_user_name(in);
     std::string account = in.has("account") ? in.hex("account", 32) : "";
     in.finish();
-    account = name.empty() ? account : user_named(gateway, name).account;
+    account = name.empty() ? account : user_named(gateway.db(), name).account;
     const auto view = read_account(gateway, account);
     if (!view || view->state == "closed") {
         need_user(std::nullopt);
     }
     const std::string code = claim_code_of(random_bytes(claim_characters));
     const TimeS expires = now() + claim_seconds;
-    const TreeSize size = leaf_of_cursor(notices_from_now(gateway));
+    const TreeSize size = leaf_of_cursor(notices_from_now(gateway.node()));
     gateway.db().transaction([&](Transaction& tx) {
         const auto stored = tx.run(
             "INSERT INTO claims (account, code, expires) VALUES ($1, $2, $3) ON CONFLICT (account) "

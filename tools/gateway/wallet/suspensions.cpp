@@ -42,7 +42,7 @@ void reinstate_user(Transaction& tx, const std::string& account) {
 
 // A lifting keeps the end in the row, so a view from before it does not bring the suspension back.
 void adopt_suspension(Gateway& gateway, Transaction& tx, const client::AccountView& view) {
-    const auto user = view.suspended_until ? user_of_account(gateway, view.account) : std::nullopt;
+    const auto user = view.suspended_until ? user_of_account(tx, view.account) : std::nullopt;
     if (const TimeS until = view.suspended_until.value_or(0) / ms_per_s;
         user && until != user->suspended_until) {
         suspend_user(

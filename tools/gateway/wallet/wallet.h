@@ -22,9 +22,9 @@ struct WalletPolicy {
 // that policy is still the example.
 void need_policy(Gateway& gateway, std::string_view digest);
 
-void leave_all_groups(Gateway& gateway, Transaction& tx, const std::string& account);
+void leave_all_groups(Transaction& tx, const std::string& account);
 // Without their grams and invitations.
-Json groups_for_clerk(Gateway& gateway, const std::string& account);
+Json groups_for_clerk(Database& db, const std::string& account);
 // From then on, everybody sees `***`. Returns false unless the account is in that group.
 bool hide_group_name(Database& db, const std::string& account, const std::string& group);
 // The same for the groups that a suspended account has founded, and the end of that.
