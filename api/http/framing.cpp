@@ -3,40 +3,68 @@
 #include "ledger/base/text.h"
 
 #include <algorithm>
-#include <cassert>
-#include <charconv>
+#include <array>
+#include <utility>
+
+#include <boost/asio/buffer.hpp>
+#include <boost/beast/http/empty_body.hpp>
+#include <boost/beast/http/parser.hpp>
 
 namespace tanji::api {
 namespace {
 
-bool is_token_character(char c) {
-    constexpr std::string_view marks = "!#$%&'*+-.^_`|~";
-    return is_alphanumeric(c) || marks.contains(c);
+namespace http = boost::beast::http;
+
+constexpr std::size_t method_bytes_max = 16;
+constexpr std::size_t length_digits_max = 15;
+constexpr unsigned http_1_0 = 10;
+
+// These fields decide what the request means. If one is repeated, a proxy and this server may read
+// different values, so the request is refused.
+constexpr auto single_fields = std::to_array<std::string_view>({
+    "transfer-encoding",
+    "content-length",
+    "host",
+    "expect",
+    "content-type",
+    "authorization",
+    "content-encoding",
+    "tanji-signature",
+});
+
+// Comes before Beast, which copies each part and has only one limit for all.
+Status check_sizes(std::string_view raw, const Limits& limits) {
+    const std::string_view line = raw.substr(0, raw.find('\r'));
+    const std::size_t method_bytes = line.find(' ');
+    if (method_bytes > method_bytes_max) {
+        return refuse(ErrorCode::bad_request, "the request does not begin with a method");
+    }
+    const std::string_view rest = line.substr(method_bytes + 1);
+    const std::string_view target = rest.substr(0, rest.find(' '));
+    if (target.size() > limits.target_bytes_max) {
+        return refuse(
+            ErrorCode::uri_too_long,
+            "the URI has {} bytes, at most {} are allowed",
+            target.size(),
+            limits.target_bytes_max
+        );
+    }
+    const auto fields = std::ranges::count(raw, '\n') - 2;  // but the first line and the empty one
+    if (std::cmp_greater(fields, limits.header_fields_max)) {
+        return refuse(
+            ErrorCode::headers_too_large,
+            "the request has more than {} header fields",
+            limits.header_fields_max
+        );
+    }
+    return {};
 }
 
-bool is_token(std::string_view text) {
-    return !text.empty() && std::ranges::all_of(text, is_token_character);
+// The value of the first field of that name, or null.
+std::string* find_field(Head& head, std::string_view name) {
+    const auto found = std::ranges::find(head.fields, name, &Field::name);
+    return found == head.fields.end() ? nullptr : &found->value;
 }
-
-// RFC 9110 §5.5: visible characters, blanks, tabs, and bytes above 127.
-bool is_value_character(char c) {
-    const auto byte = static_cast<unsigned char>(c);
-    return byte == '\t' || (byte >= 0x20 && byte != 0x7f);
-}
-
-// Removes the next line and returns it without its CRLF. REQUIRES: `rest` contains a CRLF.
-std::string_view take_line(std::string_view& rest) {
-    const auto end = rest.find("\r\n");
-    const std::string_view line = rest.substr(0, end);
-    rest.remove_prefix(end + 2);
-    return line;
-}
-
-// The parts of the request line that do not go into Head.
-struct RequestLine {
-    std::string authority;  // the host of an absolute target, otherwise empty
-    bool is_http_1_0 = false;
-};
 
 // Where the authority of an absolute target begins, or 0.
 std::size_t authority_begin(const std::string& target) {
@@ -45,16 +73,18 @@ std::size_t authority_begin(const std::string& target) {
 }
 
 // Proxies may send an absolute target, `http://host/path?query`, and every server has to accept it
-// (RFC 9112 §3.2.2). Keeps path and query as the target, and stores the host separately.
-Status read_target_form(Head& head, RequestLine& read) {
+// (RFC 9112 §3.2.2). Keeps path and query as the target. Its host replaces the Host field's value.
+Status read_target_form(Head& head) {
     std::string& target = head.target;
     if (const std::size_t begin = authority_begin(target); begin > 0) {
         const std::size_t end = std::min(target.find_first_of("/?", begin), target.size());
-        read.authority = target.substr(begin, end - begin);
-        target.erase(0, end);
-        if (read.authority.empty()) {
+        if (end == begin) {
             return refuse(ErrorCode::bad_request, "the request target names no host");
         }
+        if (std::string* host = find_field(head, "host")) {
+            *host = target.substr(begin, end - begin);
+        }
+        target.erase(0, end);
         if (!target.starts_with('/')) {
             target.insert(0, "/");
         }
@@ -69,119 +99,32 @@ Status read_target_form(Head& head, RequestLine& read) {
     return {};
 }
 
-// All versions 1.x are accepted. The reply is HTTP/1.1, which every 1.x client has to understand
-// (RFC 9110 §2.5).
-Status read_version(std::string_view version, RequestLine& read) {
-    const bool known = version.size() == 8 && version.starts_with("HTTP/1.") &&
-                       version.back() >= '0' && version.back() <= '9';
-    if (!known) {
-        return refuse(ErrorCode::bad_request, "only HTTP/1.1 and HTTP/1.0 are supported");
-    }
-    read.is_http_1_0 = version.back() == '0';
-    return {};
-}
-
-Result<RequestLine> read_request_line(std::string_view line, const Limits& limits, Head& head) {
-    const auto first = line.find(' ');
-    const auto second = first == std::string_view::npos ? first : line.find(' ', first + 1);
-    if (second == std::string_view::npos || line.find(' ', second + 1) != std::string_view::npos) {
-        return refuse(ErrorCode::bad_request, "the request line does not have three parts");
-    }
-    head.method = line.substr(0, first);
-    head.target = line.substr(first + 1, second - first - 1);
-    const std::string_view version = line.substr(second + 1);
-    if (!is_token(head.method) || head.method.size() > 16) {
-        return refuse(ErrorCode::bad_request, "the method is too long or has invalid characters");
-    }
-    if (head.target.size() > limits.target_bytes_max) {
-        return refuse(
-            ErrorCode::uri_too_long,
-            "the URI has {} bytes, at most {} are allowed",
-            head.target.size(),
-            limits.target_bytes_max
-        );
-    }
-    RequestLine read;
-    TRY(read_target_form(head, read));
-    TRY(read_version(version, read));
-    return read;
-}
-
-Status read_field(std::string_view line, Head& head) {
-    const auto colon = line.find(':');
-    if (line.starts_with(' ') || line.starts_with('\t')) {
-        return refuse(
-            ErrorCode::bad_request,
-            "a header field continues on a second line, which is not supported"
-        );
-    }
-    if (colon == std::string_view::npos || !is_token(line.substr(0, colon))) {
-        return refuse(ErrorCode::bad_request, "a header field does not have a valid name");
-    }
-    const std::string_view value = trim(line.substr(colon + 1));
-    if (!std::ranges::all_of(value, [](char c) { return is_value_character(c); })) {
-        return refuse(ErrorCode::bad_request, "a header field contains a control character");
-    }
-    head.fields.push_back({lower(line.substr(0, colon)), std::string(value)});
-    return {};
-}
-
-// The field of that name, or null if there is none. Refuses if there are several.
-Result<const std::string*> only(const Head& head, std::string_view name) {
-    const std::string* found = nullptr;
-    for (const Field& field : head.fields) {
-        if (field.name != name) {
-            continue;
-        }
-        if (found != nullptr) {
-            return refuse(ErrorCode::bad_request, "header field {} is repeated", name);
-        }
-        found = &field.value;
-    }
-    return found;
-}
-
-Status read_body_form(Head& head, const RequestLine& line) {
-    Result<const std::string*> coding = only(head, "transfer-encoding");
-    Result<const std::string*> length = only(head, "content-length");
-    TRY(coding);
-    TRY(length);
-    if (*coding != nullptr) {
-        if (*length != nullptr) {
-            return refuse(
-                ErrorCode::bad_request,
-                "Transfer-Encoding and Content-Length must not be used together"
-            );
-        }
-        if (lower(**coding) != "chunked") {
+// Beast has refused a length beside `chunked`. But it accepts other codings, and a list of equal
+// lengths.
+Status read_body_form(Head& head, bool is_http_1_0) {
+    if (const std::string* coding = find_field(head, "transfer-encoding")) {
+        if (lower(*coding) != "chunked") {
             return refuse(ErrorCode::bad_request, "the only supported transfer coding is chunked");
         }
-        if (line.is_http_1_0) {
+        if (is_http_1_0) {
             return refuse(ErrorCode::bad_request, "Transfer-Encoding is not allowed in HTTP/1.0");
         }
         head.body = BodyFraming::chunked;
-    } else if (*length != nullptr) {
-        const std::string& text = **length;
-        if (text.empty() || text.size() > 15 || !std::ranges::all_of(text, is_digit)) {
+    } else if (const std::string* length = find_field(head, "content-length")) {
+        if (length->size() > length_digits_max || !std::ranges::all_of(*length, is_digit)) {
             return refuse(ErrorCode::bad_request, "Content-Length is not a number");
         }
-        std::from_chars(text.data(), text.data() + text.size(), head.content_length);
         head.body = head.content_length > 0 ? BodyFraming::length : BodyFraming::none;
     }
     return {};
 }
 
-// Only HTTP/1.0 may omit the Host field. The host of an absolute target replaces its value.
-Status read_host(Head& head, const RequestLine& line) {
-    const auto host = std::ranges::find(head.fields, "host", &Field::name);
-    if (host == head.fields.end()) {
-        return line.is_http_1_0 ? Status{}
-                                : refuse(ErrorCode::bad_request, "the Host field is missing");
+// Only HTTP/1.0 may omit the Host field.
+Status check_host(const std::string* host, bool is_http_1_0) {
+    if (host == nullptr) {
+        return is_http_1_0 ? Status{} : refuse(ErrorCode::bad_request, "the Host field is missing");
     }
-    if (!line.authority.empty()) {
-        host->value = line.authority;
-    }
-    if (host->value.find_first_of(" \t/@,") != std::string::npos) {
+    if (host->find_first_of(" \t/@,") != std::string::npos) {
         return refuse(
             ErrorCode::bad_request, "the host must be a name or an address, with an optional port"
         );
@@ -189,33 +132,18 @@ Status read_host(Head& head, const RequestLine& line) {
     return {};
 }
 
-Status read_connection(Head& head, const RequestLine& line) {
-    // These fields decide what the request means. If one is repeated, a proxy and this server may
-    // read different values, so the request is refused.
-    for (const std::string_view name :
-         {"host", "expect", "content-type", "authorization", "content-encoding", "tanji-signature"
-         }) {
-        TRY_ASSIGN(auto field, only(head, name));
-        if (name == "expect" && field != nullptr && !line.is_http_1_0) {
-            if (lower(*field) != "100-continue") {
-                return refuse(
-                    ErrorCode::bad_request, "the only supported expectation is 100-continue"
-                );
-            }
-            head.expects_continue = head.body != BodyFraming::none;
+Status read_connection(Head& head, bool is_http_1_0) {
+    if (const std::string* expected = find_field(head, "expect");
+        expected != nullptr && !is_http_1_0) {
+        if (lower(*expected) != "100-continue") {
+            return refuse(ErrorCode::bad_request, "the only supported expectation is 100-continue");
         }
+        head.expects_continue = head.body != BodyFraming::none;
     }
-    head.keep_alive = !line.is_http_1_0;
-    for (const Field& field : head.fields) {
-        if (field.name == "connection" && lower(field.value).contains("close")) {
-            head.keep_alive = false;
-        }
-        if (field.name == "upgrade" || field.name == "http2-settings") {
-            // no upgrade happens here, but the client may already send in the new protocol
-            head.keep_alive = false;
-        }
-    }
-    return read_host(head, line);
+    // No upgrade happens here, but the client may already send in the new protocol.
+    const bool upgrades = find_field(head, "upgrade") || find_field(head, "http2-settings");
+    head.keep_alive = head.keep_alive && !is_http_1_0 && !upgrades;
+    return {};
 }
 
 }  // namespace
@@ -239,28 +167,42 @@ HeadScan find_head_end(std::string_view raw, std::size_t from) {
 }
 
 Result<Head> read_head(std::string_view raw, const Limits& limits) {
-    const HeadScan end = find_head_end(raw, 0);
-    if (end.broken || end.bytes != raw.size()) {
+    TRY(check_sizes(raw, limits));
+    http::request_parser<http::empty_body> parser;
+    parser.header_limit(static_cast<std::uint32_t>(limits.head_bytes_max));
+    parser.body_limit(boost::none);  // each route has its own
+    boost::system::error_code failed;
+    parser.put(boost::asio::buffer(raw), failed);
+    if (failed) {
         return refuse(
-            ErrorCode::bad_request, "the request head is incomplete, or contains a bare LF or a NUL"
+            ErrorCode::bad_request, "the request head is malformed: {}", failed.message()
         );
     }
-    Head head;
-    head.fields.reserve(8);
-    std::string_view rest = raw;
-    TRY_ASSIGN(auto line, read_request_line(take_line(rest), limits, head));
-    for (std::string_view text = take_line(rest); !text.empty(); text = take_line(rest)) {
-        if (head.fields.size() == limits.header_fields_max) {
-            return refuse(
-                ErrorCode::headers_too_large,
-                "the request has more than {} header fields",
-                limits.header_fields_max
-            );
-        }
-        TRY(read_field(text, head));
+    // Beast would join the lines.
+    if (raw.contains("\n ") || raw.contains("\n\t")) {
+        return refuse(
+            ErrorCode::bad_request,
+            "a header field continues on a second line, which is not supported"
+        );
     }
-    TRY(read_body_form(head, line));
-    TRY(read_connection(head, line));
+    const auto& request = parser.get();
+    Head head{.method = request.method_string(), .target = request.target(), .fields = {}};
+    head.content_length = parser.content_length().value_or(0);
+    head.keep_alive = parser.keep_alive();
+    head.fields.reserve(8);
+    for (const auto& field : request) {
+        head.fields.push_back({lower(field.name_string()), field.value()});
+    }
+    for (const std::string_view name : single_fields) {
+        if (std::ranges::count(head.fields, name, &Field::name) > 1) {
+            return refuse(ErrorCode::bad_request, "header field {} is repeated", name);
+        }
+    }
+    const bool is_http_1_0 = request.version() == http_1_0;
+    TRY(read_target_form(head));
+    TRY(read_body_form(head, is_http_1_0));
+    TRY(read_connection(head, is_http_1_0));
+    TRY(check_host(find_field(head, "host"), is_http_1_0));
     return head;
 }
 

@@ -1,6 +1,7 @@
-// HTTP/1.1 message framing: finds where a request begins and ends, and parses its head. To prevent
-// request smuggling it is stricter than the standard demands, and refuses everything that a proxy
-// and this server could read differently (RFC 9112 §2.2, §5, §6, §11.2). It does no I/O.
+// HTTP/1.1 message framing: finds where a request begins and ends, and parses its head with Beast.
+// To prevent request smuggling it is stricter than Beast and the standard, and refuses everything
+// that a proxy and this server could read differently (RFC 9112 §2.2, §5, §6, §11.2). It does no
+// I/O.
 
 #pragma once
 

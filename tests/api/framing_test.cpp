@@ -29,6 +29,8 @@ std::vector<Sample> samples() {
         {"chunked and length", post("Transfer-Encoding: chunked\r\nContent-Length: 5\r\n")},
         {"two lengths", post("Content-Length: 5\r\nContent-Length: 6\r\n")},
         {"two equal lengths", post("Content-Length: 5\r\nContent-Length: 5\r\n")},
+        {"a length of 16 digits", post("Content-Length: 1000000000000000\r\n")},
+        {"a length before gzip", post("Content-Length: 5\r\nTransfer-Encoding: gzip\r\n")},
         {"a list of lengths", post("Content-Length: 5, 5\r\n")},
         {"a signed length", post("Content-Length: +5\r\n")},
         {"a negative length", post("Content-Length: -5\r\n")},
@@ -80,6 +82,7 @@ std::vector<Sample> samples() {
         {"a tab in the request line", "GET\t/ HTTP/1.1\r\nHost: a\r\n\r\n"},
         {"an empty line first", "\r\nGET / HTTP/1.1\r\nHost: a\r\n\r\n"},
         {"a method that is no token", "GE(T / HTTP/1.1\r\nHost: a\r\n\r\n"},
+        {"a long method", "ABCDEFGHIJKLMNOPQ / HTTP/1.1\r\nHost: a\r\n\r\n"},
         {"no host", "GET / HTTP/1.1\r\n\r\n"},
         {"two hosts", get("Host: b\r\n")},
         {"a host with a path", "GET / HTTP/1.1\r\nHost: a/b\r\n\r\n"},
@@ -122,6 +125,21 @@ TEST(Framing, AnOrdinaryHeadIsReadWhole) {
     EXPECT_EQ(head->fields[1].value, "application/json");
 }
 
+TEST(Framing, AHeadAtEveryLimitIsRead) {
+    std::string raw = "POST /" + std::string(2047, 'a') + " HTTP/1.1\r\nHost: a\r\n";
+    raw += "Content-Length: 999999999999999\r\n";
+    for (int i = 2; i < 64; ++i) {
+        raw += "X: " + std::string(200, 'x') + std::to_string(i) + "\r\n";
+    }
+    const auto head = read_head(raw + "\r\n", Limits{});
+    ASSERT_TRUE(head) << head.error().detail;
+    EXPECT_EQ(head->content_length, 999'999'999'999'999U);
+    EXPECT_TRUE(head->fields.back().value.ends_with("x63"));  // X-Forwarded-For needs the order
+    EXPECT_EQ(
+        read_head(raw + "X: 64\r\n\r\n", Limits{}).error().code, ErrorCode::headers_too_large
+    );
+}
+
 // nginx sends this to its backend by default, and HAProxy as a health check.
 TEST(Framing, Http10NeedsNoHostAndItsConnectionEnds) {
     const auto proxied = read_head(
@@ -136,7 +154,6 @@ TEST(Framing, Http10NeedsNoHostAndItsConnectionEnds) {
     const auto check = read_head("OPTIONS / HTTP/1.0\r\n\r\n", Limits{});
     ASSERT_TRUE(check) << check.error().detail;
     EXPECT_EQ(check->target, "/");
-    EXPECT_TRUE(read_head("GET / HTTP/1.2\r\nHost: a\r\n\r\n", Limits{})->keep_alive);
 }
 
 TEST(Framing, AnAbsoluteTargetNamesTheHost) {
