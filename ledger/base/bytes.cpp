@@ -3,24 +3,21 @@
 #include <cassert>
 #include <utility>
 
+#include <openssl/evp.h>
+
 namespace tanji {
 namespace {
 
 constexpr std::string_view hex_digits = "0123456789abcdef";
-constexpr std::string_view standard_alphabet =
-    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-constexpr std::string_view url_alphabet =
-    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-constexpr std::array<int, 256> digits_of(std::string_view alphabet) {
+constexpr std::array<int, 256> hex_values = [] {
     std::array<int, 256> values{};
     values.fill(-1);
-    for (std::size_t i = 0; i < alphabet.size(); ++i) {
-        values.at(static_cast<std::uint8_t>(alphabet[i])) = static_cast<int>(i);
+    for (std::size_t i = 0; i < hex_digits.size(); ++i) {
+        values.at(static_cast<std::uint8_t>(hex_digits[i])) = static_cast<int>(i);
     }
     return values;
-}
-constexpr auto hex_values = digits_of(hex_digits);
+}();
 
 // The two digits of each byte.
 constexpr std::array<std::array<char, 2>, 256> hex_pairs = [] {
@@ -30,8 +27,6 @@ constexpr std::array<std::array<char, 2>, 256> hex_pairs = [] {
     }
     return pairs;
 }();
-constexpr auto standard_values = digits_of(standard_alphabet);
-constexpr auto url_values = digits_of(url_alphabet);
 
 void append_integer(Bytes& out, std::unsigned_integral auto value) {
     const auto bytes = to_big_endian(value);
@@ -50,75 +45,12 @@ std::uint32_t byte_at(ByteView bytes, std::size_t i) {
     return static_cast<std::uint8_t>(bytes[i]);
 }
 
-std::string encode_base64(ByteView bytes, std::string_view alphabet, bool padded) {
-    std::string text((bytes.size() + 2) / 3 * 4, '\0');
-    char* next = text.data();
-    const auto write = [&next, digits = alphabet.data()](std::uint32_t group) {
-        const std::array four = {
-            digits[group >> 18],
-            digits[(group >> 12) & 63],
-            digits[(group >> 6) & 63],
-            digits[group & 63]
-        };
-        next = copy_bytes({four.data(), four.size()}, next);
-    };
-    for (; bytes.size() >= 3; bytes.remove_prefix(3)) {
-        write(byte_at(bytes, 0) << 16 | byte_at(bytes, 1) << 8 | byte_at(bytes, 2));
-    }
-    if (!bytes.empty()) {
-        write(byte_at(bytes, 0) << 16 | (bytes.size() == 2 ? byte_at(bytes, 1) << 8 : 0));
-        const std::size_t unused = 3 - bytes.size();
-        text.resize(text.size() - unused);
-        text.append(padded ? unused : 0, '=');
+// Between the standard alphabet of base64 and the URL-safe one. A text that mixes them still does.
+std::string in_other_alphabet(std::string text) {
+    for (char& c : text) {
+        c = c == '+' ? '-' : c == '-' ? '+' : c == '/' ? '_' : c == '_' ? '/' : c;
     }
     return text;
-}
-
-// Decodes text without padding. Nothing if a digit is not in the alphabet, or if unused bits are
-// set.
-std::optional<Bytes> decode_base64(std::string_view text, const std::array<int, 256>& values) {
-    if (text.size() % 4 == 1) {
-        return std::nullopt;
-    }
-    Bytes bytes((text.size() + 3) / 4 * 3, '\0');
-    char* next = bytes.data();
-    int all = 0;  // negative after a wrong digit
-    const auto read = [&](std::string_view four) {
-        std::uint32_t group = 0;
-        for (const char digit : four) {
-            const int value = values[static_cast<std::uint8_t>(digit)];
-            all |= value;
-            group = group << 6 | static_cast<std::uint32_t>(value);
-        }
-        next = copy_bytes({to_big_endian(group << 8).data(), 3}, next);
-    };
-    for (; text.size() >= 4; text.remove_prefix(4)) {
-        read(text.substr(0, 4));
-    }
-    const std::size_t unused = text.empty() ? 0 : 4 - text.size();
-    if (unused > 0) {
-        read(std::string(text).append(unused, 'A'));
-    }
-    if (all < 0 || bytes.find_first_not_of('\0', bytes.size() - unused) != Bytes::npos) {
-        return std::nullopt;
-    }
-    bytes.resize(bytes.size() - unused);
-    return bytes;
-}
-
-// The text without its padding, or nothing if the padding is wrong.
-std::optional<std::string_view> without_padding(std::string_view text) {
-    if (text.size() % 4 != 0) {
-        return std::nullopt;
-    }
-    const std::size_t digits = text.find('=');
-    if (digits == std::string_view::npos) {
-        return text;
-    }
-    if (text.size() - digits > 2 || text.find_first_not_of('=', digits) != std::string_view::npos) {
-        return std::nullopt;
-    }
-    return text.substr(0, digits);
 }
 
 }  // namespace
@@ -163,29 +95,51 @@ std::optional<Bytes> from_hex(std::string_view text) {
 }
 
 std::string to_base64(ByteView bytes) {
-    return encode_base64(bytes, standard_alphabet, true);
+    std::string text((bytes.size() + 2) / 3 * 4, '\0');
+    assert(std::in_range<int>(text.size()));
+    EVP_EncodeBlock(
+        reinterpret_cast<unsigned char*>(text.data()),
+        reinterpret_cast<const unsigned char*>(bytes.data()),
+        static_cast<int>(bytes.size())
+    );
+    return text;
 }
 
 std::optional<Bytes> from_base64(std::string_view text) {
-    const auto digits = without_padding(text);
-    return digits ? decode_base64(*digits, standard_values) : std::nullopt;
+    if (text.empty()) {
+        return Bytes();
+    }
+    if (text.size() % 4 != 0 || !std::in_range<int>(text.size())) {
+        return std::nullopt;
+    }
+    Bytes bytes(text.size() / 4 * 3, '\0');
+    EVP_DecodeBlock(
+        reinterpret_cast<unsigned char*>(bytes.data()),
+        reinterpret_cast<const unsigned char*>(text.data()),
+        static_cast<int>(text.size())
+    );
+    const std::size_t padding = text.ends_with("==") ? 2 : text.ends_with('=') ? 1 : 0;
+    bytes.resize(bytes.size() - padding);
+    // OpenSSL tolerates blanks, inner padding and unused bits, and its versions may differ in that.
+    // All nodes must accept the same texts, so only this comparison decides.
+    return to_base64(bytes) == text ? std::optional(std::move(bytes)) : std::nullopt;
 }
 
 std::optional<Bytes> from_any_base64(std::string_view text) {
-    const auto digits = without_padding(text);
-    if (!digits) {
-        return std::nullopt;
-    }
-    const bool url = digits->contains('-') || digits->contains('_');
-    return decode_base64(*digits, url ? url_values : standard_values);
+    const bool is_url = text.contains('-') || text.contains('_');
+    return is_url ? from_base64(in_other_alphabet(std::string(text))) : from_base64(text);
 }
 
 std::string to_base64url(ByteView bytes) {
-    return encode_base64(bytes, url_alphabet, false);
+    std::string text = in_other_alphabet(to_base64(bytes));
+    text.erase(text.find_last_not_of('=') + 1);
+    return text;
 }
 
 std::optional<Bytes> from_base64url(std::string_view text) {
-    return decode_base64(text, url_values);
+    std::string padded = in_other_alphabet(std::string(text));
+    padded.resize((text.size() + 3) / 4 * 4, '=');
+    return text.contains('=') ? std::nullopt : from_base64(padded);
 }
 
 void append_u16(Bytes& out, std::uint16_t value) {

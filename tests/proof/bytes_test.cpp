@@ -38,6 +38,22 @@ TEST(Base64, ReadsAndRefusesWhatLibsodiumDoes) {
     }
 }
 
+// Signed commands and stored refusals depend on exactly these texts.
+TEST(Base64, HasOneTextForEachAlphabet) {
+    const Bytes bytes = "\xfb\xff\xfe\x01";
+    EXPECT_EQ(from_base64("+//+AQ=="), bytes);
+    EXPECT_EQ(from_any_base64("+//+AQ=="), bytes);
+    EXPECT_EQ(from_any_base64("-__-AQ=="), bytes);
+    EXPECT_EQ(from_base64url("-__-AQ"), bytes);
+    EXPECT_EQ(from_base64({}), Bytes());
+    for (const std::string_view wrong :
+         {"+__+AQ==", "-_/-AQ", "AR==", "AQ=", "A===", "====", "AQ==AQ==", "    AQ==", "AA\xe4Q"}) {
+        EXPECT_EQ(from_base64(wrong), std::nullopt) << wrong;
+        EXPECT_EQ(from_any_base64(wrong), std::nullopt) << wrong;
+        EXPECT_EQ(from_base64url(wrong), std::nullopt) << wrong;
+    }
+}
+
 TEST(Hex, HasTwoLowerCaseDigitsForEachByte) {
     EXPECT_EQ(from_hex("00ff7a"), Bytes("\x00\xff\x7a", 3));
     EXPECT_EQ(from_hex(""), Bytes());
