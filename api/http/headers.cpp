@@ -5,13 +5,13 @@
 #include "ledger/base/text.h"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <cstdint>
 #include <utility>
 
 #include <boost/beast/zlib/deflate_stream.hpp>
 #include <boost/crc.hpp>
+#include <fmt/chrono.h>
 #include <fmt/format.h>
 
 namespace tanji::api {
@@ -148,30 +148,10 @@ void allow_headers(
 }
 
 std::string http_date(TimeMs time) {
-    constexpr std::array<std::string_view, 7> weekdays = {
-        "Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"
-    };  // 1970 began on a Thursday
-    constexpr std::array<std::string_view, 12> months = {
-        "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"
-    };
     thread_local std::pair<TimeS, std::string> last = {-1, ""};
-    if (last.first == time / ms_per_s) {
-        return last.second;
+    if (const TimeS second = time / ms_per_s; second != last.first) {
+        last = {second, fmt::format("{:%a, %d %b %Y %T} GMT", fmt::gmtime(second))};
     }
-    const Day day = time / ms_per_day;
-    const Date date = civil_from_day(day);
-    const TimeMs second = time % ms_per_day / 1000;
-    last.first = time / ms_per_s;
-    last.second = fmt::format(
-        "{}, {:02} {} {:04} {:02}:{:02}:{:02} GMT",
-        weekdays[static_cast<std::size_t>(day % 7)],
-        date.day,
-        months[static_cast<std::size_t>(date.month - 1)],
-        date.year,
-        second / 3600,
-        second / 60 % 60,
-        second % 60
-    );
     return last.second;
 }
 

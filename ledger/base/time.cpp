@@ -1,9 +1,17 @@
 #include "ledger/base/time.h"
 
+#include <chrono>
+
 namespace tanji {
 namespace {
 
+namespace chrono = std::chrono;
+
 constexpr TimeS seconds_per_day = 86'400;
+
+// The calendar repeats after an era. std::chrono's years end at 32,767, so it gets only the rest.
+constexpr int years_per_era = 400;
+constexpr Day days_per_era = 146'097;
 
 std::int64_t floor_div_64(std::int64_t dividend, std::int64_t divisor) {
     const std::int64_t quotient = dividend / divisor;
@@ -20,34 +28,21 @@ TimeS start_of_day(Day day, int utc_offset_minutes) {
     return day * seconds_per_day - std::int64_t{60} * utc_offset_minutes;
 }
 
-// Both conversions count in eras of 400 years that begin on 1 March, so that 29 February is the
-// last day of a year. 719,468 days lie between 0000-03-01 and 1970-01-01.
 Date civil_from_day(Day day) {
-    const std::int64_t shifted = day + 719'468;
-    const std::int64_t era = floor_div_64(shifted, 146'097);
-    const std::int64_t day_of_era = shifted - era * 146'097;
-    const std::int64_t year_of_era =
-        (day_of_era - day_of_era / 1'460 + day_of_era / 36'524 - day_of_era / 146'096) / 365;
-    const std::int64_t day_of_year =
-        day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    const std::int64_t month_from_march = (5 * day_of_year + 2) / 153;
-    const std::int64_t month = month_from_march < 10 ? month_from_march + 3 : month_from_march - 9;
+    const chrono::year_month_day date{chrono::sys_days{chrono::days{day % days_per_era}}};
     return {
-        .year = static_cast<int>(year_of_era + era * 400 + (month <= 2 ? 1 : 0)),
-        .month = static_cast<int>(month),
-        .day = static_cast<int>(day_of_year - (153 * month_from_march + 2) / 5 + 1),
+        .year = static_cast<int>(int{date.year()} + day / days_per_era * years_per_era),
+        .month = static_cast<int>(unsigned{date.month()}),
+        .day = static_cast<int>(unsigned{date.day()}),
     };
 }
 
+// A month or day beyond its range carries over.
 Day day_from_civil(const Date& date) {
-    const std::int64_t year = std::int64_t{date.year} - (date.month <= 2 ? 1 : 0);
-    const std::int64_t era = floor_div_64(year, 400);
-    const std::int64_t year_of_era = year - era * 400;
-    const std::int64_t month_from_march = (date.month + 9) % 12;
-    const std::int64_t day_of_year = (153 * month_from_march + 2) / 5 + date.day - 1;
-    const std::int64_t day_of_era =
-        year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year;
-    return era * 146'097 + day_of_era - 719'468;
+    const auto january = chrono::year{date.year % years_per_era} / chrono::January / 1;
+    const chrono::sys_days first = january + chrono::months{date.month - 1};
+    const Day in_era = first.time_since_epoch().count() + date.day - 1;
+    return date.year / years_per_era * days_per_era + in_era;
 }
 
 std::optional<Date> parse_date(std::string_view text) {
