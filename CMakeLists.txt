@@ -239,7 +239,7 @@ target_compile_options(rocks_store PRIVATE ${tanji_warnings})
 target_include_directories(rocks_store SYSTEM PRIVATE ${ROCKSDB_INCLUDE_DIRS})
 target_link_libraries(rocks_store PUBLIC ledger PRIVATE RocksDB::rocksdb)
 
-# The HTTP server without its routes, for the node and the gateway.
+# The HTTP server without its routes, for the node, the gateway and the importer's page.
 tanji_library(http api/http api/server)
 target_link_libraries(http PUBLIC ledger anchor Boost::headers OpenSSL::SSL PRIVATE Boost::json Boost::url)
 target_link_libraries(http PRIVATE PkgConfig::icu_uc)
@@ -431,7 +431,7 @@ list(TRANSFORM cli_folders PREPEND tools/cmd/tanji/)
 tanji_library(cli tools/cmd/tanji ${cli_folders})
 target_link_libraries(cli
     PUBLIC terminal rides verify anchor seal
-    PRIVATE retired postgres qr_code version Boost::json CLI11::CLI11 PkgConfig::xlsxwriter)
+    PRIVATE retired postgres http qr_code version Boost::json CLI11::CLI11 PkgConfig::xlsxwriter)
 tanji_embed(cli
     api/pages/dist/import/index.html import_page
     api/pages/dist/tanji.html saved_page

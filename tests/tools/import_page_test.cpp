@@ -21,7 +21,6 @@ using testing::Not;
 class LoopbackServerTest : public DeskTest {
 protected:
     LoopbackServerTest() {
-        server.open();
         serving_ = std::jthread([this] { server.run(); });
     }
     ~LoopbackServerTest() override { pthread_kill(serving_.native_handle(), SIGTERM); }
@@ -37,7 +36,7 @@ protected:
         auto client = api::Client::open({.url = place.server, .ca_file = {}});
         const auto sent = client->send(
             {.method = method,
-             .target = place.target + path,
+             .target = place.target.substr(0, place.target.rfind('/') + 1) + path,
              .fields = std::move(fields),
              .body = body}
         );
@@ -55,7 +54,7 @@ private:
 };
 
 TEST_F(LoopbackServerTest, TheFirstWindowKeepsOthersOut) {
-    EXPECT_EQ(ask("GET", "", {}), 200);
+    EXPECT_EQ(ask("GET", "page", {}), 200);
     EXPECT_EQ(reply, "<p>page");
     EXPECT_EQ(ask("POST", "look", {}), 409);
     EXPECT_EQ(ask("POST", "look", {{"Tanji-Window", "mine"}}, "june"), 200);
@@ -69,16 +68,24 @@ TEST_F(LoopbackServerTest, PagesOfOtherOriginsAreRefused) {
     );
     auto client =
         api::Client::open({.url = api::split_url(server.address()).server, .ca_file = {}});
-    EXPECT_EQ(client->get("/guess/")->status, 404);
+    EXPECT_EQ(client->get("/guess/page")->status, 404);
 }
 
-TEST_F(LoopbackServerTest, AFileIsStoredUnderItsOwnNameOnly) {
-    const std::string rides(3'000'000, 'r');
+TEST_F(LoopbackServerTest, AFileIsStoredWholeAndUnderItsOwnNameOnly) {
+    const std::string first(1024 * 1024, 'a');
+    const std::string second(1024 * 1024, 'b');
     const std::vector<api::HeaderField> mine{{"Tanji-Window", "mine"}};
-    EXPECT_EQ(ask("PUT", "file/%E5%85%AD%E6%9C%88.csv", mine, rides), 200);
-    EXPECT_EQ(read(path("六月.csv")), rides);
-    EXPECT_EQ(ask("PUT", "file/..%2Fjune.csv", mine, "r"), 400);
-    EXPECT_EQ(ask("POST", "look", mine, rides), 413);
+    const std::string file = "file?name=%E5%85%AD%E6%9C%88%2B%20%26.csv";
+    EXPECT_EQ(ask("PUT", file + "&offset=0", mine, first), 200);
+    EXPECT_EQ(ask("PUT", file + "&offset=1048576", mine, second), 200);
+    EXPECT_EQ(ask("PUT", file + "&offset=1048576", mine, second), 200);  // a repeat
+    EXPECT_FALSE(std::filesystem::exists(path("六月+ &.csv")));
+    EXPECT_EQ(ask("PUT", file + "&offset=2097152&last=true", mine, "c"), 200);
+    EXPECT_TRUE(read(path("六月+ &.csv")) == first + second + "c");
+    EXPECT_EQ(ask("PUT", "file?name=..%2Fjune.csv&offset=0&last=true", mine, "r"), 400);
+    EXPECT_EQ(ask("PUT", "file?name=june.csv&offset=1&last=true", mine, "r"), 507);
+    EXPECT_FALSE(std::filesystem::exists(path("june.csv")));
+    EXPECT_EQ(ask("POST", "look", mine, first + "r"), 413);
 }
 
 class ImportControllerTest : public DeskTest {

@@ -61,12 +61,13 @@ function refusedWith(status: number, text: string): Refusal {
 export async function ask<T>(question: string, asked: object = {}): Promise<T> {
   const reply = await fetch(question, {
     method: 'POST',
-    headers,
+    headers: { ...headers, 'Content-Type': 'application/json' },
     body: JSON.stringify(asked),
   }).catch(() => null);
   if (!reply) throw hasEnded();
   const text = await reply.text();
-  if (!reply.headers.get('Content-Type')?.includes('json')) throw refusedWith(reply.status, text);
+  if (reply.headers.get('Content-Type') !== 'application/json')
+    throw refusedWith(reply.status, text);
   const { answer, chinese: more = {} } = JSON.parse(text) as {
     answer: T & Fault;
     chinese?: { [sentence: string]: string };
@@ -84,18 +85,21 @@ export async function rowsRead(): Promise<string> {
   return /([\d.]+ ?[kM]?) rows/.exec(line)?.[1] ?? '';
 }
 
+const partBytes = 16 * 1024 * 1024; // the longest part that the program accepts
+
 /** Copies a file to the program. `show` gets the part that is there, from 0 to 1. */
-export function upload(file: File, show: (part: number) => void): Promise<void> {
-  return new Promise((done, fail) => {
-    const request = new XMLHttpRequest();
-    request.open('PUT', `file/${encodeURIComponent(file.name)}`);
-    Object.entries(headers).forEach(([name, value]) => request.setRequestHeader(name, value));
-    request.upload.onprogress = ({ loaded, total }) => show(loaded / Math.max(total, 1));
-    request.onload = () =>
-      request.status === 200 ? done() : fail(refusedWith(request.status, request.responseText));
-    request.onerror = () => fail(notRead());
-    request.send(file);
-  });
+export async function upload(file: File, show: (part: number) => void): Promise<void> {
+  const name = encodeURIComponent(file.name);
+  for (let offset = 0, isLast = false; !isLast; offset += partBytes) {
+    isLast = offset + partBytes >= file.size;
+    const query = `name=${name}&offset=${offset}&last=${isLast}`;
+    const body = file.slice(offset, offset + partBytes);
+    const reply = await fetch(`file?${query}`, { method: 'PUT', headers, body }).catch(() => null);
+    if (!reply) throw notRead();
+    const text = await reply.text();
+    if (!reply.ok) throw refusedWith(reply.status, text);
+    show(isLast ? 1 : (offset + partBytes) / file.size);
+  }
 }
 
 /** Tells the program that the page is open, and ends when one of them does. */

@@ -161,6 +161,8 @@ bool open_browser(const std::string& address) {
     for (const int output : {STDOUT_FILENO, STDERR_FILENO}) {
         posix_spawn_file_actions_addopen(&files, output, "/dev/null", O_WRONLY, 0);
     }
+    // Or the browser would keep the port open.
+    posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
     std::string program = "xdg-open";
     std::string target = address;
     const std::array<char*, 3> words{program.data(), target.data(), nullptr};
@@ -222,7 +224,6 @@ void show_import_page(CliContext& tool, const ImportOptions& options) {
     LoopbackServer server(assets::import_page, uploads.path(), [&](const PageRequest& request) {
         return desk.answer(request);
     });
-    server.open();
     tool.print(server.address());
     tool.out.flush();
     tool.log_info(

@@ -2,333 +2,222 @@
 
 #include "ledger/base/bytes.h"
 #include "ledger/base/crypto.h"
+#include "ledger/base/text.h"
+#include "tools/lib/base/failure.h"
+#include "tools/lib/base/format.h"
 
-#include <array>
-#include <cstring>
+#include <chrono>
 #include <fstream>
-#include <thread>
-
-#include <boost/asio/buffer.hpp>
-#include <boost/beast/http/empty_body.hpp>
-#include <boost/beast/http/parser.hpp>
-#include <netinet/in.h>
-#include <poll.h>
-#include <sys/signalfd.h>
-#include <sys/socket.h>
-#include <unistd.h>
+#include <utility>
 
 namespace tanji::tools {
-
-namespace http = boost::beast::http;
-
 namespace {
 
-constexpr std::uint32_t asking_head_max = 16 * 1024;
-constexpr std::uint64_t asked_bytes_max = 1024 * 1024;
-constexpr std::size_t name_bytes_max = 240;
-constexpr std::size_t piece_bytes = 256 * 1024;
-constexpr std::size_t connections_max = 64;
-constexpr int tick_ms = 200;
-constexpr std::chrono::seconds farewell{5};  // a page that is loaded again is back by then
+constexpr std::size_t upload_part_bytes_max = 16 * 1024 * 1024;
+constexpr std::size_t upload_name_bytes_max = 240;
+constexpr std::size_t page_workers = 8;  // each request may block, and a browser sends six at once
+constexpr timespec signal_tick{.tv_sec = 0, .tv_nsec = 200'000'000};
+constexpr std::chrono::seconds reload_time{5};  // a page that is loaded again is back by then
 
-// The page itself says which script and which style it has.
-constexpr std::string_view safelisted_headers =
-    "Cache-Control: no-store\r\n"
-    "Content-Security-Policy: frame-ancestors 'none'\r\n"
-    "Cross-Origin-Opener-Policy: same-origin\r\n"
-    "Cross-Origin-Resource-Policy: same-origin\r\n"
-    "Referrer-Policy: no-referrer\r\n"
-    "X-Content-Type-Options: nosniff\r\n"
-    "Connection: close\r\n";
+// A reply that lasts as long as the page is open, because the page never closes its connection.
+class OpenWindow : public api::Feed {
+public:
+    explicit OpenWindow(std::atomic<int>& count) : count_(count) { ++count_; }
+    ~OpenWindow() override { --count_; }
 
-PageReply refusal(int status, std::string_view message) {
-    return {.status = status, .body = std::string(message), .type = "text/plain; charset=utf-8"};
-}
-
-bool write_all(int connection, std::string_view bytes) {
-    while (!bytes.empty()) {
-        const ssize_t put = send(connection, bytes.data(), bytes.size(), MSG_NOSIGNAL);
-        if (put <= 0) {
-            return false;
-        }
-        bytes.remove_prefix(static_cast<std::size_t>(put));
+    void next(std::function<void(Piece)> then) override {
+        is_closed_.wait(false);
+        then({.text = {}, .last = true});
     }
-    return true;
-}
-
-int digit_of(char c) {
-    constexpr std::string_view digits = "0123456789ABCDEF";
-    const std::size_t digit = digits.find(c);
-    return digit == std::string_view::npos ? -1 : static_cast<int>(digit);
-}
-
-// As encodeURIComponent() writes it. What is not encoded stays.
-std::string percent_decoded(std::string_view text) {
-    std::string decoded;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const int high = i + 2 < text.size() && text[i] == '%' ? digit_of(text[i + 1]) : -1;
-        const int low = high >= 0 ? digit_of(text[i + 2]) : -1;
-        decoded += low >= 0 ? static_cast<char>(16 * high + low) : text[i];
-        i += low >= 0 ? 2U : 0U;
+    void end() override {
+        is_closed_ = true;
+        is_closed_.notify_all();
     }
-    return decoded;
+
+private:
+    std::atomic<int>& count_;
+    std::atomic<bool> is_closed_ = false;
+};
+
+api::Route page_route(std::string_view method, std::string_view pattern) {
+    api::Route route;
+    route.method = method;
+    route.pattern = pattern;
+    route.body = method == "GET" ? api::BodyRule::none : api::BodyRule::fields;
+    return route;
 }
 
-bool is_file_name(const std::string& name) {
-    const bool is_plain = std::ranges::none_of(name, [](char c) {
-        return c == '/' || static_cast<unsigned char>(c) < 0x20 || c == 0x7F;
-    });
-    return is_plain && !name.empty() && name != "." && name != "..";
+api::AdmissionSettings page_admission() {
+    api::AdmissionSettings settings;
+    settings.limits.witness_bytes_max = upload_part_bytes_max;
+    settings.language = api::Language::en;
+    settings.admin = true;  // no CORS and no rate limits
+    settings.now = now_ms;
+    settings.token = [](std::string_view, TimeMs) { return api::Principal(); };
+    return settings;
+}
+
+sigset_t ending_signals() {
+    sigset_t signals{};
+    sigemptyset(&signals);
+    for (const int signal : {SIGINT, SIGTERM, SIGHUP}) {
+        sigaddset(&signals, signal);
+    }
+    return signals;
+}
+
+api::Response page_response(PageReply reply) {
+    api::Response response;
+    response.status = reply.status;
+    response.content_type = reply.type;
+    response.body = std::move(reply.body);
+    // The page itself says which script and which style it has.
+    return std::move(response)
+        .with("Cache-Control", "no-store")
+        .with("Content-Security-Policy", "frame-ancestors 'none'")
+        .with("Cross-Origin-Opener-Policy", "same-origin")
+        .with("Cross-Origin-Resource-Policy", "same-origin");
+}
+
+api::Response page_refusal(int status, std::string message) {
+    return page_response(
+        {.status = status, .body = std::move(message), .type = "text/plain; charset=utf-8"}
+    );
+}
+
+// A file may exceed the memory, so it comes in parts. It gets its name only with the last one, or
+// the importer could read the beginning of a file as the whole.
+api::Response store_part(const std::filesystem::path& uploads, const api::Request& request) {
+    const auto parameter = [&](std::string_view key) {
+        const std::string* value = request.parameter(key);
+        return value != nullptr ? *value : "";
+    };
+    const std::string name = parameter("name");
+    const auto offset = parse_int<std::streamoff>(parameter("offset"));
+    const bool is_last = parameter("last") == "true";
+    if (name.empty() || name == "." || name == ".." || name.contains('/') ||
+        name.size() > upload_name_bytes_max) {
+        return page_refusal(400, "the file needs a shorter name");
+    }
+    if (!offset) {
+        return page_refusal(400, "the part has no offset");
+    }
+    const std::filesystem::path partial = uploads / (name + ".partial");
+    std::ofstream file(partial, std::ios::binary | (*offset == 0 ? std::ios::trunc : std::ios::in));
+    file.seekp(*offset);
+    file << request.body;
+    file.close();
+    std::error_code error;
+    if (file && is_last) {
+        std::filesystem::rename(partial, uploads / name, error);
+    }
+    if (!file || error) {
+        std::filesystem::remove(partial, error);
+        return page_refusal(
+            507, fmt::format("there is no room for this file in {}", uploads.string())
+        );
+    }
+    return page_response({});
 }
 
 }  // namespace
 
-// The head of a request, and what came with it of the body.
-struct LoopbackServer::Incoming {
-    http::request_parser<http::empty_body> head;
-    std::string rest;
-
-    bool read_head(int connection) {
-        head.body_limit(boost::none);
-        head.header_limit(asking_head_max);
-        std::array<char, 4'096> piece{};
-        while (!head.is_header_done()) {
-            const ssize_t got = recv(connection, piece.data(), piece.size(), 0);
-            if (got <= 0) {
-                return false;
-            }
-            rest.append(piece.data(), static_cast<std::size_t>(got));
-            boost::system::error_code failed;
-            rest.erase(0, head.put(boost::asio::buffer(rest), failed));
-            if (failed && failed != http::error::need_more) {
-                return false;
-            }
-        }
-        return true;
-    }
-    std::string field(std::string_view name) const { return std::string(head.get()[name]); }
-
-    // Calls `take` with each piece of the body. False if the browser went away before its end.
-    template <typename Take>
-    bool read_body(int connection, const Take& take) {
-        std::uint64_t left = head.content_length().value_or(0);
-        std::string piece = std::move(rest);
-        piece.resize(std::min<std::uint64_t>(piece.size(), left));
-        while (true) {
-            take(std::string_view(piece));
-            left -= piece.size();
-            if (left == 0) {
-                return true;
-            }
-            piece.resize(std::min<std::uint64_t>(piece_bytes, left));
-            const ssize_t got = recv(connection, piece.data(), piece.size(), 0);
-            if (got <= 0) {
-                return false;
-            }
-            piece.resize(static_cast<std::size_t>(got));
-        }
-    }
-};
-
 LoopbackServer::LoopbackServer(std::string_view page, std::filesystem::path uploads, Answer answer)
-    : page_(page),
-      uploads_(std::move(uploads)),
-      answer_(std::move(answer)),
-      secret_(to_base64url(random_bytes(16))) {}
+    : secret_(to_base64url(random_bytes(16))),
+      admission_(page_admission(), router_, rate_limits_) {
+    add_route(page_route("GET", "/{secret}/page"), Caller::any_window, [page](const api::Request&) {
+        return page_response({.body = std::string(page), .type = "text/html; charset=utf-8"});
+    });
+    add_route(
+        page_route("GET", "/{secret}/open"),
+        Caller::first_window,
+        [this](const api::Request&) {
+            api::Response response = page_response({.body = {}, .type = "text/plain"});
+            response.feed = std::make_shared<OpenWindow>(open_windows_);
+            was_opened_ = true;
+            return response;
+        }
+    );
+    api::Route file = page_route("PUT", "/{secret}/file");
+    file.body = api::BodyRule::witness;  // the rule for raw bytes
+    file.query = {"name", "offset", "last"};
+    add_route(file, Caller::first_window, std::bind_front(store_part, std::move(uploads)));
+    const auto ask = [answer = std::move(answer)](const api::Request& request) {
+        return page_response(answer({request.method, request.path_param("question"), request.body})
+        );
+    };
+    add_route(page_route("POST", "/{secret}/{question}"), Caller::first_window, ask);
 
-LoopbackServer::~LoopbackServer() {
-    std::unique_lock lock(mutex_);
-    for (const int connection : connections_) {
-        shutdown(connection, SHUT_RDWR);  // ends recv
+    const sigset_t signals = ending_signals();
+    pthread_sigmask(SIG_BLOCK, &signals, &signals_before_);
+    auto started = api::Server::start(
+        {.port = 0, .io_threads = 1, .workers = page_workers, .tls = {}}, admission_, observer_
+    );
+    if (!started) {
+        fail(Cause::usage, Message(started.error().detail));
     }
-    ended_.wait(lock, [&] { return connections_.empty(); });
-    if (signals_ >= 0) {
-        pthread_sigmask(SIG_SETMASK, &signals_before_, nullptr);
-        close(signals_);
-    }
-    if (listener_ >= 0) {
-        close(listener_);
-    }
+    server_ = std::move(*started);
 }
 
-void LoopbackServer::open() {
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    socklen_t size = sizeof address;
-    auto* const raw = reinterpret_cast<sockaddr*>(&address);
-    listener_ = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (listener_ < 0 || bind(listener_, raw, size) != 0 || listen(listener_, SOMAXCONN) != 0 ||
-        getsockname(listener_, raw, &size) != 0) {
-        fail("cannot listen on 127.0.0.1: {}", std::strerror(errno));
-    }
-    authority_ = fmt::format("127.0.0.1:{}", ntohs(address.sin_port));
-    sigset_t waited{};
-    sigemptyset(&waited);
-    for (const int signal : {SIGINT, SIGTERM, SIGHUP}) {
-        sigaddset(&waited, signal);
-    }
-    pthread_sigmask(SIG_BLOCK, &waited, &signals_before_);
-    signals_ = signalfd(-1, &waited, SFD_CLOEXEC);
+LoopbackServer::~LoopbackServer() {
+    server_->stop(0);
+    pthread_sigmask(SIG_SETMASK, &signals_before_, nullptr);
 }
 
 std::string LoopbackServer::address() const {
-    return fmt::format("http://{}/{}/", authority_, secret_);
+    return fmt::format("http://127.0.0.1:{}/{}/page", server_->port(), secret_);
 }
 
-bool LoopbackServer::run() {
-    while (!was_left()) {
-        std::array<pollfd, 2> waited{
-            {{.fd = listener_, .events = POLLIN, .revents = 0},
-             {.fd = signals_, .events = POLLIN, .revents = 0}}
-        };
-        poll(waited.data(), waited.size(), tick_ms);
-        signalfd_siginfo signal{};
-        if (waited[1].revents != 0 && read(signals_, &signal, sizeof signal) > 0) {
-            const std::lock_guard lock(mutex_);
-            return answering_ == 0;
+bool LoopbackServer::run() const {
+    using std::chrono::steady_clock;
+    const sigset_t signals = ending_signals();
+    auto needed_at = steady_clock::now();
+    while (steady_clock::now() - needed_at < reload_time || admission_.in_flight() > 0) {
+        if (sigtimedwait(&signals, nullptr, &signal_tick) > 0) {
+            return admission_.in_flight() == 0;
         }
-        if (waited[0].revents != 0) {
-            accept_one();
+        if (!was_opened_ || open_windows_ > 0) {
+            needed_at = steady_clock::now();
         }
     }
     return true;
 }
 
-bool LoopbackServer::was_left() {
-    const std::lock_guard lock(mutex_);
-    return left_ && answering_ == 0 && std::chrono::steady_clock::now() - *left_ > farewell;
+void LoopbackServer::add_route(api::Route route, Caller caller, Reply reply) {
+    route.handler = [this, caller, reply = std::move(reply)](
+                        const api::RequestPtr& request, const api::Respond& respond
+                    ) { respond(reply_to(*request, caller, reply)); };
+    router_.add(std::move(route));
 }
 
-void LoopbackServer::accept_one() {
-    const int connection = accept4(listener_, nullptr, nullptr, SOCK_CLOEXEC);
-    const std::lock_guard lock(mutex_);
-    if (connection < 0 || connections_.size() == connections_max) {
-        close(connection);
-        return;
+// A page of another origin reaches this port, too. Admission control has checked that there is a
+// host, and that it is this machine.
+api::Response LoopbackServer::reply_to(
+    const api::Request& request, Caller caller, const Reply& reply
+) {
+    const std::string& host = *request.field("host");
+    const std::string* origin = request.field("origin");
+    if (!host.starts_with("127.0.0.1:") || (origin != nullptr && *origin != "http://" + host)) {
+        return page_refusal(403, "this page is only for the address that tanji printed");
     }
-    connections_.insert(connection);
-    std::thread([this, connection] {
-        serve(connection);
-        const std::lock_guard ending(mutex_);
-        connections_.erase(connection);
-        close(connection);
-        ended_.notify_all();  // with the lock, because afterwards this object may be gone
-    }).detach();
+    if (!constant_time_equal(request.path_param("secret"), secret_)) {
+        return page_refusal(404, "there is nothing here");
+    }
+    if (caller == Caller::first_window && !is_first_window(request.field("tanji-window"))) {
+        return page_refusal(409, "another window has this page");
+    }
+    return reply(request);
 }
 
-void LoopbackServer::serve(int connection) {
-    Incoming in;
-    if (!in.read_head(connection)) {
-        return;
+bool LoopbackServer::is_first_window(const std::string* name) {
+    if (name == nullptr || name->empty()) {
+        return false;
     }
-    const PageReply reply = reply_to(connection, in);
-    const std::string head = fmt::format(
-        "HTTP/1.1 {} -\r\nContent-Type: {}\r\nContent-Length: {}\r\n{}\r\n",
-        reply.status,
-        reply.type,
-        reply.body.size(),
-        safelisted_headers
-    );
-    if (write_all(connection, head)) {
-        write_all(connection, reply.body);
-    }
-}
-
-// A page of another origin reaches this port, too, and its host name may resolve to it.
-PageReply LoopbackServer::reply_to(int connection, Incoming& in) {
-    const std::string origin = in.field("Origin");
-    if (in.field("Host") != authority_ || (!origin.empty() && origin != "http://" + authority_)) {
-        return refusal(403, "this page is only for the address that tanji printed");
-    }
-    const std::string target(in.head.get().target());
-    const std::string_view path = std::string_view(target).substr(0, target.find('?'));
-    const std::size_t end = path.find('/', 1);
-    if (end == std::string_view::npos || !constant_time_equal(path.substr(1, end - 1), secret_)) {
-        return refusal(404, "there is nothing here");
-    }
-    return path.size() == end + 1
-               ? PageReply{.body = std::string(page_), .type = "text/html; charset=utf-8"}
-               : reply_to_window(connection, in, path.substr(end + 1));
-}
-
-PageReply LoopbackServer::reply_to_window(int connection, Incoming& in, std::string_view path) {
-    if (!is_the_window(in.field("Tanji-Window"))) {
-        return refusal(409, "another window has this page");
-    }
-    if (path == "open") {
-        wait_for_end(connection);
-        return {};
-    }
-    PageRequest request{
-        .method = std::string(in.head.get().method_string()),
-        .path = percent_decoded(path),
-        .body = {},
-    };
-    {
-        const std::lock_guard lock(mutex_);
-        ++answering_;
-    }
-    PageReply reply;
-    constexpr std::string_view files = "file/";
-    if (request.method == "PUT" && request.path.starts_with(files)) {
-        reply = take_file(connection, in, request.path.substr(files.size()));
-    } else if (in.head.content_length().value_or(0) > asked_bytes_max) {
-        // Closing with unread bytes would reset the connection before the reply is read.
-        in.read_body(connection, [](std::string_view) {});
-        reply = refusal(413, "the request is too long");
-    } else if (in.read_body(connection, [&](std::string_view piece) { request.body += piece; })) {
-        reply = answer_(request);
-    }
-    const std::lock_guard lock(mutex_);
-    --answering_;
-    return reply;
-}
-
-bool LoopbackServer::is_the_window(std::string_view name) {
-    const std::lock_guard lock(mutex_);
+    const std::scoped_lock lock(window_mutex_);
     if (window_.empty()) {
-        window_ = name;
+        window_ = *name;
     }
-    return !name.empty() && name == window_;
-}
-
-// Reads all of the body, also if the disk is full: a browser shows no reply before that.
-PageReply LoopbackServer::take_file(int connection, Incoming& in, const std::string& name) const {
-    if (!is_file_name(name) || name.size() > name_bytes_max) {
-        return refusal(400, "the file needs a shorter name");
-    }
-    const std::filesystem::path path = uploads_ / name;
-    std::ofstream file(path, std::ios::binary | std::ios::trunc);
-    const bool is_whole = in.read_body(connection, [&](std::string_view piece) {
-        file.write(piece.data(), static_cast<std::streamsize>(piece.size()));
-    });
-    file.close();
-    if (!is_whole || !file) {
-        std::error_code ignored;
-        std::filesystem::remove(path, ignored);
-        return refusal(507, fmt::format("there is no room for this file in {}", uploads_.string()));
-    }
-    return {};
-}
-
-// The page keeps this connection as long as it is open.
-void LoopbackServer::wait_for_end(int connection) {
-    {
-        const std::lock_guard lock(mutex_);
-        ++windows_;
-        left_.reset();
-    }
-    const std::string head =
-        fmt::format("HTTP/1.1 200 -\r\nContent-Type: text/plain\r\n{}\r\n", safelisted_headers);
-    write_all(connection, head);
-    char ignored = 0;
-    while (recv(connection, &ignored, 1, 0) > 0) {
-    }
-    const std::lock_guard lock(mutex_);
-    if (--windows_ == 0) {
-        left_ = std::chrono::steady_clock::now();
-    }
+    return *name == window_;
 }
 
 }  // namespace tanji::tools
