@@ -464,8 +464,9 @@ target_link_libraries(tanji-bench PRIVATE bench $<$<CONFIG:Release>:PkgConfig::j
 set_target_properties(bench tanji-bench PROPERTIES EXCLUDE_FROM_ALL $<NOT:$<BOOL:${TANJI_ALL_TESTS}>>)
 
 # What a member runs beside a node, for its users and back ends.
-set(gateway_folders backup campaigns core grants intake link_table links looks office older_data ride_batches ride_data
-    ride_table rides shop support today users verdicts wallet)
+set(gateway_folders core core/backup office office/today links provider/ride_table provider/facts provider/links
+    provider/intake provider/batches provider operator/users operator/looks operator/links operator/grants
+    operator/campaigns operator/wallet operator/support shop verifier older_data)
 list(TRANSFORM gateway_folders PREPEND tools/gateway/)
 tanji_library(gateway ${gateway_folders} tools/cmd/gateway)
 target_link_libraries(gateway

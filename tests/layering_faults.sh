@@ -27,7 +27,9 @@ check tools/lib/client '#include "tools/lib/base/failure.h"'
 refuses tools/lib/client '#include "tools/cmd/terminal/cli_context.h"' 'must not know tools/cmd/terminal'
 refuses tools/lib/base '#include "tools/lib/client/remote.h"' 'must not know tools/lib/client'
 refuses tools/gateway/shop '#include "tools/cmd/tanji/shop/pos.h"' 'must not know tools/cmd/tanji/shop'
-refuses tools/gateway/links '#include "tools/gateway/wallet/wallet.h"' 'must not know tools/gateway/wallet'
+refuses tools/gateway/links '#include "tools/gateway/operator/wallet/wallet.h"' 'must not know tools/gateway/operator/wallet'
+refuses tools/gateway/provider/links \
+    '#include "tools/gateway/operator/users/users.h"' 'must not know tools/gateway/operator/users'
 refuses tools/lib/rides 'void warn() { std::cerr << 1; }' 'no std::cerr in a library'
 refuses tools/lib/rides 'void stop() { std::exit(2); }' 'no exit( in a library'
 refuses tools/lib/rides '#include <CLI/CLI.hpp>' 'its home is'
@@ -45,8 +47,8 @@ refuses_rule() {
 }
 
 refuses_rule 's|^layer(node/setup |&tools/lib/text |' 'names tools/lib/text'
-refuses_rule 's/^part(gateway links /&wallet /' 'names tools/gateway/wallet'
-refuses_rule 's/^part(gateway verdicts .*/part(gateway links wallet)/' 'has two rules'
+refuses_rule 's|^part(gateway links|& operator/wallet|' 'names tools/gateway/operator/wallet'
+refuses_rule 's/^part(gateway verifier .*/part(gateway links shop)/' 'has two rules'
 
 # From here on: check FILE LINE checks a gateway with the table `rides`, and with this line in that file.
 check() {

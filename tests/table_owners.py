@@ -15,7 +15,8 @@ from pathlib import Path
 tokens = re.compile(r'''//[^\n]*|R"(\w*)\(.*?\)\1"|'(?:\\.|[^\\'])'|(?P<text>(?:"(?:\\.|[^\\"\n])*"\s*)+)''', re.S)
 writes = re.compile(r"\b((?:INSERT|REPLACE)(?: OR \w+)? INTO|DELETE FROM|(?<!DO )(?<!FOR )UPDATE) +(\w*) *(\(?)")
 # These never write to the database of a running gateway.
-writes_to_copies = {(f"tools/gateway/backup/{name}.cpp", "marks") for name in ("backups", "database_move", "storage")}
+writes_to_copies = {
+    (f"tools/gateway/core/backup/{name}.cpp", "marks") for name in ("backups", "database_move", "storage")}
 
 
 def strings_in(source: str) -> Iterator[tuple[int, str]]:
@@ -50,7 +51,7 @@ def faults_in(root: Path) -> Iterator[str]:
         if owners.setdefault(table, owner) != owner:
             yield f"docs/architecture.md: `{table}` has two owners"
     created: set[str] = set()
-    for path in sorted([*root.glob("tools/gateway/*/*"), *root.glob("tools/cmd/gateway/*")]):
+    for path in sorted([*root.glob("tools/gateway/*/**/*.*"), *root.glob("tools/cmd/gateway/*")]):
         file, source = str(path.relative_to(root)), path.read_text()
         created.update(re.findall(r"CREATE TABLE (?:IF NOT EXISTS )?(\w+)", source))
         for line, text in strings_in(source):

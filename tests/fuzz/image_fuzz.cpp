@@ -1,6 +1,6 @@
 #include "tests/fuzz/fuzz.h"
 #include "tools/gateway/core/fields.h"
-#include "tools/gateway/looks/image.h"
+#include "tools/gateway/operator/looks/image.h"
 
 #include <string>
 

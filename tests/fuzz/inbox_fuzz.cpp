@@ -1,5 +1,5 @@
 #include "tests/fuzz/fuzz.h"
-#include "tools/gateway/intake/inbox_evidence.h"
+#include "tools/gateway/provider/intake/inbox_evidence.h"
 
 #include <fstream>
 

@@ -1,6 +1,6 @@
 #include "ledger/base/json.h"
 #include "tests/fuzz/fuzz.h"
-#include "tools/gateway/users/credentials.h"
+#include "tools/gateway/operator/users/credentials.h"
 
 #include <string>
 

@@ -3,8 +3,8 @@
 #include "tests/gateway_tables/table_test.h"
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/office/cases.h"
-#include "tools/gateway/ride_data/deliveries.h"
-#include "tools/gateway/ride_table/ride_table.h"
+#include "tools/gateway/provider/facts/deliveries.h"
+#include "tools/gateway/provider/ride_table/ride_table.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

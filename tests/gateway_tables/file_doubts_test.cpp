@@ -1,4 +1,4 @@
-#include "tools/gateway/intake/file_checks.h"
+#include "tools/gateway/provider/intake/file_checks.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "tools/gateway/grants/grant_table.h"
+#include "tools/gateway/operator/grants/grant_table.h"
 
 #include "tests/gateway_tables/table_test.h"
 #include "tools/gateway/core/node_client.h"

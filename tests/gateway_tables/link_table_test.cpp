@@ -1,6 +1,6 @@
 #include "tests/gateway_tables/table_test.h"
-#include "tools/gateway/link_table/card_links.h"
-#include "tools/gateway/link_table/user_links.h"
+#include "tools/gateway/links/card_links.h"
+#include "tools/gateway/links/user_links.h"
 
 namespace tanji::gateway {
 namespace {

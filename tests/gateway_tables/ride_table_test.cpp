@@ -1,16 +1,16 @@
-#include "tools/gateway/ride_table/ride_table.h"
+#include "tools/gateway/provider/ride_table/ride_table.h"
 
 #include "tests/gateway_tables/table_test.h"
-#include "tools/gateway/link_table/link_states.h"
-#include "tools/gateway/ride_table/cap_charges.h"
-#include "tools/gateway/ride_table/due_rides.h"
-#include "tools/gateway/ride_table/erased_records.h"
-#include "tools/gateway/ride_table/linked_rides.h"
-#include "tools/gateway/ride_table/lost_rides.h"
-#include "tools/gateway/ride_table/old_rides.h"
-#include "tools/gateway/ride_table/ride_values.h"
-#include "tools/gateway/ride_table/sent_rides.h"
-#include "tools/gateway/ride_table/wanted_rides.h"
+#include "tools/gateway/links/link_states.h"
+#include "tools/gateway/provider/ride_table/cap_charges.h"
+#include "tools/gateway/provider/ride_table/due_rides.h"
+#include "tools/gateway/provider/ride_table/erased_records.h"
+#include "tools/gateway/provider/ride_table/linked_rides.h"
+#include "tools/gateway/provider/ride_table/lost_rides.h"
+#include "tools/gateway/provider/ride_table/old_rides.h"
+#include "tools/gateway/provider/ride_table/ride_values.h"
+#include "tools/gateway/provider/ride_table/sent_rides.h"
+#include "tools/gateway/provider/ride_table/wanted_rides.h"
 
 #include <array>
 

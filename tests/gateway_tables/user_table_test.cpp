@@ -1,7 +1,7 @@
-#include "tools/gateway/users/user_table.h"
+#include "tools/gateway/operator/users/user_table.h"
 
 #include "tests/gateway_tables/table_test.h"
-#include "tools/gateway/users/users.h"
+#include "tools/gateway/operator/users/users.h"
 
 namespace tanji::gateway {
 namespace {

@@ -1,5 +1,5 @@
 #include "tests/gateway_tables/table_test.h"
-#include "tools/gateway/verdicts/verdict_batches.h"
+#include "tools/gateway/verifier/verdict_batches.h"
 
 namespace tanji::gateway {
 namespace {

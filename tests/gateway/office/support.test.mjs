@@ -195,10 +195,10 @@ describe('customer service', () => {
 
   test('gateway and sentences know the same outcomes, which include all that a provider derives', () => {
     const source = (file) => fs.readFileSync(`${city.root}/${file}`, 'utf8');
-    const allowed = /explained_outcomes =([^;]*)/.exec(source('tools/gateway/support/people_fields.cpp'))[1].match(/\w+/g);
+    const allowed = /explained_outcomes =([^;]*)/.exec(source('tools/gateway/operator/support/people_fields.cpp'))[1].match(/\w+/g);
     const explained = /const ofRides.*?\n\};/s.exec(source('api/js/src/app/outcomes.ts'))[0].match(/(?<=^ {2})\w+(?=:)/gm);
     assert.deepEqual(allowed.sort(), explained.sort());
-    const deriving = ['tools/lib/facts/derive.cpp', 'tools/gateway/ride_data/ride_valuer.cpp'].map(source).join('');
+    const deriving = ['tools/lib/facts/derive.cpp', 'tools/gateway/provider/facts/ride_valuer.cpp'].map(source).join('');
     assert.deepEqual(deriving.match(/(?<=(?<!text\(|text_in\(|number\(\w+, )")[a-z_]+(?=")/g).filter((word) => !allowed.includes(word)), []);
   });
 });

@@ -6,7 +6,7 @@
 #include "tools/cmd/manual/help_formatter.h"
 #include "tools/cmd/terminal/control_filter.h"
 #include "tools/cmd/terminal/subcommand.h"
-#include "tools/gateway/backup/backups.h"
+#include "tools/gateway/core/backup/backups.h"
 
 #include <csignal>
 #include <iostream>

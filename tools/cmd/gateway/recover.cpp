@@ -5,7 +5,7 @@
 #include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/core/restored_copy.h"
-#include "tools/gateway/rides/held_rides.h"
+#include "tools/gateway/provider/held_rides.h"
 
 #include <ranges>
 

@@ -4,13 +4,9 @@
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/peers.h"
 #include "tools/gateway/core/recovery.h"
-#include "tools/gateway/link_table/card_links.h"
-#include "tools/gateway/links/adoption.h"
 #include "tools/gateway/links/consent.h"
-#include "tools/gateway/links/links.h"
 #include "tools/gateway/links/sides.h"
 #include "tools/gateway/links/succession.h"
-#include "tools/gateway/ride_data/fact_page.h"
 
 #include <algorithm>
 #include <array>
@@ -146,13 +142,7 @@ void prepare_ending(Gateway& gateway, const std::string& peer, const LinkEnding&
     if (ending.erased == 0) {
         return;
     }
-    for (const CardLink& link : find_card_links(
-             gateway.db(),
-             "WHERE id = $1 AND peer = $2 AND COALESCE(erased, 0) < $3",
-             {ending.link, peer, ending.erased}
-         )) {
-        derive_rides_of(gateway, link.account);
-    }
+    derive_before_erasure(gateway, peer, ending.link, ending.erased);
 }
 
 // Applies an ending that a peer reports. A member that is its own peer has both rows.

@@ -6,8 +6,8 @@
 // A peer's list is its unsigned word, so it changes only links that the two share:
 //
 // - A link that this gateway does not know is stored only with a consent that it or a predecessor
-//   has signed (adoption.h). Only its own signature can open a recovery, so a provider's gateway
-//   only raises an alarm.
+//   has signed (operator/links/adoption.cpp). Only its own signature can open a recovery, so a
+//   provider's gateway only raises an alarm.
 // - A comparison stops at 2,000 other unknown links, or after five minutes without progress, and
 //   resumes after a pause. Only as many pages count as progress as this gateway's links fill.
 // - Lost links end only after a person has finished the recovery. So a backup that is started
@@ -32,5 +32,10 @@ void request_full_comparison(Transaction& tx, const std::string& peer);
 
 // Registers the jobs, the steps of a recovery, and the peer messages `endings`, `end` and `forget`.
 void add_link_comparison(Gateway& gateway);
+
+// Applies the peers' recent endings and erasures. A peer that does not answer is an alarm. Throws
+// if it has not answered since the last start, absence or loss, because the database may then be an
+// outdated backup.
+void learn_endings(Gateway& gateway);
 
 }  // namespace tanji::gateway

@@ -72,4 +72,7 @@ Dispute read_dispute(FieldReader& in);
 // The refusal with this code. For a code that links do not have, 503 `peer_unavailable`.
 Problem link_refusal(std::string_view code);
 
+// The last four characters. Staff get no more of a provider's hint, which could be a whole number.
+std::string hint_of_card(const std::string& card);
+
 }  // namespace tanji::gateway

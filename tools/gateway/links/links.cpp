@@ -1,4 +1,9 @@
-#include "tools/gateway/links/links.h"
+// Links a provider's card to an account at a wallet operator, with signed consent. The provider
+// issues a single-use ticket, the holder signs it together with the consent text, and the operator
+// countersigns. The operator never learns the card, and the provider stores only its keyed hash. An
+// ended link never becomes live again. Comparing links with the peers (comparison.h) repairs a
+// restored backup of any age: a link that one side has lost ends at both. With a new consent, the
+// same account resumes it. A removed operator's links pass to its successor (succession.h).
 
 #include "tools/gateway/links/comparison.h"
 #include "tools/gateway/links/consent.h"

@@ -3,7 +3,7 @@
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/jobs.h"
 #include "tools/gateway/core/peers.h"
-#include "tools/gateway/link_table/card_links.h"
+#include "tools/gateway/links/card_links.h"
 #include "tools/gateway/links/comparison.h"
 
 #include <algorithm>

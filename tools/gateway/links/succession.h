@@ -1,8 +1,9 @@
 // When the governors remove an operator, its accounts pass to a successor, and so do their links.
 // Each provider makes the successor the peer of those links, which stay live. The successor then
 // finds them by comparing its links with the provider's (comparison.h), and stores them
-// (adoption.h). Each side learns who succeeds whom from its own trusted node. The provider's
-// message `succession` asks whether the successor is ready, and later makes that comparison due.
+// (operator/links/adoption.cpp). Each side learns who succeeds whom from its own trusted node. The
+// provider's message `succession` asks whether the successor is ready, and later makes that
+// comparison due.
 //
 // Each step compares state, so it is repeated after a crash or a restored backup.
 

@@ -6,13 +6,13 @@
 // `verdict_days`. They exist only because the previous release still queries them.
 
 #include "tools/gateway/office/cases.h"
-#include "tools/gateway/ride_data/deliveries.h"
-#include "tools/gateway/ride_data/due_days.h"
-#include "tools/gateway/ride_data/fact_page.h"
-#include "tools/gateway/ride_data/ride_rules.h"
-#include "tools/gateway/ride_table/linked_rides.h"
-#include "tools/gateway/ride_table/old_rides.h"
-#include "tools/gateway/wallet/wallet.h"
+#include "tools/gateway/operator/wallet/wallet.h"
+#include "tools/gateway/provider/facts/deliveries.h"
+#include "tools/gateway/provider/facts/due_days.h"
+#include "tools/gateway/provider/facts/fact_page.h"
+#include "tools/gateway/provider/facts/ride_rules.h"
+#include "tools/gateway/provider/ride_table/linked_rides.h"
+#include "tools/gateway/provider/ride_table/old_rides.h"
 #include "tools/lib/table/encoding.h"
 
 namespace tanji::gateway {

@@ -8,12 +8,12 @@
 #include "ledger/base/text.h"
 #include "ledger/carbon/points/offer.h"
 #include "tools/gateway/core/jobs.h"
-#include "tools/gateway/looks/image.h"
-#include "tools/gateway/looks/looks.h"
+#include "tools/gateway/operator/looks/image.h"
+#include "tools/gateway/operator/looks/looks.h"
+#include "tools/gateway/operator/users/other_operators.h"
+#include "tools/gateway/operator/users/users.h"
 #include "tools/gateway/shop/coupons.h"
 #include "tools/gateway/shop/shop.h"
-#include "tools/gateway/users/other_operators.h"
-#include "tools/gateway/users/users.h"
 #include "tools/lib/client/present_members.h"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 #include "ledger/carbon/points/pickup_code.h"
 #include "tools/gateway/core/daily_limits.h"
 #include "tools/gateway/core/recovery.h"
-#include "tools/gateway/users/users.h"
+#include "tools/gateway/operator/users/users.h"
 #include "tools/lib/text/edited_text.h"
 
 #include <algorithm>

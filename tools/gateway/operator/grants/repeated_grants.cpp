@@ -1,0 +1,76 @@
+#include "tools/gateway/operator/grants/repeated_grants.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS repeats_recognised_s = TimeS{deed_days_max} * 86'400;
+
+std::vector<Row> grants_to(Database& db, const std::string& recipient) {
+    return db.all(
+        "SELECT tag, points, state, received FROM grants WHERE recipient = $1"
+        " AND received + 0 >= $2"  // `+ 0` keeps the planner from the index by age
+        " AND state NOT IN ('account_unknown', 'account_closed', 'invalid') ORDER BY tag",
+        {recipient, now() - repeats_recognised_s}
+    );
+}
+
+}  // namespace
+
+void note_unclaimed_grant(Gateway& gateway, Transaction& tx, const AdoptedGrant& adopted) {
+    const Grant& grant = adopted.grant;
+    if (grant.reason == "campaign" || grant.reason == "goodwill") {
+        const std::string recipient = gateway.mac({"recipient", grant.account, grant.reason});
+        set_grant_recipient(tx, adopted.tag, recipient);
+    }
+}
+
+std::vector<Row> unclaimed_grants(
+    Gateway& gateway, const std::string& account, std::string_view reason
+) {
+    return grants_to(gateway.db(), gateway.mac({"recipient", account, reason}));
+}
+
+std::string list_recipient(Gateway& gateway, const std::string& account, std::string_view list) {
+    return gateway.mac({"list recipient", account, list});
+}
+
+ListRepeats repeats_in_list(
+    Gateway& gateway,
+    std::string_view list,
+    Amount points,
+    const std::set<std::string>& accounts,
+    std::optional<Day> round_start
+) {
+    const auto has_other_points = [&](const Row& grant) {
+        return grant.integer("points") != points;
+    };
+    ListRepeats repeats;
+    for (const std::string& account : accounts) {
+        std::vector<Row> named = grants_to(gateway.db(), list_recipient(gateway, account, list));
+        std::vector<Row> lost = unclaimed_grants(gateway, account, "campaign");
+        std::erase_if(named, has_other_points);
+        std::erase_if(lost, has_other_points);
+        if (!named.empty()) {
+            const Row& last = *std::ranges::max_element(named, {}, [](const Row& grant) {
+                return grant.integer("received");
+            });
+            const Day paid_on = day_of(last.integer("received"));
+            const bool is_earlier = paid_on < round_start.value_or(today());
+            if (is_earlier && lost.empty()) {
+                ++repeats.of_earlier_rounds;
+                repeats.last_round = std::max(repeats.last_round, paid_on);
+            }
+            if (!is_earlier || !round_start) {
+                repeats.skipped.emplace(account, last.text("tag"));
+            }
+        }
+        if (!lost.empty()) {
+            repeats.skipped.emplace(account, lost.front().text("tag"));
+        }
+    }
+    return repeats;
+}
+
+}  // namespace tanji::gateway
