@@ -372,8 +372,12 @@ tanji_library(ledger_client tools/lib/client)
 target_link_libraries(ledger_client PUBLIC ledger client tools_base)
 
 # What a verifier does with a batch.
-tanji_library(verify tools/lib/verify)
-target_link_libraries(verify PUBLIC ledger_client)
+tanji_library(attest tools/lib/attest)
+target_link_libraries(attest PUBLIC ledger_client)
+
+# Verifies a ledger's log without trusting a node.
+tanji_library(audit tools/lib/seal tools/lib/trust tools/lib/audit)
+target_link_libraries(audit PUBLIC ledger_client anchor PRIVATE PkgConfig::toml OpenSSL::Crypto)
 
 tanji_library(postgres tools/lib/postgres)
 target_link_libraries(postgres PUBLIC tools_base PRIVATE OpenSSL::SSL PkgConfig::pq)
@@ -419,18 +423,14 @@ tanji_embed(rides ${embedded_maps})
 tanji_library(terminal tools/cmd/terminal)
 target_link_libraries(terminal PUBLIC ledger_client PRIVATE manual version CLI11::CLI11)
 
-# SM2 seals and their SM3 tree.
-tanji_library(seal tools/cmd/tanji/seal)
-target_link_libraries(seal PUBLIC tools_base PRIVATE OpenSSL::Crypto)
-
 # The command line of everybody who has no node.
 set(cli_folders
     accounts activities alliance check command credits declarations dossier founding import import/page
-    inventory keys methodology mirror month reading remote replica shop trust withhold)
+    inventory keys methodology mirror month reading remote replica shop withhold)
 list(TRANSFORM cli_folders PREPEND tools/cmd/tanji/)
 tanji_library(cli tools/cmd/tanji ${cli_folders})
 target_link_libraries(cli
-    PUBLIC terminal rides verify anchor seal
+    PUBLIC terminal rides attest audit
     PRIVATE retired postgres http qr_code version Boost::json CLI11::CLI11 PkgConfig::xlsxwriter)
 tanji_embed(cli
     api/pages/dist/import/index.html import_page
@@ -470,7 +470,7 @@ set(gateway_folders core core/backup office office/today links provider/ride_tab
 list(TRANSFORM gateway_folders PREPEND tools/gateway/)
 tanji_library(gateway ${gateway_folders} tools/cmd/gateway)
 target_link_libraries(gateway
-    PUBLIC terminal facts verify
+    PUBLIC terminal facts attest
     PRIVATE retired postgres http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite
             PkgConfig::sodium PkgConfig::systemd OpenSSL::Crypto Threads::Threads)
 tanji_embed(gateway
@@ -483,7 +483,7 @@ target_link_libraries(tanji-gateway
     PRIVATE gateway version CLI11::CLI11 $<$<CONFIG:Release>:PkgConfig::jemalloc>)
 
 # These wait more than they compute, and compile faster with -O1.
-foreach(library tools_base ledger_client postgres terminal cli bench gateway)
+foreach(library tools_base ledger_client audit postgres terminal cli bench gateway)
     target_compile_options(${library} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()
 

@@ -110,7 +110,7 @@ target_sources(node_tests PRIVATE ledger/world.cpp ledger/world_genesis.cpp)
 set_target_properties(node_tests PROPERTIES UNITY_BUILD_BATCH_SIZE 32)
 tanji_tests(table     LINK table PkgConfig::zip)
 tanji_tests(facts     LINK facts)
-tanji_tests(seal      LINK seal)
+tanji_tests(seal      LINK audit)
 tanji_tests(gateway_tables LINK gateway)
 tanji_tests(tools     LINK bench cli HOT proof ledger anchor)
 target_sources(tools_tests PRIVATE anchor/stamp_authority.cpp ledger/world.cpp ledger/world_genesis.cpp)
@@ -138,7 +138,7 @@ set_tests_properties(house.failing_stories PROPERTIES LABELS house SKIP_RETURN_C
 # A fuzz target is an ordinary function. libFuzzer gets a program for each; the ordinary tests replay
 # the corpora of all with one program, with any compiler.
 file(GLOB fuzz_sources CONFIGURE_DEPENDS fuzz/*_fuzz.cpp)
-set(fuzz_libraries ledger api cluster table anchors node gateway seal)
+set(fuzz_libraries ledger api cluster table anchors node gateway audit)
 if(TANJI_FUZZ)
     add_custom_target(fuzz)
     foreach(source ${fuzz_sources})

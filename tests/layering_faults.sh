@@ -25,6 +25,7 @@ refuses() {
 
 check tools/lib/client '#include "tools/lib/base/failure.h"'
 refuses tools/lib/client '#include "tools/cmd/terminal/cli_context.h"' 'must not know tools/cmd/terminal'
+refuses tools/lib/audit '#include "tools/cmd/tanji/check/findings.h"' 'must not know tools/cmd/tanji/check'
 refuses tools/lib/base '#include "tools/lib/client/remote.h"' 'must not know tools/lib/client'
 refuses tools/gateway/shop '#include "tools/cmd/tanji/shop/pos.h"' 'must not know tools/cmd/tanji/shop'
 refuses tools/gateway/links '#include "tools/gateway/operator/wallet/wallet.h"' 'must not know tools/gateway/operator/wallet'

@@ -1,5 +1,5 @@
 #include "tests/fuzz/fuzz.h"
-#include "tools/cmd/tanji/seal/seal.h"
+#include "tools/lib/seal/seal.h"
 
 using namespace tanji;
 using tanji::fuzz::require;

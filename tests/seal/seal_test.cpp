@@ -1,7 +1,7 @@
-#include "tools/cmd/tanji/seal/seal.h"
+#include "tools/lib/seal/seal.h"
 
-#include "tools/cmd/tanji/seal/sm3_tree.h"
 #include "tools/lib/base/failure.h"
+#include "tools/lib/seal/sm3_tree.h"
 
 #include <bit>
 #include <map>

@@ -1,4 +1,4 @@
-#include "tools/cmd/tanji/check/anchor_trust.h"
+#include "tools/lib/trust/anchor_trust.h"
 
 #include "tests/tools/anchor_fixture.h"
 

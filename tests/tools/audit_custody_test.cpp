@@ -1,5 +1,5 @@
 // What an audit says about a custodian. The small log has its limits, and a node its commands.
-#include "tools/cmd/tanji/check/audit_custody.h"
+#include "tools/lib/audit/audit_custody.h"
 
 #include "ledger/log/entry.h"
 #include "ledger/log/merkle.h"

@@ -1,5 +1,5 @@
 // The audit's scratch file on a real disk.
-#include "tools/cmd/tanji/check/audit_scratch.h"
+#include "tools/lib/audit/audit_scratch.h"
 
 #include "tests/tools/desk_fixture.h"
 

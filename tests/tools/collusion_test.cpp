@@ -1,7 +1,7 @@
 // All members together sign another past. Every signature is valid, and so is every number.
 #include "tests/tools/anchor_fixture.h"
-#include "tools/cmd/tanji/check/audit_past.h"
 #include "tools/cmd/tanji/check/check.h"
+#include "tools/lib/audit/audit_past.h"
 
 #include <gmock/gmock.h>
 

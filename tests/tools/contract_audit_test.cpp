@@ -3,10 +3,10 @@
 #include "tests/tools/anchor_fixture.h"
 #include "tests/tools/fake_chain.h"
 #include "tests/tools/small_chain.h"
-#include "tools/cmd/tanji/check/audit_history.h"
 #include "tools/cmd/tanji/check/check.h"
-#include "tools/cmd/tanji/check/contract_check.h"
-#include "tools/cmd/tanji/check/contract_reader.h"
+#include "tools/lib/audit/audit_history.h"
+#include "tools/lib/audit/contract_check.h"
+#include "tools/lib/audit/contract_reader.h"
 
 #include <gmock/gmock.h>
 

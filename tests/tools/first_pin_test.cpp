@@ -2,7 +2,7 @@
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/log_node.h"
 #include "tools/cmd/tanji/check/check.h"
-#include "tools/cmd/tanji/trust/node_trust.h"
+#include "tools/cmd/tanji/command/node_trust.h"
 
 #include <filesystem>
 #include <future>

@@ -6,8 +6,8 @@
 #include "tests/tools/small_log.h"
 #include "tools/cmd/tanji/import/queued_records.h"
 #include "tools/cmd/tanji/import/record_pool.h"
-#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/client/documents.h"
+#include "tools/lib/trust/trust.h"
 
 #include <algorithm>
 #include <ctime>

@@ -4,8 +4,8 @@
 #include "tools/cmd/tanji/import/correction.h"
 #include "tools/cmd/tanji/import/import_options.h"
 #include "tools/cmd/tanji/import/map_dialog.h"
+#include "tools/lib/attest/recheck.h"
 #include "tools/lib/rides/record_maker.h"
-#include "tools/lib/verify/recheck.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,7 +1,7 @@
 // People read the same day in a terminal, on a page and on paper, whatever the time zone of this
 // machine is.
-#include "tools/cmd/tanji/check/proven.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/audit/proven.h"
 #include "tools/lib/base/format.h"
 
 #include <gtest/gtest.h>

@@ -9,8 +9,8 @@
 #include "tests/tools/small_log.h"
 #include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/command_line.h"
-#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/client/proven_result.h"
+#include "tools/lib/trust/trust.h"
 
 #include <string>
 #include <vector>

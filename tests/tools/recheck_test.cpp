@@ -1,4 +1,4 @@
-#include "tools/lib/verify/recheck.h"
+#include "tools/lib/attest/recheck.h"
 
 #include "ledger/carbon/methodology/evaluate.h"
 #include "ledger/log/batch.h"

@@ -7,7 +7,7 @@
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
 #include "tests/tools/small_log.h"
-#include "tools/cmd/tanji/trust/trust.h"
+#include "tools/lib/trust/trust.h"
 
 #include <map>
 

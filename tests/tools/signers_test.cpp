@@ -5,8 +5,8 @@
 #include "tests/ledger/alliance_world.h"
 #include "tests/support/vectors.h"
 #include "tests/tools/small_log.h"
+#include "tools/lib/attest/proven_batch.h"
 #include "tools/lib/base/json_builder.h"
-#include "tools/lib/verify/proven_batch.h"
 
 #include <gmock/gmock.h>
 

@@ -5,9 +5,9 @@
 #include "tools/cmd/tanji/command/delivery.h"
 #include "tools/cmd/tanji/command_line.h"
 #include "tools/cmd/tanji/keys/keys.h"
-#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/compose.h"
+#include "tools/lib/trust/trust.h"
 
 #include <atomic>
 

@@ -1,4 +1,4 @@
-#include "tools/cmd/tanji/check/wording.h"
+#include "tools/lib/audit/wording.h"
 
 #include "ledger/state/execution/parsed_command.h"
 

@@ -4,12 +4,12 @@
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "tools/gateway/core/database.h"
+#include "tools/lib/attest/proven_batch.h"
 #include "tools/lib/base/external_key.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/ledger_clock.h"
 #include "tools/lib/client/present_members.h"
-#include "tools/lib/verify/proven_batch.h"
 
 #include <algorithm>
 #include <ranges>

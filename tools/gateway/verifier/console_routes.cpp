@@ -3,7 +3,7 @@
 #include "tools/gateway/office/audit.h"
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/verifier/monthly_sample.h"
-#include "tools/lib/verify/proven_batch.h"
+#include "tools/lib/attest/proven_batch.h"
 
 namespace tanji::assets {
 extern const std::string_view verifier_page;

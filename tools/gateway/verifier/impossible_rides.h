@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "tools/lib/verify/recheck.h"
+#include "tools/lib/attest/recheck.h"
 
 namespace tanji::gateway {
 

@@ -2,10 +2,10 @@
 
 #include "tools/gateway/core/await_reconciled.h"
 #include "tools/gateway/office/today/summary.h"
+#include "tools/lib/attest/sampling.h"
 #include "tools/lib/base/external_key.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
-#include "tools/lib/verify/sampling.h"
 
 #include <algorithm>
 #include <map>

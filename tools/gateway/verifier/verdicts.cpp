@@ -16,11 +16,11 @@
 #include "tools/gateway/verifier/shares.h"
 #include "tools/gateway/verifier/verdict_batches.h"
 #include "tools/gateway/verifier/verdict_reconciliation.h"
+#include "tools/lib/attest/objections.h"
+#include "tools/lib/attest/proven_batch.h"
+#include "tools/lib/attest/recheck.h"
+#include "tools/lib/attest/sampling.h"
 #include "tools/lib/client/suggested_limits.h"
-#include "tools/lib/verify/objections.h"
-#include "tools/lib/verify/proven_batch.h"
-#include "tools/lib/verify/recheck.h"
-#include "tools/lib/verify/sampling.h"
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 // The current members, keys and thresholds, as a node reports them; the genesis file has only the
 // initial ones, and serves as a fallback. Nothing here is verified. A node can lie about them, but
-// the ledger still checks every signature. For a proof, see cmd/tanji/check/follow.h.
+// the ledger still checks every signature. For a proof, see lib/audit/follow.h.
 
 #pragma once
 

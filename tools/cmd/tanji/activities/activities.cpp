@@ -2,15 +2,15 @@
 
 #include "tools/cmd/tanji/activities/activity.h"
 #include "tools/cmd/tanji/activities/row_list.h"
+#include "tools/cmd/tanji/command/node_trust.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/cmd/tanji/remote/print.h"
-#include "tools/cmd/tanji/trust/node_trust.h"
 #include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/attest/recheck.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/present_members.h"
-#include "tools/lib/verify/recheck.h"
 
 #include <algorithm>
 #include <map>

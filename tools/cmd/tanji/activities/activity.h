@@ -6,10 +6,10 @@
 #include "ledger/base/amount.h"
 #include "ledger/base/json.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/attest/proven_batch.h"
+#include "tools/lib/attest/recheck.h"
+#include "tools/lib/attest/sampling.h"
 #include "tools/lib/client/remote.h"
-#include "tools/lib/verify/proven_batch.h"
-#include "tools/lib/verify/recheck.h"
-#include "tools/lib/verify/sampling.h"
 
 #include <cstdint>
 #include <optional>

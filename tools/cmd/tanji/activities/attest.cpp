@@ -13,16 +13,16 @@
 #include "ledger/carbon/parties/scheme.h"
 #include "tools/cmd/tanji/activities/activities.h"
 #include "tools/cmd/tanji/activities/activity.h"
+#include "tools/cmd/tanji/command/node_trust.h"
 #include "tools/cmd/tanji/command/repeats.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/remote/credentials.h"
-#include "tools/cmd/tanji/trust/node_trust.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/attest/objections.h"
+#include "tools/lib/attest/recheck.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/remote.h"
-#include "tools/lib/verify/objections.h"
-#include "tools/lib/verify/recheck.h"
 
 #include <algorithm>
 #include <cstdint>

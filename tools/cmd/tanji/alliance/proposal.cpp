@@ -6,7 +6,6 @@
 #include "ledger/log/envelope.h"
 #include "ledger/log/leaf.h"
 #include "tools/cmd/tanji/alliance/member.h"
-#include "tools/cmd/tanji/check/proven.h"
 #include "tools/cmd/tanji/command/envelope_view.h"
 #include "tools/cmd/tanji/command/publication.h"
 #include "tools/cmd/tanji/command/sending.h"
@@ -15,6 +14,7 @@
 #include "tools/cmd/tanji/remote/print.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/audit/proven.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/key_request.h"
 

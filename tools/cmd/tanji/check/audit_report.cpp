@@ -4,7 +4,7 @@
 #include "ledger/base/rules.h"
 #include "ledger/verify/audit/replay_governance.h"
 #include "tools/cmd/tanji/check/findings.h"
-#include "tools/cmd/tanji/check/wording.h"
+#include "tools/lib/audit/wording.h"
 #include "tools/lib/base/format.h"
 
 #include <algorithm>

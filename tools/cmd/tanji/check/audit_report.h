@@ -10,15 +10,15 @@
 #include "ledger/governance/genesis.h"
 #include "ledger/log/policy.h"
 #include "ledger/verify/audit/replay.h"
-#include "tools/cmd/tanji/check/anchor_check.h"
-#include "tools/cmd/tanji/check/anchor_trust.h"
-#include "tools/cmd/tanji/check/audit_custody.h"
-#include "tools/cmd/tanji/check/audit_history.h"
-#include "tools/cmd/tanji/check/audit_records.h"
-#include "tools/cmd/tanji/check/audit_withheld.h"
-#include "tools/cmd/tanji/check/seal_check.h"
 #include "tools/cmd/tanji/month/settled.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/audit/anchor_check.h"
+#include "tools/lib/audit/audit_custody.h"
+#include "tools/lib/audit/audit_history.h"
+#include "tools/lib/audit/audit_records.h"
+#include "tools/lib/audit/audit_withheld.h"
+#include "tools/lib/audit/seal_check.h"
+#include "tools/lib/trust/anchor_trust.h"
 
 #include <map>
 #include <optional>

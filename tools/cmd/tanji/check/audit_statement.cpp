@@ -4,7 +4,7 @@
 #include "ledger/carbon/parties/scheme.h"
 #include "node/version/version.h"
 #include "tools/cmd/tanji/check/form.h"
-#include "tools/cmd/tanji/check/wording.h"
+#include "tools/lib/audit/wording.h"
 #include "tools/lib/base/files.h"
 
 #include <array>

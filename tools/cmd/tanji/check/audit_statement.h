@@ -6,7 +6,7 @@
 #pragma once
 
 #include "tools/cmd/tanji/check/audit_report.h"
-#include "tools/cmd/tanji/check/year_books.h"
+#include "tools/lib/audit/year_books.h"
 
 namespace tanji::tools {
 

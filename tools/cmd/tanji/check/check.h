@@ -5,9 +5,9 @@
 
 #pragma once
 
-#include "tools/cmd/tanji/check/audit_options.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/audit/audit_options.h"
 
 #include <cstdint>
 #include <string>

@@ -6,9 +6,9 @@
 #pragma once
 
 #include "tools/cmd/tanji/check/check.h"
-#include "tools/cmd/tanji/check/follow.h"
-#include "tools/cmd/tanji/trust/dossier_trust.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/audit/follow.h"
+#include "tools/lib/trust/dossier_trust.h"
 
 #include <filesystem>
 #include <string>

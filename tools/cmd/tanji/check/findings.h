@@ -4,10 +4,10 @@
 #pragma once
 
 #include "ledger/governance/genesis.h"
-#include "tools/cmd/tanji/check/anchor_check.h"
-#include "tools/cmd/tanji/check/proven.h"
-#include "tools/cmd/tanji/check/seal_check.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/audit/anchor_check.h"
+#include "tools/lib/audit/proven.h"
+#include "tools/lib/audit/seal_check.h"
 
 #include <string>
 #include <string_view>

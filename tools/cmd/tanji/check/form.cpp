@@ -1,6 +1,6 @@
 #include "tools/cmd/tanji/check/form.h"
 
-#include "tools/cmd/tanji/check/wording.h"
+#include "tools/lib/audit/wording.h"
 #include "tools/lib/base/format.h"
 
 #include <algorithm>

@@ -4,8 +4,8 @@
 
 #pragma once
 
-#include "tools/cmd/tanji/check/anchor_check.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/audit/anchor_check.h"
 
 namespace tanji::tools {
 

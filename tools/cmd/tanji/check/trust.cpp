@@ -1,12 +1,12 @@
 // tanji trust add, list and update
 
-#include "tools/cmd/tanji/trust/trust.h"
+#include "tools/lib/trust/trust.h"
 
 #include "ledger/governance/successor.h"
 #include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/check/findings.h"
-#include "tools/cmd/tanji/check/follow.h"
 #include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/audit/follow.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
 

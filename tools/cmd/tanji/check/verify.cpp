@@ -11,16 +11,16 @@
 #include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/check/dossier_check.h"
 #include "tools/cmd/tanji/check/findings.h"
-#include "tools/cmd/tanji/check/follow.h"
-#include "tools/cmd/tanji/check/log_tree.h"
-#include "tools/cmd/tanji/check/proven.h"
-#include "tools/cmd/tanji/check/seal_check.h"
 #include "tools/cmd/tanji/check/verify_evidence.h"
 #include "tools/cmd/tanji/declarations/review.h"
-#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/audit/follow.h"
+#include "tools/lib/audit/log_tree.h"
+#include "tools/lib/audit/proven.h"
+#include "tools/lib/audit/seal_check.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
+#include "tools/lib/trust/trust.h"
 
 #include <algorithm>
 #include <array>

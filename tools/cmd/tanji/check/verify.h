@@ -8,9 +8,9 @@
 
 #pragma once
 
-#include "tools/cmd/tanji/check/anchor_trust.h"
 #include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/trust/anchor_trust.h"
 
 #include <string>
 #include <string_view>

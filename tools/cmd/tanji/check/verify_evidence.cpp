@@ -4,10 +4,10 @@
 #include "ledger/anchor/chain_contradiction.h"
 #include "ledger/log/checkpoint.h"
 #include "ledger/verify/audit/leader_fault.h"
-#include "tools/cmd/tanji/check/log_tree.h"
-#include "tools/cmd/tanji/trust/trust.h"
+#include "tools/lib/audit/log_tree.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
+#include "tools/lib/trust/trust.h"
 
 #include <algorithm>
 #include <set>

@@ -7,10 +7,10 @@
 
 #include "ledger/log/evidence.h"
 #include "ledger/log/policy.h"
-#include "tools/cmd/tanji/check/anchor_check.h"
-#include "tools/cmd/tanji/check/anchor_trust.h"
-#include "tools/cmd/tanji/check/proven.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/audit/anchor_check.h"
+#include "tools/lib/audit/proven.h"
+#include "tools/lib/trust/anchor_trust.h"
 
 #include <span>
 #include <string>

@@ -7,10 +7,10 @@
 #pragma once
 
 #include "ledger/base/time.h"
-#include "tools/cmd/tanji/check/anchor_trust.h"
-#include "tools/cmd/tanji/check/log_tree.h"
-#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/audit/log_tree.h"
+#include "tools/lib/trust/anchor_trust.h"
+#include "tools/lib/trust/trust.h"
 
 #include <optional>
 #include <string>

@@ -1,8 +1,8 @@
 #include "tools/cmd/tanji/command/delivery.h"
 
 #include "ledger/log/batch.h"
+#include "tools/cmd/tanji/command/node_trust.h"
 #include "tools/cmd/tanji/command/repeats.h"
-#include "tools/cmd/tanji/trust/node_trust.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/node_text.h"

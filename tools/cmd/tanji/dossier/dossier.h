@@ -9,9 +9,9 @@
 #include "ledger/anchor/anchor.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/log/leaf.h"
-#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/client/remote.h"
 #include "tools/lib/text/message.h"
+#include "tools/lib/trust/trust.h"
 
 #include <filesystem>
 #include <optional>

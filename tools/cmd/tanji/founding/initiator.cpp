@@ -7,12 +7,12 @@
 #include "tools/cmd/tanji/founding/commands.h"
 #include "tools/cmd/tanji/founding/costs.h"
 #include "tools/cmd/tanji/founding/document.h"
-#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/base/external_key.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/compose.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/factor_gaps.h"
+#include "tools/lib/trust/trust.h"
 
 #include <algorithm>
 #include <thread>

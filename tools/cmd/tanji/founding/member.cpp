@@ -12,13 +12,13 @@
 #include "tools/cmd/tanji/founding/member_settings.h"
 #include "tools/cmd/tanji/import/import_options.h"
 #include "tools/cmd/tanji/import/map_dialog.h"
-#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/lib/base/durability.h"
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/external_key.h"
 #include "tools/lib/client/key_request.h"
 #include "tools/lib/rides/distance.h"
 #include "tools/lib/rides/table_map.h"
+#include "tools/lib/trust/trust.h"
 
 #include <algorithm>
 #include <ostream>

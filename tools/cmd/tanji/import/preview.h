@@ -9,10 +9,10 @@
 #include "tools/cmd/tanji/import/report.h"
 #include "tools/cmd/tanji/import/setup.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/attest/recheck.h"
 #include "tools/lib/rides/record_maker.h"
 #include "tools/lib/rides/row_reader.h"
 #include "tools/lib/rides/zone.h"
-#include "tools/lib/verify/recheck.h"
 
 #include <array>
 #include <cstdint>

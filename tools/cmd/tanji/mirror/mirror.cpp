@@ -9,16 +9,16 @@
 #include "ledger/log/policy.h"
 #include "ledger/verify/audit/replay.h"
 #include "ledger/verify/audit/signers.h"
-#include "tools/cmd/tanji/check/anchor_trust.h"
 #include "tools/cmd/tanji/check/check.h"
-#include "tools/cmd/tanji/check/follow.h"
-#include "tools/cmd/tanji/check/log_tree.h"
 #include "tools/cmd/tanji/mirror/new_orders.h"
 #include "tools/cmd/tanji/mirror/sealing.h"
-#include "tools/cmd/tanji/trust/trust.h"
 #include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/audit/follow.h"
+#include "tools/lib/audit/log_tree.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
+#include "tools/lib/trust/anchor_trust.h"
+#include "tools/lib/trust/trust.h"
 
 #include <algorithm>
 #include <cstddef>

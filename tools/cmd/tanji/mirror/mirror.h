@@ -7,8 +7,8 @@
 #pragma once
 
 #include "ledger/log/policy.h"
-#include "tools/cmd/tanji/check/log_tree.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/audit/log_tree.h"
 
 #include <cstdint>
 #include <functional>

@@ -1,8 +1,8 @@
 #include "tools/cmd/tanji/mirror/sealing.h"
 
-#include "tools/cmd/tanji/check/anchor_trust.h"
 #include "tools/lib/base/external_command.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/trust/anchor_trust.h"
 
 #include <algorithm>
 #include <ranges>

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "tools/cmd/tanji/mirror/mirror.h"
-#include "tools/cmd/tanji/seal/seal.h"
-#include "tools/cmd/tanji/seal/sm3_tree.h"
+#include "tools/lib/seal/seal.h"
+#include "tools/lib/seal/sm3_tree.h"
 
 namespace tanji::tools {
 

@@ -4,7 +4,6 @@
 #include "node/version/version.h"
 #include "tools/cmd/tanji/activities/activities.h"
 #include "tools/cmd/tanji/activities/row_list.h"
-#include "tools/cmd/tanji/check/anchor_trust.h"
 #include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/command/publication.h"
 #include "tools/cmd/tanji/command/submit.h"
@@ -13,6 +12,7 @@
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/remote.h"
+#include "tools/lib/trust/anchor_trust.h"
 
 #include <algorithm>
 #include <array>

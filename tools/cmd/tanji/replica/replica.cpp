@@ -7,13 +7,13 @@
 #include "ledger/log/leaf.h"
 #include "ledger/log/merkle.h"
 #include "tools/cmd/tanji/check/findings.h"
-#include "tools/cmd/tanji/check/follow.h"
-#include "tools/cmd/tanji/check/log_tree.h"
 #include "tools/cmd/tanji/mirror/mirror.h"
 #include "tools/cmd/tanji/remote/credentials.h"
-#include "tools/cmd/tanji/trust/trust.h"
+#include "tools/lib/audit/follow.h"
+#include "tools/lib/audit/log_tree.h"
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/postgres/postgres.h"
+#include "tools/lib/trust/trust.h"
 
 #include <algorithm>
 #include <chrono>

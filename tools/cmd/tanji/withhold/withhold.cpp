@@ -5,9 +5,9 @@
 
 #include "ledger/declarations/declaration.h"
 #include "ledger/log/mask.h"
-#include "tools/cmd/tanji/check/log_tree.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/mirror/mirror.h"
+#include "tools/lib/audit/log_tree.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/node_urls.h"
 #include "tools/lib/table/encoding.h"

@@ -10,8 +10,8 @@
 #include "tools/gateway/operator/grants/grant_terms.h"
 #include "tools/gateway/operator/grants/grants.h"
 #include "tools/gateway/operator/users/users.h"
+#include "tools/lib/attest/sampling.h"
 #include "tools/lib/rides/record_maker.h"
-#include "tools/lib/verify/sampling.h"
 
 #include <algorithm>
 #include <ranges>

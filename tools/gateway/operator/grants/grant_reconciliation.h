@@ -10,7 +10,7 @@
 
 #include "tools/gateway/core/batch_state.h"
 #include "tools/gateway/core/gateway.h"
-#include "tools/lib/verify/sampling.h"
+#include "tools/lib/attest/sampling.h"
 
 namespace tanji::gateway {
 

@@ -22,11 +22,11 @@
 #include "tools/gateway/provider/ride_table/old_rides.h"
 #include "tools/gateway/provider/ride_table/ride_table.h"
 #include "tools/gateway/provider/ride_table/ride_values.h"
+#include "tools/lib/attest/sampling.h"
 #include "tools/lib/client/compose.h"
 #include "tools/lib/rides/closed_accounts.h"
 #include "tools/lib/rides/plausibility.h"
 #include "tools/lib/rides/zone.h"
-#include "tools/lib/verify/sampling.h"
 
 #include <algorithm>
 #include <map>
