@@ -244,7 +244,7 @@ tanji_library(http api/http api/server)
 target_link_libraries(http PUBLIC ledger anchor Boost::headers OpenSSL::SSL PRIVATE Boost::json Boost::url)
 target_link_libraries(http PRIVATE PkgConfig::icu_uc)
 
-tanji_library(api api api/routes)
+tanji_library(api api/service api/views api/reports api/routes)
 target_link_libraries(api PUBLIC http PRIVATE Boost::json Boost::url)
 tanji_embed(api api/openapi.json openapi_json docs/operating.md manual_contents)
 tanji_embed_folder(api api/pages/dist pages)

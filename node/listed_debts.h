@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "api/report_counts.h"
+#include "api/reports/report_counts.h"
 #include "node/node_context.h"
 
 #include <map>

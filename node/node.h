@@ -10,7 +10,7 @@
 
 #include "api/http/router.h"
 #include "api/server/server.h"
-#include "api/service.h"
+#include "api/service/service.h"
 #include "node/setup/config.h"
 #include "node/storage/startup.h"
 #include "node/telemetry/logging.h"

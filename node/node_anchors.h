@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "api/service.h"
+#include "api/service/service.h"
 #include "ledger/anchor/evm_key.h"
 #include "ledger/view.h"
 #include "node/anchors/anchor_source.h"

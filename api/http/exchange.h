@@ -20,7 +20,7 @@
 namespace tanji::api {
 
 struct Route;
-struct PersonRead;  // api/disclosure_log.h
+struct PersonRead;  // api/service/disclosure_log.h
 
 // A header field. In requests, names are in lower case.
 struct Field {

@@ -2,16 +2,16 @@
 // screen and its orders. Each needs the holder's read grant or the custodian's token, and answers
 // from one view. The balances have an ETag for conditional requests.
 
-#include "api/account_json.h"
 #include "api/http/conditions.h"
-#include "api/json.h"
-#include "api/log_json.h"
-#include "api/points_json.h"
-#include "api/record_list.h"
 #include "api/routes/handlers.h"
 #include "api/routes/home_expansion.h"
 #include "api/routes/read_access.h"
-#include "api/titles.h"
+#include "api/views/account_json.h"
+#include "api/views/json.h"
+#include "api/views/log_json.h"
+#include "api/views/points_json.h"
+#include "api/views/record_list.h"
+#include "api/views/titles.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/base/rules.h"

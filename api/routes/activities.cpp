@@ -1,7 +1,6 @@
 #include "api/routes/activities.h"
 
 #include "api/http/conditions.h"
-#include "api/record_list.h"
 #include "api/routes/archived.h"
 #include "api/routes/charging.h"
 #include "api/routes/command_request.h"
@@ -9,6 +8,7 @@
 #include "api/routes/receipts.h"
 #include "api/routes/revocations.h"
 #include "api/server/admission_control.h"
+#include "api/views/record_list.h"
 #include "ledger/base/json.h"
 #include "ledger/base/json_fields.h"
 #include "ledger/carbon/activities/batch_row.h"

@@ -1,9 +1,9 @@
 #include "api/routes/admin.h"
 
-#include "api/alliance_json.h"
-#include "api/assets.h"
-#include "api/json.h"
+#include "api/routes/assets.h"
 #include "api/routes/web_pages.h"
+#include "api/views/alliance_json.h"
+#include "api/views/json.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/base/json_fields.h"

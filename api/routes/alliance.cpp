@@ -2,9 +2,9 @@
 // what they signed, proposals, decisions and event keys. Keys of accounts are never shown: the
 // times of their changes would link public leaves to persons.
 
-#include "api/alliance_json.h"
-#include "api/json.h"
 #include "api/routes/handlers.h"
+#include "api/views/alliance_json.h"
+#include "api/views/json.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/governance/proposals.h"
 #include "ledger/governance/terms.h"

@@ -1,7 +1,7 @@
 #include "api/routes/archived.h"
 
-#include "api/log_json.h"
 #include "api/routes/receipts.h"
+#include "api/views/log_json.h"
 #include "ledger/state/store/schema.h"
 #include "ledger/state/store/tag_expiry.h"
 

@@ -4,9 +4,9 @@
 
 #pragma once
 
-#include "api/archive.h"
-#include "api/only_hashes.h"
 #include "api/routes/handlers.h"
+#include "api/views/archive.h"
+#include "api/views/only_hashes.h"
 
 namespace tanji::api {
 

@@ -5,9 +5,9 @@
 
 #pragma once
 
-#include "api/recent_batches.h"
-#include "api/record_list.h"
-#include "api/titles.h"
+#include "api/views/recent_batches.h"
+#include "api/views/record_list.h"
+#include "api/views/titles.h"
 #include "ledger/base/json.h"
 #include "ledger/view.h"
 

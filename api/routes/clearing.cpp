@@ -4,8 +4,8 @@
 
 #include "ledger/carbon/points/clearing.h"
 
-#include "api/clearing_json.h"
 #include "api/http/conditions.h"
+#include "api/reports/clearing_json.h"
 #include "api/routes/archived.h"
 #include "api/routes/handlers.h"
 #include "ledger/base/json_fields.h"

@@ -2,10 +2,10 @@
 
 #include "api/http/conditions.h"
 #include "api/http/problem.h"
-#include "api/result_json.h"
 #include "api/routes/charging.h"
 #include "api/routes/dry_run.h"
 #include "api/routes/receipts.h"
+#include "api/views/result_json.h"
 #include "ledger/base/json.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/points/points_book.h"

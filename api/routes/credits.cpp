@@ -6,11 +6,11 @@
 // an inventory shows the cover that may be its owner's own saving.
 
 #include "api/http/conditions.h"
-#include "api/json.h"
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
 #include "api/routes/receipts.h"
-#include "api/withholding.h"
+#include "api/views/json.h"
+#include "api/views/withholding.h"
 #include "ledger/base/json.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"

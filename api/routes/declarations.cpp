@@ -1,9 +1,9 @@
 // Public routes for declarations and their kinds. A search walks one index and examines a bounded
 // number of rows, so its page can be short and still have a cursor.
 
-#include "api/json.h"
 #include "api/routes/handlers.h"
 #include "api/routes/receipts.h"
+#include "api/views/json.h"
 #include "ledger/base/json_fields.h"
 #include "ledger/base/text.h"
 #include "ledger/declarations/declaration.h"

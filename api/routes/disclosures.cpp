@@ -4,10 +4,10 @@
 // stored once, and is found through the batches in which the account has records.
 
 #include "api/http/problem.h"
-#include "api/json.h"
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
-#include "api/titles.h"
+#include "api/views/json.h"
+#include "api/views/titles.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/carbon/activities/batch_row.h"

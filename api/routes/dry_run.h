@@ -6,7 +6,7 @@
 #pragma once
 
 #include "api/http/exchange.h"
-#include "api/service.h"
+#include "api/service/service.h"
 #include "ledger/view.h"
 
 namespace tanji::api {

@@ -1,8 +1,8 @@
 #include "api/routes/earnings.h"
 
-#include "api/log_json.h"
 #include "api/routes/revocations.h"
-#include "api/titles.h"
+#include "api/views/log_json.h"
+#include "api/views/titles.h"
 #include "ledger/base/json.h"
 #include "ledger/base/outcome.h"
 #include "ledger/carbon/activities/batch_row.h"

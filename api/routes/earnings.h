@@ -9,7 +9,7 @@
 
 #pragma once
 
-#include "api/record_list.h"
+#include "api/views/record_list.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/ids.h"
 #include "ledger/base/result.h"

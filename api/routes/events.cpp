@@ -1,17 +1,17 @@
-// GET /v1/events: the change feed of api/events.h as a page, a long poll or server-sent events
-// (SSE). A client resumes with `after` or Last-Event-ID; a position that is no longer retained is
-// refused, never skipped. A stream buffers no events for a slow reader (backpressure), and the
-// number of subscribers is limited. The events of one account need a credential that is still valid
-// when they are sent.
+// GET /v1/events: the change feed of api/views/events.h as a page, a long poll or server-sent
+// events (SSE). A client resumes with `after` or Last-Event-ID; a position that is no longer
+// retained is refused, never skipped. A stream buffers no events for a slow reader (backpressure),
+// and the number of subscribers is limited. The events of one account need a credential that is
+// still valid when they are sent.
 
-#include "api/events.h"
+#include "api/views/events.h"
 
-#include "api/account_json.h"
 #include "api/http/conditions.h"
 #include "api/http/exchange.h"
 #include "api/routes/handlers.h"
 #include "api/routes/long_poll.h"
 #include "api/routes/read_access.h"
+#include "api/views/account_json.h"
 #include "ledger/base/json.h"
 #include "ledger/history/horizon.h"
 #include "ledger/state/execution/parsed_command.h"

@@ -6,7 +6,7 @@
 #include "api/routes/money.h"
 #include "api/routes/notices.h"
 #include "api/routes/report.h"
-#include "api/withholding.h"
+#include "api/views/withholding.h"
 #include "ledger/base/crypto.h"
 #include "ledger/erasure/erased_history.h"
 #include "ledger/state/execution/parsed_command.h"

@@ -13,17 +13,17 @@
 
 #pragma once
 
-#include "api/batch_summary.h"
-#include "api/disclosure_log.h"
 #include "api/http/exchange.h"
 #include "api/http/router.h"
-#include "api/piece_roots.h"
 #include "api/routes/batches.h"
 #include "api/routes/long_poll.h"
 #include "api/routes/pagination.h"
 #include "api/server/admission_control.h"
 #include "api/server/rate_limits.h"
-#include "api/service.h"
+#include "api/service/disclosure_log.h"
+#include "api/service/service.h"
+#include "api/views/batch_summary.h"
+#include "api/views/piece_roots.h"
 #include "ledger/base/json.h"
 #include "ledger/base/result.h"
 #include "ledger/base/time.h"

@@ -2,15 +2,15 @@
 // after it and, on request, its source. The work of a request is bounded, so a filtered page may be
 // short although its cursor continues.
 
-#include "api/account_json.h"
-#include "api/json.h"
-#include "api/log_json.h"
 #include "api/routes/batches.h"
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
 #include "api/routes/receipts.h"
 #include "api/routes/revocations.h"
-#include "api/titles.h"
+#include "api/views/account_json.h"
+#include "api/views/json.h"
+#include "api/views/log_json.h"
+#include "api/views/titles.h"
 #include "ledger/base/json.h"
 #include "ledger/base/json_fields.h"
 #include "ledger/carbon/activities/batch_row.h"

@@ -2,13 +2,13 @@
 // and fork evidence, and the OpenAPI specification and error codes. All but the totals answer from
 // this node's state without a read barrier, so they work without a leader.
 
-#include "api/archive.h"
-#include "api/assets.h"
 #include "api/http/problem.h"
-#include "api/json.h"
-#include "api/points_json.h"
+#include "api/routes/assets.h"
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
+#include "api/views/archive.h"
+#include "api/views/json.h"
+#include "api/views/points_json.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/carbon/activities/batch_row.h"

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "api/service.h"
+#include "api/service/service.h"
 
 #include <atomic>
 #include <condition_variable>

@@ -1,11 +1,11 @@
 #include "api/routes/notices.h"
 
-#include "api/account_json.h"
 #include "api/http/conditions.h"
 #include "api/http/exchange.h"
 #include "api/http/problem.h"
-#include "api/json.h"
 #include "api/routes/read_access.h"
+#include "api/views/account_json.h"
+#include "api/views/json.h"
 #include "ledger/base/json_fields.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/parties/account.h"

@@ -4,11 +4,11 @@
 // caller that knows its commitment.
 
 #include "api/http/headers.h"
-#include "api/points_json.h"
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
 #include "api/routes/sales.h"
-#include "api/withholding.h"
+#include "api/views/points_json.h"
+#include "api/views/withholding.h"
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/member.h"

@@ -1,9 +1,9 @@
 #include "api/routes/read_access.h"
 
-#include "api/log_json.h"
 #include "api/routes/handlers.h"
 #include "api/routes/sales.h"
 #include "api/server/credentials.h"
+#include "api/views/log_json.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/parties/scheme.h"

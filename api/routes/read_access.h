@@ -6,9 +6,9 @@
 
 #pragma once
 
-#include "api/disclosure_log.h"
 #include "api/http/exchange.h"
-#include "api/json.h"
+#include "api/service/disclosure_log.h"
+#include "api/views/json.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/member.h"

@@ -1,9 +1,9 @@
 #include "api/routes/receipts.h"
 
 #include "api/http/conditions.h"
-#include "api/log_json.h"
 #include "api/routes/handlers.h"
-#include "api/withholding.h"
+#include "api/views/log_json.h"
+#include "api/views/withholding.h"
 #include "ledger/anchor/anchor.h"
 #include "ledger/anchor/chain_reference.h"
 #include "ledger/governance/successor.h"

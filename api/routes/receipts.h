@@ -6,8 +6,8 @@
 #pragma once
 
 #include "api/http/exchange.h"
-#include "api/piece_roots.h"
-#include "api/service.h"
+#include "api/service/service.h"
+#include "api/views/piece_roots.h"
 #include "ledger/log/leaf.h"
 #include "ledger/verify/receipt/receipt.h"
 #include "ledger/view.h"

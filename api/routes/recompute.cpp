@@ -3,10 +3,10 @@
 // These two write nothing and have a rate limit of their own. All routes are public, except that
 // recomputing a stored batch needs the right to read its records.
 
-#include "api/json.h"
 #include "api/routes/archived.h"
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
+#include "api/views/json.h"
 #include "ledger/base/json.h"
 #include "ledger/carbon/activities/batch_records.h"
 #include "ledger/carbon/activities/batch_row.h"

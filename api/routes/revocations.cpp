@@ -1,7 +1,7 @@
 #include "api/routes/revocations.h"
 
-#include "api/log_json.h"
-#include "api/result_json.h"
+#include "api/views/log_json.h"
+#include "api/views/result_json.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/figures.h"

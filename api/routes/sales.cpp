@@ -1,9 +1,9 @@
 #include "api/routes/sales.h"
 
 #include "api/http/conditions.h"
-#include "api/json.h"
-#include "api/log_json.h"
-#include "api/points_json.h"
+#include "api/views/json.h"
+#include "api/views/log_json.h"
+#include "api/views/points_json.h"
 #include "ledger/carbon/points/pickup_code.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/carbon/points/redemption.h"

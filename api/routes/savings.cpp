@@ -7,11 +7,11 @@
 #include "ledger/verify/audit/savings.h"
 
 #include "api/http/headers.h"
-#include "api/json.h"
-#include "api/log_json.h"
 #include "api/routes/handlers.h"
 #include "api/routes/revocations.h"
-#include "api/titles.h"
+#include "api/views/json.h"
+#include "api/views/log_json.h"
+#include "api/views/titles.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/figures.h"
 

@@ -1,7 +1,7 @@
 #include "api/routes/web_pages.h"
 
-#include "api/assets.h"
 #include "api/http/conditions.h"
+#include "api/routes/assets.h"
 #include "api/routes/handlers.h"
 #include "ledger/base/crypto.h"
 

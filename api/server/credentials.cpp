@@ -1,6 +1,6 @@
 #include "api/server/credentials.h"
 
-#include "api/service.h"
+#include "api/service/service.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/base/text.h"

@@ -18,7 +18,7 @@
 
 namespace tanji::api {
 
-struct MemberToken;  // api/service.h
+struct MemberToken;  // api/service/service.h
 
 // Finds the member that a token belongs to. `bearer` is the text after "Bearer ". Refuses unknown,
 // malformed and expired tokens with token_invalid.

@@ -7,7 +7,7 @@
 #include "api/http/exchange.h"
 #include "api/http/framing.h"
 #include "api/http/token_buckets.h"
-#include "api/service.h"
+#include "api/service/service.h"
 #include "ledger/base/result.h"
 
 #include <expected>

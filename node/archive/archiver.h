@@ -7,7 +7,7 @@
 
 #pragma once
 
-#include "api/archive.h"
+#include "api/views/archive.h"
 #include "node/archive/files.h"
 #include "node/base/work_thread.h"
 

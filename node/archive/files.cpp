@@ -1,6 +1,6 @@
 #include "node/archive/files.h"
 
-#include "api/only_hashes.h"
+#include "api/views/only_hashes.h"
 #include "ledger/base/archive.h"
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/points/clearing.h"

@@ -7,7 +7,7 @@
 
 #pragma once
 
-#include "api/archive.h"
+#include "api/views/archive.h"
 #include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
 #include "ledger/view.h"

@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "api/service.h"
+#include "api/service/service.h"
 #include "node/peers/ignored_peers.h"
 #include "node/service/cluster_status.h"
 #include "node/service/replica_loop.h"

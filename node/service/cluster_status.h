@@ -6,8 +6,8 @@
 #pragma once
 
 #include "api/routes/admin.h"
-#include "api/service.h"
-#include "api/withholding.h"
+#include "api/service/service.h"
+#include "api/views/withholding.h"
 #include "ledger/view.h"
 #include "node/peers/disconnection.h"
 #include "node/peers/peer_messenger.h"

@@ -7,7 +7,7 @@
 
 #pragma once
 
-#include "api/disclosure_log.h"
+#include "api/service/disclosure_log.h"
 #include "ledger/base/result.h"
 
 #include <cstdint>

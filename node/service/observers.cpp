@@ -1,6 +1,6 @@
 #include "node/service/observers.h"
 
-#include "api/json.h"
+#include "api/views/json.h"
 #include "ledger/base/outcome.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/state/store/schema.h"

@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "api/service.h"
+#include "api/service/service.h"
 #include "ledger/base/result.h"
 #include "ledger/log/envelope.h"
 #include "node/base/work_thread.h"

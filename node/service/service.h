@@ -6,7 +6,7 @@
 
 #pragma once
 
-#include "api/service.h"
+#include "api/service/service.h"
 #include "ledger/base/crypto.h"
 #include "ledger/ledger.h"
 #include "ledger/log/checkpoint.h"

@@ -1,5 +1,5 @@
 // api/openapi.json and the code describe the same API.
-#include "api/assets.h"
+#include "api/routes/assets.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "tests/api/desk.h"
 

@@ -1,6 +1,6 @@
 // What people without a key are told about their custodian. Metro opened an account for Carol's
 // card.
-#include "api/account_json.h"
+#include "api/views/account_json.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "tests/api/small_alliance.h"
 

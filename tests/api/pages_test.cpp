@@ -1,5 +1,5 @@
 // The pages for browsers: who gets them, and that a browser runs nothing else.
-#include "api/assets.h"
+#include "api/routes/assets.h"
 #include "tests/api/desk.h"
 
 #include <regex>

@@ -1,8 +1,8 @@
 // Reads that touch only some rows of a batch give the same as the whole lists of the View do:
 // before and after an erasure, and at every step of pruning.
-#include "api/piece_roots.h"
-#include "api/record_list.h"
 #include "api/routes/receipts.h"
+#include "api/views/piece_roots.h"
+#include "api/views/record_list.h"
 #include "ledger/history/horizon.h"
 #include "ledger/log/entry.h"
 #include "ledger/log/merkle.h"

@@ -1,7 +1,7 @@
 // The caches of the read side change no answer, stay bounded, and keep nothing that was erased.
-#include "api/batch_summary.h"
-#include "api/recent_batches.h"
-#include "api/record_list.h"
+#include "api/views/batch_summary.h"
+#include "api/views/recent_batches.h"
+#include "api/views/record_list.h"
 #include "tests/api/busy_city.h"
 
 #include <fmt/format.h>

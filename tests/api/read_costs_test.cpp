@@ -2,7 +2,7 @@
 // ledgers whose accounts, batch size and history differ tenfold. The cost is the rows and bytes
 // that a request reads from the store and from blocks: cold, on empty caches, and warm, after an
 // equal request.
-#include "api/assets.h"
+#include "api/routes/assets.h"
 #include "tests/api/busy_city.h"
 #include "tests/support/soon.h"
 

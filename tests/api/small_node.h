@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/server/credentials.h"
-#include "api/service.h"
+#include "api/service/service.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/rules.h"
 #include "ledger/ledger.h"

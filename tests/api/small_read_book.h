@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/disclosure_log.h"
+#include "api/service/disclosure_log.h"
 
 #include <algorithm>
 #include <mutex>

@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "api/service.h"
+#include "api/service/service.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/result.h"
 #include "node/storage/startup.h"

@@ -39,7 +39,7 @@ foreach(path ${paths})
     string(APPEND table "    {\"${name}\", ${plain}, ${gzip}},\n")
 endforeach()
 file(WRITE ${OUTPUT} "// Made by tools/dev/cmake/embed_folder.cmake.
-#include \"api/assets.h\"
+#include \"api/routes/assets.h\"
 
 namespace tanji::assets {
 ${arrays}static const File ${NAME}_files[] = {

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "api/service.h"
+#include "api/service/service.h"
 #include "ledger/base/json.h"
 #include "ledger/base/json_fields.h"
 #include "ledger/carbon/credits/book.h"

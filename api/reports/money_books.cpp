@@ -1,8 +1,8 @@
-#include "api/money_books.h"
+#include "api/reports/money_books.h"
 
-#include "api/json.h"
-#include "api/reimbursements.h"
-#include "api/report_counts.h"
+#include "api/reports/reimbursements.h"
+#include "api/reports/report_counts.h"
+#include "api/views/json.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/parties/account.h"

@@ -8,7 +8,7 @@
 
 #pragma once
 
-#include "api/programme_history.h"
+#include "api/reports/programme_history.h"
 #include "ledger/carbon/points/clearing.h"
 #include "ledger/view.h"
 

@@ -1,4 +1,4 @@
-#include "api/recent_batches.h"
+#include "api/views/recent_batches.h"
 
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/methodology/catalogue.h"

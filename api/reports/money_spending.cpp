@@ -1,4 +1,4 @@
-#include "api/money_spending.h"
+#include "api/reports/money_spending.h"
 
 #include "ledger/base/rules.h"
 #include "ledger/log/entry.h"

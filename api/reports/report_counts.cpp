@@ -1,8 +1,8 @@
-#include "api/report_counts.h"
+#include "api/reports/report_counts.h"
 
-#include "api/json.h"
-#include "api/log_json.h"
-#include "api/titles.h"
+#include "api/views/json.h"
+#include "api/views/log_json.h"
+#include "api/views/titles.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/batch_sample.h"

@@ -1,4 +1,4 @@
-#include "api/piece_roots.h"
+#include "api/views/piece_roots.h"
 
 #include "ledger/log/merkle.h"
 

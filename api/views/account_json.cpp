@@ -1,6 +1,6 @@
-#include "api/account_json.h"
+#include "api/views/account_json.h"
 
-#include "api/json.h"
+#include "api/views/json.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/text.h"
 #include "ledger/carbon/parties/member.h"

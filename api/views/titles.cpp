@@ -1,6 +1,6 @@
-#include "api/titles.h"
+#include "api/views/titles.h"
 
-#include "api/json.h"
+#include "api/views/json.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/points/offer.h"

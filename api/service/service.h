@@ -13,7 +13,7 @@
 
 #pragma once
 
-#include "api/disclosure_log.h"
+#include "api/service/disclosure_log.h"
 #include "ledger/anchor/anchor.h"
 #include "ledger/base/result.h"
 #include "ledger/log/command.h"

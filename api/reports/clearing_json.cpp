@@ -1,7 +1,7 @@
-#include "api/clearing_json.h"
+#include "api/reports/clearing_json.h"
 
-#include "api/json.h"
-#include "api/points_json.h"
+#include "api/views/json.h"
+#include "api/views/points_json.h"
 #include "ledger/base/json_fields.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/points/offer.h"

@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "api/json.h"
+#include "api/views/json.h"
 #include "ledger/base/json.h"
 #include "ledger/carbon/points/offer.h"
 #include "ledger/carbon/points/redemption.h"

@@ -1,4 +1,4 @@
-#include "api/batch_summary.h"
+#include "api/views/batch_summary.h"
 
 #include "ledger/state/store/schema.h"
 

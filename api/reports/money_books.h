@@ -13,7 +13,7 @@
 
 #pragma once
 
-#include "api/money_spending.h"
+#include "api/reports/money_spending.h"
 #include "ledger/carbon/activities/grants.h"
 #include "ledger/carbon/points/clearing.h"
 #include "ledger/carbon/points/programme.h"

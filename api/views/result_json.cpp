@@ -1,6 +1,6 @@
-#include "api/result_json.h"
+#include "api/views/result_json.h"
 
-#include "api/json.h"
+#include "api/views/json.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/erasure/erasure.h"

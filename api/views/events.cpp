@@ -1,7 +1,7 @@
-#include "api/events.h"
+#include "api/views/events.h"
 
-#include "api/account_json.h"
-#include "api/json.h"
+#include "api/views/account_json.h"
+#include "api/views/json.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/log/leaf.h"

@@ -1,4 +1,4 @@
-#include "api/reimbursements.h"
+#include "api/reports/reimbursements.h"
 
 #include "ledger/carbon/points/sponsor_book.h"
 

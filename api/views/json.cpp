@@ -1,6 +1,6 @@
-#include "api/json.h"
+#include "api/views/json.h"
 
-#include "api/log_json.h"
+#include "api/views/log_json.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/methodology/document.h"

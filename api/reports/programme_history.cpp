@@ -1,4 +1,4 @@
-#include "api/programme_history.h"
+#include "api/reports/programme_history.h"
 
 #include <algorithm>
 #include <iterator>

@@ -1,7 +1,7 @@
-#include "api/log_json.h"
+#include "api/views/log_json.h"
 
-#include "api/json.h"
-#include "api/withholding.h"
+#include "api/views/json.h"
+#include "api/views/withholding.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/carbon/parties/account.h"

@@ -1,6 +1,6 @@
-#include "api/alliance_json.h"
+#include "api/views/alliance_json.h"
 
-#include "api/json.h"
+#include "api/views/json.h"
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/member.h"

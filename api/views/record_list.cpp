@@ -1,4 +1,4 @@
-#include "api/record_list.h"
+#include "api/views/record_list.h"
 
 #include "ledger/erasure/erased_history.h"
 #include "ledger/erasure/erasure.h"

@@ -1,4 +1,4 @@
-#include "api/service.h"
+#include "api/service/service.h"
 
 namespace tanji::api {
 

@@ -1,6 +1,6 @@
-#include "api/archive.h"
+#include "api/views/archive.h"
 
-#include "api/log_json.h"
+#include "api/views/log_json.h"
 #include "ledger/history/horizon.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "api/withholding.h"
+#include "api/views/withholding.h"
 
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/points/offer.h"

@@ -1,4 +1,4 @@
-#include "api/disclosure_log.h"
+#include "api/service/disclosure_log.h"
 
 #include "ledger/base/outcome.h"
 

@@ -1,6 +1,6 @@
-#include "api/points_json.h"
+#include "api/views/points_json.h"
 
-#include "api/json.h"
+#include "api/views/json.h"
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/points/pickup_code.h"
