@@ -22,7 +22,7 @@ interface Reading {
   eventsAfter(after: string, checkpoints?: boolean, unwanted?: Promise<void>): Promise<EventPage>;
 }
 
-interface Sending extends Pick<Sent, 'account' | 'wish'> {
+export interface Sending extends Pick<Sent, 'account' | 'wish'> {
   v?: number;
   cosigner?: Cosigner;
   hold?: Omit<Hold, 'redemption'>;
