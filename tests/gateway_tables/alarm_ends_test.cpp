@@ -17,6 +17,7 @@ public:
     AlarmEnds() {
         db.upgrade("office", office_part().schema);
         db.upgrade("rides", ride_schema());
+        add_delivery_encodings(db);
         db.upgrade("verdicts", verdicts_part().schema);
         create_alarm_causes(db);
     }

@@ -12,6 +12,7 @@
 #include "tools/gateway/provider/batches/reconciliation.h"
 #include "tools/gateway/provider/batches/ride_verdicts.h"
 #include "tools/gateway/provider/ending_versions.h"
+#include "tools/gateway/provider/facts/deliveries.h"
 #include "tools/gateway/provider/held_rides.h"
 #include "tools/gateway/provider/intake/delivery_routes.h"
 #include "tools/gateway/provider/intake/derivation.h"
@@ -362,6 +363,7 @@ void add_rides(Gateway& gateway, FieldReader& in) {
     gateway.describe("methodologies", [methodologies] { return Json(*methodologies); });
     gateway.on_start([&gateway, &setup, methodologies] {
         create_erased_ride_tables(gateway.db());
+        add_delivery_encodings(gateway.db());
         for (const RideRulesPtr& rules : setup.all_rules(gateway)) {
             methodologies->emplace(slug_of(rules->methodology.ref));
             check_scene(gateway, *rules);

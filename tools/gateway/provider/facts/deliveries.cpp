@@ -39,6 +39,10 @@ std::vector<Doubt> stored_doubts(const Row& row) {
 
 }  // namespace
 
+void add_delivery_encodings(Database& db) {
+    db.upgrade("delivery_encodings", {"ALTER TABLE deliveries ADD COLUMN encoding TEXT"});
+}
+
 bool DeliveryRow::has(Doubt doubt) const {
     return std::ranges::count(doubts, doubt) > 0;
 }

@@ -25,6 +25,9 @@
 
 namespace tanji::gateway {
 
+// A part of its own, so that the previous release still starts on this database.
+void add_delivery_encodings(Database& db);
+
 using tools::Doubt;
 
 struct DeliveryRow {

@@ -150,7 +150,6 @@ CREATE INDEX ride_holds_by_shape ON ride_holds (shape) WHERE shape IS NOT NULL)"
         R"(
 CREATE INDEX IF NOT EXISTS rides_capped ON rides (link) WHERE capped IS NOT NULL;
 CREATE TABLE cap_changes (account TEXT PRIMARY KEY, earliest TEXT NOT NULL))",
-        "ALTER TABLE deliveries ADD COLUMN encoding TEXT",
     };
 }
 
