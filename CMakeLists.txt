@@ -183,6 +183,10 @@ tanji_library(proof ledger/base ledger/log ledger/verify/receipt)
 target_link_libraries(proof
     PUBLIC fmt::fmt
     PRIVATE OpenSSL::Crypto PkgConfig::sodium cereal::cereal)
+# OpenSSL 3 has deprecated its low-level SHA-256 functions. They are still the fastest for a tree's inputs of 33 to
+# 65 bytes, because they avoid EVP's allocation and algorithm lookup. Debian 12's libsodium does not use the SHA
+# instructions.
+target_compile_definitions(proof PRIVATE OPENSSL_SUPPRESS_DEPRECATED)
 
 # Alone in its unit, so that the simulator can put something faster in its place.
 set_source_files_properties(ledger/base/curve.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

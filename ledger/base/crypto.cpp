@@ -1,8 +1,3 @@
-// OpenSSL 3 has deprecated its low-level SHA-256 functions. They are still the fastest for a tree's
-// inputs of 33 to 65 bytes, because they avoid EVP's allocation and algorithm lookup. Debian 12's
-// libsodium does not use the SHA instructions.
-#define OPENSSL_SUPPRESS_DEPRECATED
-
 #include "ledger/base/crypto.h"
 
 #include "ledger/base/curve.h"

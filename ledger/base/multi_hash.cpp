@@ -1,6 +1,3 @@
-// For the low-level functions of SHA-256, which are faster for short inputs.
-#define OPENSSL_SUPPRESS_DEPRECATED
-
 #include "ledger/base/multi_hash.h"
 
 #include "ledger/base/crypto.h"
