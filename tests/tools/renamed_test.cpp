@@ -139,17 +139,19 @@ TEST_F(RenamedTest, TheAnswerIsTakenOverIntoTheMap) {
     EXPECT_EQ(import("june-repaired.csv", "杭城单车有限公司"), Exit::usage);
 }
 
-TEST_F(RenamedTest, RidesWithOtherNumbersAreARemarkIfTheOperatorIsTheSame) {
+TEST_F(RenamedTest, RidesWithOtherNumbersStopTheImportFromATenthOfTheFileOn) {
     send("june.csv", "HELLO", 1, 4);
     order_shift = 500;
-    EXPECT_EQ(import("june-repaired.csv", "HELLO"), Exit::done) << message;
-    EXPECT_THAT(out.str(), HasSubstr("4  could be double"));
-    EXPECT_THAT(out.str(), HasSubstr("were sent with june.csv under other numbers"));
+    EXPECT_EQ(import("june-repaired.csv", "HELLO"), Exit::usage);
+    EXPECT_THAT(message, HasSubstr("If they are the same, add --corrects "));
 
     EXPECT_EQ(import("june-repaired.csv", "HALLO"), Exit::usage);
     EXPECT_THAT(message, HasSubstr("4 rides of this file have the same people and times"));
     rows = 50;
     EXPECT_EQ(import("june-repaired.csv", "HALLO"), Exit::done) << message;
+    EXPECT_EQ(import("june-repaired.csv", "HELLO"), Exit::done) << message;
+    EXPECT_THAT(out.str(), HasSubstr("4  could be double"));
+    EXPECT_THAT(out.str(), HasSubstr("were sent with june.csv under other numbers"));
 }
 
 TEST_F(RenamedTest, ListsOfEarlierReleasesAndOfOtherFoldersCountToo) {

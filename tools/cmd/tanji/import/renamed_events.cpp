@@ -9,6 +9,7 @@
 #include "tools/cmd/tanji/remote/print.h"
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/rides/plausibility.h"
 #include "tools/lib/rides/zone.h"
 
 #include <algorithm>
@@ -93,13 +94,26 @@ Message finding(const RenamedRecords& found, const TableMap& map) {
     return tr(
         "{} of this file have the same people and times as some that were sent with {}, but "
         "another operator or number, so the ledger would count them again",
-        counted_text(map.kind, found.alike),
+        counted_text(map.kind, found.alike + found.renumbered),
         file
     );
 }
 
 // What to do about it. The page shows what stands before the option, and a field for its answer.
 Message advice(const RenamedRecords& found, const TableMap& map, bool on_page) {
+    if (found.renamed + found.alike == 0 && on_page) {
+        return tr(
+            "Do not send this file if they are the same. Type {} if they are new. --operator NAME "
+            "--count-anyway",
+            map.operator_name
+        );
+    }
+    if (found.renamed + found.alike == 0) {
+        return tr(
+            "If they are the same, add --corrects {}. If they are new, add --count-anyway",
+            shell_quote(found.file)
+        );
+    }
     if (!map.operator_columns.empty()) {
         return tr(
             "Write the same names as then into the column {}, or add --count-anyway if the rows "
@@ -348,7 +362,11 @@ std::optional<std::string> settle_names(
     const ImportSetup& setup,
     const RenamedRecords& found
 ) {
-    if (!found.are_a_question()) {
+    // A correction revokes the old numbers itself.
+    const bool is_renumbered = options.corrects.empty() &&
+                               is_one_at_a_time(setup.methodology->kind) &&
+                               found.is_a_tenth(found.renumbered);
+    if (!found.are_a_question() && !is_renumbered) {
         const bool is_same_file =
             fs::path(found.file).filename() == fs::path(options.files.front()).filename();
         if (found.known > 0 && !is_same_file) {  // the preview counts those of the same file

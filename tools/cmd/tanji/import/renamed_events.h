@@ -42,7 +42,8 @@ struct RenamedRecords {
     // Those that are only a remark.
     std::uint64_t remarks() const { return are_a_question() ? 0 : alike + renumbered; }
     // A person can have two orders in one minute. A tenth of a file cannot be such a case.
-    bool are_a_question() const { return renamed > 0 || (alike > 0 && 10 * alike >= records); }
+    bool is_a_tenth(std::uint64_t count) const { return count > 0 && 10 * count >= records; }
+    bool are_a_question() const { return renamed > 0 || is_a_tenth(alike); }
 };
 
 // The join. Takes as long as sorting the records from the days of earlier imports.
