@@ -1,5 +1,6 @@
 """What erasure.sh does, with four real nodes whose clocks are moved."""
 
+import hashlib
 import json
 import os
 import pathlib
@@ -269,6 +270,9 @@ class Erasure:
         self.init(node, "--member", "metro", "--genesis", file, "--from", self.old_backup)
         self.cluster.nodes = [node]
         self.cluster.await_ready()
+        ledger = hashlib.sha256(file.read_bytes()).hexdigest()
+        all_clear = hashlib.sha256(f"all clear {ledger} wallet 0".encode()).hexdigest()[:32]
+        self.tanji("open", all_clear, "--venue", *self.key("wallet"))
         self.ask()
         for _ in range(2):
             before = self.snapshots(node)
