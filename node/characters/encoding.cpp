@@ -5,6 +5,7 @@
 #include <cassert>
 #include <cstdint>
 #include <cstring>
+#include <functional>
 #include <memory>
 #include <ranges>
 #include <utility>
@@ -88,13 +89,31 @@ bool is_valid_in(std::string_view bytes, const std::string& encoding) {
     return !text.contains(damaged_character) && !text.contains('\x1A');  // ICU writes either
 }
 
+bool is_hanzi_in_utf8(std::string_view cell) {
+    const auto leads_three = [](char byte) { return U8_COUNT_TRAIL_BYTES(byte) >= 2; };
+    return is_utf8(cell) && std::ranges::any_of(cell, leads_three);
+}
+
+auto cells_of(std::string_view sample) {
+    const auto as_text = [](const auto& cell) { return std::string_view(cell); };
+    sample.remove_suffix(sample.ends_with('\n') ? 1 : 0);
+    return sample | std::views::split('\n') | std::views::transform(as_text);
+}
+
+bool holds_for_most(std::string_view sample, const std::function<bool(std::string_view)>& test) {
+    auto cells = cells_of(sample);
+    return 2 * std::ranges::count_if(cells, test) > std::ranges::distance(cells);
+}
+
+// All of Big5 is valid GB18030, but hardly within its everyday part.
+bool may_be_big5(std::string_view sample) {
+    const auto is_rare = [](std::string_view text) { return !is_valid_in(text, "GB2312"); };
+    return is_rare(sample) && is_valid_in(sample, "Big5") && holds_for_most(sample, is_rare);
+}
+
 // The Chinese encoding that fits the sample as well as the detected one, or empty.
 std::string_view chinese_rival(std::string_view sample, const std::string& detected) {
-    const auto is_hanzi_in_utf8 = [](const auto& cell) {
-        const auto leads_three = [](char byte) { return U8_COUNT_TRAIL_BYTES(byte) >= 2; };
-        return is_utf8(std::string_view(cell)) && std::ranges::any_of(cell, leads_three);
-    };
-    if (std::ranges::any_of(std::views::split(sample, '\n'), is_hanzi_in_utf8)) {
+    if (std::ranges::any_of(cells_of(sample), is_hanzi_in_utf8)) {
         return "UTF-8";
     }
     const auto are_high = [](char a, char b) { return !U8_IS_SINGLE(a) && !U8_IS_SINGLE(b); };
@@ -108,6 +127,10 @@ std::string_view chinese_rival(std::string_view sample, const std::string& detec
 // status would pay for a cancelled ride, so such an answer becomes a question.
 Encoding detect(std::string_view sample) {
     const std::string name = ask_uchardet(sample);
+    const std::string example(sample.substr(0, sample.find('\n')));
+    if (name == "GB18030" && may_be_big5(sample)) {
+        return {.name = name, .is_detected = true, .other = "Big5", .example = example};
+    }
     const std::string rival(name == "GB18030" ? "" : chinese_rival(sample, name));
     if (!name.empty() && (rival.empty() || rival == name)) {
         return {.name = name, .is_detected = true};
@@ -116,7 +139,7 @@ Encoding detect(std::string_view sample) {
         .name = rival.empty() ? "windows-1252" : rival,
         .is_detected = true,
         .other = name.empty() ? "Big5" : name,
-        .example = std::string(sample.substr(0, sample.find('\n'))),
+        .example = example,
     };
 }
 
@@ -206,6 +229,9 @@ Encoding find_encoding(const ReadBytes& read, std::string_view stated) {
     }
     if (is_plain) {
         return {.is_plain = true};
+    }
+    if (holds_for_most(sample, is_hanzi_in_utf8)) {
+        return {};  // with a damaged character, as where a program has cut a text
     }
     return stated.empty() ? detect(sample) : Encoding{.name = std::string(stated)};
 }

@@ -23,8 +23,8 @@ struct Encoding {
     std::string example = {};
 };
 
-// UTF-16, UTF-32 and valid UTF-8 need no statement, so one map reads an export both as it came and
-// as Unicode. For any other file `stated` wins. May read to the end, because the first character
+// UTF-16, UTF-32 and UTF-8 need no statement, so one map reads an export both as it came and as
+// Unicode. For any other file `stated` wins. May read to the end, because the first character
 // beyond ASCII can be in the last row.
 Encoding find_encoding(const ReadBytes& read, std::string_view stated = {});
 Encoding find_encoding(std::string_view bytes, std::string_view stated = {});

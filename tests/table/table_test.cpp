@@ -321,6 +321,14 @@ std::string last_cell(const std::string& bytes, const std::string& stated = {}) 
     return cell + " in " + lowercase(table->encoding());
 }
 
+TEST(Table, ACutCharacterDoesNotTurnUtf8IntoTheStatedEncoding) {
+    EXPECT_EQ(last_cell("card,from\n1,\xE7\xBD\n2,罗湖\n3,福田\n", "GB18030"), "福田 in utf-8");
+}
+
+TEST(Table, Big5ThatLooksLikeRareGbkIsUnclear) {
+    EXPECT_THAT(last_cell("card,from\n1,\xB0\x68\xB2\xBC\n"), HasSubstr("or 退票 in Big5"));
+}
+
 TEST(Table, ReadsEncodingsAsThePagesDo) {
     std::string json;
     std::getline(

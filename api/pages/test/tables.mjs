@@ -47,6 +47,8 @@ for (const { bytes, ascii_rows: asciiRows, text, encoding } of JSON.parse(read('
 }
 // UTF-8 with a cut character is no Western text.
 await assert.rejects(sheetsOf(new Blob(['card,from\n1,罗湖\n2,', Buffer.of(0xe7, 0xbd), '\n'])), /unclear/);
+const [cut] = await sheetsOf(new Blob(['card,from\n1,罗湖\n2,福田\n3,', Buffer.of(0xe7, 0xbd), '\n']));
+assert.equal(cut.encoding, 'utf-8');
 
 const cellCases = JSON.parse(read('cells.json'));
 for (const [cell, text] of cellCases.unwrapped) assert.equal(unwrapped(cell), text, cell);

@@ -56,6 +56,13 @@ async function detected(sample: Bytes, detectEncodings: string[]): Promise<strin
   return detect(sample, { detectEncodings }).encoding?.toLowerCase();
 }
 
+/** As where a program has cut a text: most cells are still Chinese in UTF-8. */
+function isDamagedUtf8(sample: Bytes): boolean {
+  const cells = new TextDecoder().decode(sample).match(/[^\n\r\t,;"]+/g) ?? [];
+  const intact = cells.filter((cell) => /[\u4e00-\u9fff]/.test(cell) && !cell.includes('\ufffd'));
+  return 2 * intact.length > cells.length;
+}
+
 /** Whether the sample fits a Chinese encoding other than the detected one: UTF-8 with damage, or everyday GB18030. */
 function hasRival(sample: Bytes, name: string): boolean {
   const bytes = Array.from(sample, (byte) => String.fromCharCode(byte)).join('');
@@ -71,8 +78,9 @@ export async function encodingOf(file: Blob, stated?: string): Promise<string> {
   const wide = start.includes(0) && (await detected(start, ['utf-16-le', 'utf-16-be']));
   if (wide) return wide.replace(/-(?=.e$)/, '');
   if (await isUtf8(file)) return 'utf-8';
-  if (stated) return stated;
   const sample = await sampleOf(file);
+  if (isDamagedUtf8(sample)) return 'utf-8';
+  if (stated) return stated;
   const name = await detected(sample, legacyEncodings);
   if (name && !hasRival(sample, name)) return name;
   throw new Error(
