@@ -30,7 +30,7 @@ for member in metro ev wallet registry; do start "$member"; done
 for member in metro ev wallet registry; do await is_ready "$member"; done
 
 # replace NUMBER MEMBER OLD [FILE]: a new node of that member takes the place of the old one. It gets
-# a copy of the file.
+# a copy of the file, from before the decision: for a second after one, the file has no proof.
 replace() {
     local at=$((port + 10 * place_of[$2-$1]))
     tanjid init --genesis genesis.json --member "$2" --join "$1" --data-dir "$work/four/$2-$1/data" \
@@ -38,9 +38,9 @@ replace() {
         --address "127.0.0.1:$((at + 1))" --peers "127.0.0.1:$((at + 1))"
     sed -i 's/^#* *cache_mb.*/cache_mb = 64/; s/^#* *min_free_mb.*/min_free_mb = 64/' \
         "$2-$1/node.toml"
+    if [ $# -gt 3 ]; then cp "$4" "$2-$1/data/"; fi
     tanji membership decide --add "$2-$1/node-$1.json" --remove "$3" --node "$(api "$via")" \
         --key metro/metro.key --also-key ev/ev.key --also-key wallet/wallet.key
-    if [ $# -gt 3 ]; then cp "$4" "$2-$1/data/"; fi
     start "$2-$1"
 }
 # votes NODE VOTERS: that node knows no later membership than this one, in force.

@@ -560,6 +560,7 @@ describe('links', () => {
 
   test('a restored operator learns the endings of 30 days in pages, and ended links are deleted after three years', async () => {
     await li.link('metro');
+    await wallet.runJobs('endings'); // or the backup may have the full comparison of an earlier recovery still ahead
     const backup = await wallet.backup();
     await li.ask(`/links/${li.links.metro}/end`, {});
     await reasonAt(metro, li.links.metro);
@@ -569,11 +570,13 @@ describe('links', () => {
     const values = rows.map(([id, at]) => `('${id}', 'wallet', 'filler', '${id}', '', 0, ${at}, 'user', ${at}, '', '')`);
     await metro.sql(`INSERT INTO links (id, peer, account, card, hint, since, ended, reason, changed, terms, consent) VALUES ${values}`);
     metro.front.seen = [];
-    await wallet.restore(backup);
+    await wallet.restore(backup, { finishes: false }); // finishing would ask for all endings
     assert.equal(await reasonAt(wallet, li.links.metro), 'user');
+    await wallet.runJobs('endings');
     const told = metro.front.seen.filter((asked) => verbOf(asked) === 'endings').flatMap(({ answer }) => answer?.data ?? []);
     const ids = new Set(told.map(({ link }) => link));
     assert.deepEqual([filler.every((id) => ids.has(id)), ids.has(old)], [true, false]);
+    await wallet.finishRecovery();
 
     await metro.runJobs('old_links');
     assert.deepEqual([Boolean(await stored(old)), await stored(ancient)], [true, undefined]);
