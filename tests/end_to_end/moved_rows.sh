@@ -96,8 +96,8 @@ import 0 c
 accept
 correct 0 c2 c
 import 8 d
-has 'import them with --corrects'
-correct 0 d d
+has 'import them with --corrects and --count-anyway'
+correct 0 d d --count-anyway
 holds dan=933 eve=933
 
 # A row moves with another distance, and one with another date, which only the ledger recognises.
@@ -123,7 +123,7 @@ import 0 h
 accept
 correct 0 h2 h
 holds jon=466
-correct 0 g2 g
+correct 8 g2 g
 holds ivy=466 jon=466
 rides g3 ivy:5
 rides h3 kim
@@ -193,6 +193,117 @@ has 'would be paid twice'
 rides o2 val:10:new-val:2 yan
 correct 0 o2 o
 holds val=933 yan=933
+
+# overlap A B: A sends the rides of A-x and A-y, and B has those of A-y and A-z.
+overlap() {
+    rides "$1" "$1-x" "$1-y"
+    rides "$2" "$1-y" "$1-z"
+    import 0 "$1"
+    import 0 "$2"
+    accept
+}
+# recorrect STATUS FILE ROW…: corrects a file in place.
+recorrect() {
+    rides "${@:2}"
+    correct "$1" "$2" "$2"
+}
+
+# One file renumbers a ride. The other one does not bring the old number back, whichever has sent it.
+overlap aa ab
+recorrect 0 aa aa-x aa-y:10:new-aa
+recorrect 8 ab aa-y aa-z:5
+has '1 rows are left out: another import'
+holds aa-y=933 aa-z=466
+recorrect 8 ab aa-y:5 aa-z:5
+recorrect 0 ab aa-y:10:new-aa aa-z:5
+holds aa-y=933
+overlap ba bb
+recorrect 0 bb ba-y:10:new-ba ba-z
+recorrect 8 ba ba-x:5 ba-y
+holds ba-x=466 ba-y=933
+
+# With another date too, it may be another ride. If it is not, the other file must give it up first.
+overlap ca cb
+recorrect 2 ca ca-x ca-y:10:new-ca:4
+has 'they are in .*/cb.csv, .* first correct that file'
+recorrect 2 ca ca-x:far ca-y:10:new-ca:4
+recorrect 2 cb ca-y:10:new-ca:4 ca-z
+recorrect 0 cb ca-z
+recorrect 0 ca ca-x ca-y:10:new-ca:4
+holds ca-y=933
+overlap da db
+rides da2 da-x da-y:10:new-da:4
+correct 0 da2 da --count-anyway
+holds da-y=1866
+
+# The same after an erasure, and a lowered row revokes the ride through either file.
+overlap ea eb
+erase ea-y ea
+recorrect 2 eb ea-y:10:new-ea:2 ea-z
+recorrect 2 ea ea-x ea-y:10:new-ea:2
+recorrect 0 ea ea-x
+recorrect 0 eb ea-y:10:new-ea:2 ea-z
+holds ea-y=933
+overlap fa fb
+erase fa-y fa
+recorrect 0 fb fa-y fa-z:5
+holds fa-y=933
+recorrect 0 fb fa-y:5 fa-z:5
+holds fa-y=0
+
+# Two files disagree from the start, also about a date or an erased ride.
+rides ga ga-w ga-x ga-y
+rides gb ga-w:5 ga-y:5 ga-z
+rides gc ga-x:5::4
+import 0 ga
+import 0 gb
+has 'correct it with itself'
+import 8 gc
+accept
+erase ga-w ga
+correct 8 gb gb
+has '2 rows are left out: another import'
+holds ga-w=933 ga-y=933
+correct 0 gb gb --count-anyway
+correct 0 gc gc --count-anyway
+holds ga-w=0 ga-x=466 ga-y=466
+
+# A plain import of a corrected file keeps a ride too.
+rides ha ha-x
+rides hb ha-y ha-z
+import 0 ha
+import 0 hb
+accept
+recorrect 0 ha ha-x:5
+rides ha ha-x:5 ha-y ha-w
+import 0 ha
+accept
+recorrect 0 hb ha-z
+holds ha-y=933
+
+# Neither a copy nor an outdated export brings a withdrawn ride back when it is corrected.
+rides ia ia-x ia-y
+cp data/ia.csv data/ib.csv
+import 0 ia
+import 8 ib
+accept
+recorrect 0 ia ia-x
+rides ic ia-y ia-z
+import 0 ic
+accept
+recorrect 8 ic ia-y ia-z:5
+recorrect 8 ib ia-x:5 ia-y
+holds ia-x=466 ia-y=0 ia-z=466
+
+# A shared row of a rejected batch is new.
+rides ja ja-x ja-y
+rides jb ja-y ja-z
+import 0 ja
+import 0 jb
+said 0 attest "$(sed -n 2p data/ja.csv.tanji/rows.csv | cut -d, -f2)" --reject --method all --key $verifier \
+    --token-file certco.token --yes
+correct 0 jb jb
+holds ja-x=0 ja-y=933
 
 # A corrected exit time gives another tag, which must not pay after an erasure or after `account forget`.
 printf 'from,to,km\nA,B,10\n' >metro-distances.csv

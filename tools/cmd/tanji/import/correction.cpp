@@ -251,7 +251,13 @@ void Correction::take_over(const fs::path& list, const ErasedAccounts& erased) {
 // Whether that import was the corrected version again, under another name. Like a repeated delivery
 // at a gateway, it keeps no ride. REQUIRES: no line is adopted yet.
 bool Correction::is_copy(const fs::path& list) const {
-    if (was_corrected(list) || !has_only_shared_since(list, folder_ / history_name)) {
+    if (std::error_code error; fs::exists(list / history_name, error)) {
+        return false;
+    }
+    if (is_marked_as_copy(list)) {
+        return true;
+    }
+    if (!has_only_shared_since(list, folder_ / history_name)) {
         return false;
     }
     std::set<Tag> keys;
@@ -264,34 +270,60 @@ bool Correction::is_copy(const fs::path& list) const {
 }
 
 void Correction::share_with(
-    const std::vector<EarlierImport>& others, bool has_gates, const ErasedAccounts& erased
+    const std::vector<EarlierImport>& others,
+    bool has_gates,
+    bool counts_anyway,
+    const ErasedAccounts& erased
 ) {
     has_gates_ = has_gates;
+    counts_anyway_ = counts_anyway;
     for (const EarlierImport& other : others) {
         (is_copy(other.folder) ? copies_ : other_lists_).push_back(other.folder);
     }
-    if (has_gates) {
-        return;
+    if (!has_gates) {
+        adopt_shared(others, erased);
     }
+}
+
+void Correction::adopt_shared(
+    const std::vector<EarlierImport>& others, const ErasedAccounts& erased
+) {
     std::set<Day> days;
     read_shared_rows(folder_, [&](const ListedRow& row) {
-        if (const auto span = span_of(row)) {
-            shared_before_[key_of(row.tag, row.content)] = content_digest(row.account, row.content);
+        const auto span = span_of(row);
+        if (span) {
             days.insert(span->first / day_s);
         }
-    });
-    for (const EarlierImport& other : others) {
-        const auto day = days.lower_bound(other.note.first / day_s + other.shift_days);
-        if (day == days.end() || *day > other.note.last / day_s + other.shift_days) {
-            continue;
+        if (span && !is_erased_line(erased, row)) {
+            shared_before_[key_of(row.tag, row.content)] = content_digest(row.account, row.content);
+        } else if (!by_interval_) {  // nothing says which of a meter's erased days this is
+            erased_.share(row);
         }
+    });
+    const auto adopt_from = [&](const EarlierImport& other) {
         read_intact_rows(other.folder, [&](const ListedRow& row) {
-            if (shared_before_.contains(key_of(row.tag, row.content)) &&
-                !is_erased_line(erased, row)) {
+            if (is_erased_line(erased, row)) {  // which a preview has not removed
+                erased_.adopt(other.folder, row);
+            } else if (shared_before_.contains(key_of(row.tag, row.content))) {
                 adopt(other.folder, row);
                 exempt(row.batch, row.record, row.file);
             }
         });
+    };
+    std::vector<EarlierImport> of_other_days;
+    for (const EarlierImport& other : others) {
+        erased_.adopt(other.folder);
+        const auto day = days.lower_bound(other.note.first / day_s + other.shift_days);
+        if (day != days.end() && *day <= other.note.last / day_s + other.shift_days) {
+            adopt_from(other);
+        } else {
+            of_other_days.push_back(other);
+        }
+    }
+    // Another file may have sent a row with another date.
+    const auto is_found = std::bind_front(&Correction::has_event, this);
+    if (!std::ranges::all_of(std::views::keys(shared_before_), is_found)) {
+        std::ranges::for_each(of_other_days, adopt_from);
     }
 }
 
@@ -347,6 +379,7 @@ void Correction::ask(const CliContext& tool, bool has_key) {
             continue;
         }
         gone_[old.batch].insert(old.record);
+        shared_before_.erase(key);
         if (corrects_ && old.list == 0) {
             gone_without_row_.insert(key);
         }
@@ -436,22 +469,34 @@ void Correction::skip_closed(const ImportedRecord& imported) {
     ++moved_;
 }
 
-// A shared row that this version leaves as it was must not undo a correction of the other file.
-bool Correction::is_outdated_row(const Tag& key, const OldRecord& old, const Hash& content) const {
+// A shared row must not undo what another file says: it brings no record back, and changes one only
+// if this version has changed the row.
+bool Correction::is_disputed(const Tag& key, const Hash& content) const {
     const auto before = shared_before_.find(key);
-    return old.list != 0 && before != shared_before_.end() && before->second == content;
+    if (counts_anyway_ || before == shared_before_.end()) {
+        return false;
+    }
+    const auto old = old_.find(key);
+    return old == old_.end() || (old->second.list != 0 && !old->second.seen &&
+                                 before->second == content && old->second.content != content);
 }
 
 Earlier Correction::compare(const ImportedRecord& imported) {
     const ledger::Record& record = imported.record;
     const std::string content = content_of(record);
     const auto found = find(imported);
+    if (found == old_.end() && has_erased_event(imported)) {
+        erased_.move(imported);
+        return Earlier::erased;  // the ledger never frees its event
+    }
+    const Tag key = found == old_.end() ? key_of(record.tag, content) : found->first;
+    const Hash digest = content_digest(record.account.hex(), content);
+    if (is_disputed(key, digest)) {
+        ++disputed_;
+        skip(imported);
+        return Earlier::disputed;
+    }
     if (found == old_.end()) {
-        if (has_erased_event(imported)) {
-            erased_.move(imported);
-            return Earlier::erased;  // the ledger never frees its event
-        }
-        const Tag key = key_of(record.tag, content);
         added_count_ += added_.insert(key) ? 1U : 0U;
         if (corrects_) {
             added_for_.try_emplace(record.account, tools::key_of(record));
@@ -465,8 +510,6 @@ Earlier Correction::compare(const ImportedRecord& imported) {
     }
     OldRecord& old = found->second;
     // If an event stands there twice, its first row counts.
-    const Hash digest = content_digest(record.account.hex(), content);
-    old.seen = old.seen || is_outdated_row(found->first, old, digest);
     if (!old.seen) {
         old.seen = true;
         moved_ -= old.moves_to ? 1U : 0U;  // an earlier row of a closed account does not count
@@ -510,6 +553,9 @@ void Correction::drop_exempt(ImportWarnings& warnings) {
         });
         if (found != exempt_.end() && !found->first.empty()) {
             ++counts[found->first];
+            if (!has_gates_ && added_for_.contains(old.account)) {
+                note_kept(old.batch, old.record, found->first);
+            }
         }
         return found != exempt_.end();
     });
@@ -518,11 +564,20 @@ void Correction::drop_exempt(ImportWarnings& warnings) {
     }
 }
 
-// The list that changes a record gets its line.
+// Another file keeps this record, and its person has a new row. That may be another ride, or this
+// one with another number and time. A meter's new day is always another one.
+void Correction::note_kept(const CommandId& batch, std::uint32_t record, const std::string& file) {
+    if (!counts_anyway_ && !by_interval_) {
+        kept_[batch].insert(record);
+        keeper_ = file;
+    }
+}
+
+// The list that changes or displaces a record gets its line, and the other one keeps a shared row.
 void Correction::find_arriving() {
     for (auto& [key, old] : old_) {
-        if (!has_gates_ && old.list != 0 && old.seen &&
-            (old.changed || lists_[old.list] == taken_over_)) {
+        if (!has_gates_ && old.list != 0 &&
+            (!old.seen || old.changed || lists_[old.list] == taken_over_)) {
             arriving_[lists_[std::exchange(old.list, 0)]].insert(key);
         }
     }
@@ -547,7 +602,7 @@ void Correction::displace_outdated() {
 // Of one import's rows the newest counts, and of several imports one that agrees with the record.
 void Correction::find_heirs(ImportWarnings& warnings) {
     const auto is_missing = [&](const OldRecord& old) {
-        return !old.seen && !old.moves_to && !old.is_later && !is_retained(old) &&
+        return !old.seen && !old.moves_to && !old.is_later &&
                !has_record(displaced_, old.batch, old.record);
     };
     if (has_gates_ ||
@@ -559,6 +614,12 @@ void Correction::find_heirs(ImportWarnings& warnings) {
             const Tag key = key_of(row.tag, row.content);
             const auto old = old_.find(key);
             if (old == old_.end() ? !gone_without_row_.contains(key) : !is_missing(old->second)) {
+                return;
+            }
+            if (old != old_.end() && added_for_.contains(old->second.account)) {
+                note_kept(old->second.batch, old->second.record, row.file);
+            }
+            if (old != old_.end() && is_retained(old->second)) {
                 return;
             }
             if (Heir& heir = heirs_[key]; !heir.is_same || heir.list == list) {
@@ -574,12 +635,12 @@ void Correction::find_heirs(ImportWarnings& warnings) {
 // Removes the losses that have an heir. The days of a meter have one tag, so only their amounts
 // tell them apart.
 void Correction::find_erased_heirs(
-    std::vector<ErasedRides::Loss>& losses, ImportWarnings& warnings
+    std::vector<ErasedRides::Loss>& losses, bool may_have_new_tags, ImportWarnings& warnings
 ) {
     std::set<Tag> tags;
-    for (const auto& [ride, has_row] : losses) {
-        if (!has_row && !retains_missing_) {
-            tags.insert(ride.tag);
+    for (const ErasedRides::Loss& loss : losses) {
+        if (!loss.has_row && !retains_missing_) {
+            tags.insert(loss.ride.tag);
         }
     }
     if (tags.empty()) {
@@ -609,6 +670,9 @@ void Correction::find_erased_heirs(
         }
         heirs.emplace_back(heir->second).is_same = heir == same;
         erased_heirs_[heir->second.list].push_back(loss.ride);
+        if (may_have_new_tags) {
+            note_kept(loss.ride.batch, loss.ride.record, heir->second.row.file);
+        }
         candidates.erase(heir);
         return true;
     });
@@ -638,7 +702,7 @@ void Correction::announce(const std::vector<Heir>& heirs, ImportWarnings& warnin
 }
 
 void Correction::hand_over() const {
-    std::ranges::for_each(copies_, clear_shared_rows);
+    std::ranges::for_each(copies_, mark_as_copy);
     for (const auto& [list, keys] : arriving_) {
         std::vector<ListedRow> lines;
         read_row_list(list, [&](const ListedRow& row) {
@@ -743,6 +807,7 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
         );
         name_rows(lost, "revoked_for_good");
     }
+    name_rows(kept_, "still_counts");
     name_rows(too_old(), "too_old_to_correct");
     name_rows(outdated(Standing::closed), "too_old_to_correct");
     name_rows(outdated(Standing::waiting), "not_issued_yet");
@@ -753,14 +818,39 @@ void Correction::settle_erased(
     const ImportRules& rules, const ErasedAccounts& erased, ImportWarnings& warnings
 ) {
     std::vector<ErasedRides::Loss> losses = erased_.find_losses(rules);
-    find_erased_heirs(losses, warnings);
     // Without times and accounts, any new row of such a person may be one of these rides.
     const bool may_have_new_tags = std::ranges::any_of(
         std::views::keys(added_for_), [&](const UserId& account) { return erased.has(account); }
     );
+    // A record of another list stays, unless this version has lowered or moved its row.
+    std::map<std::string, std::uint64_t> elsewhere;
+    std::erase_if(losses, [&](const ErasedRides::Loss& loss) {
+        if (loss.ride.list.empty() || loss.has_row) {
+            const bool stays = loss.is_unchanged && !counts_anyway_;
+            disputed_ += stays ? 1U : 0U;
+            return stays;
+        }
+        ++elsewhere[loss.ride.list];
+        if (may_have_new_tags) {
+            note_kept(loss.ride.batch, loss.ride.record, loss.ride.list);
+        }
+        return true;
+    });
+    for (const auto& [list, count] : elsewhere) {
+        warn_of_other_files(warnings, count, list);
+    }
+    find_erased_heirs(losses, may_have_new_tags, warnings);
+    if (disputed_ > 0) {
+        warnings.add(
+            "{} rows are left out: another import sent them first, and has other values or may "
+            "have withdrawn or renumbered them. Correct or remove these rows, or add "
+            "--count-anyway to count them as they stand",
+            disputed_
+        );
+    }
     std::uint64_t revoked = 0;
     std::uint64_t retained = 0;
-    for (const auto& [ride, has_row] : losses) {
+    for (const auto& [ride, has_row, is_unchanged] : losses) {
         const Hash position = sha256(fmt::format("{} {}", ride.batch.hex(), ride.record));
         OldRecord& old = old_[Tag::from(position.view()).value()];
         old.batch = ride.batch;
@@ -877,7 +967,7 @@ std::uint64_t Correction::changed() const {
 
 std::uint64_t Correction::left_out() const {
     return count_of(outdated(Standing::waiting)) + count_of(outdated(Standing::closed)) +
-           count_of(too_old()) + count_of(retained_missing()) + outdated_heirs_;
+           count_of(too_old()) + count_of(retained_missing()) + outdated_heirs_ + disputed_;
 }
 
 void Correction::stop_if_all_queued() const {
@@ -907,6 +997,15 @@ void Correction::stop_if_stale() const {
 }
 
 void Correction::stop_if_paid_twice() const {
+    if (!kept_.empty()) {
+        fail(
+            "nothing was sent: {} rides that this file lacks still count, because they are in {}, "
+            "and their people have new rows. If these are the same rides, first correct that file "
+            "by removing them. If they are new, add --count-anyway",
+            count_of(kept_),
+            keeper_
+        );
+    }
     if (paid_twice_ > 0) {
         fail(
             Exit::refused,
@@ -1149,11 +1248,6 @@ std::vector<EarlierImport> other_imports(
                is_continued;
     });
     return imports;
-}
-
-bool was_corrected(const fs::path& list) {
-    std::error_code error;
-    return fs::exists(list / history_name, error);
 }
 
 std::vector<std::string> earlier_operators(

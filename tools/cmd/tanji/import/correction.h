@@ -43,6 +43,7 @@ enum class Earlier : std::uint8_t {
     revoked,   // its batch was issued, and then revoked whole
     erased,    // it must not be sent again
     left_out,  // different, but it cannot be corrected now
+    disputed,  // a shared row that does not count as it stands, and may be outdated
 };
 
 struct EarlierImport;
@@ -72,9 +73,13 @@ public:
     void take_over(const std::filesystem::path& list, const ErasedAccounts& erased);
     // Compares the shared rows with the records that these imports have for them, and hands missing
     // records over to an import that has their rows. Of gate rides, GateHistory leaves only the
-    // erased ones to this. REQUIRES: as for adopt().
+    // erased ones to this. With `counts_anyway`, the file wins every dispute with the others.
+    // REQUIRES: as for adopt().
     void share_with(
-        const std::vector<EarlierImport>& others, bool has_gates, const ErasedAccounts& erased
+        const std::vector<EarlierImport>& others,
+        bool has_gates,
+        bool counts_anyway,
+        const ErasedAccounts& erased
     );
     // A person has one such event at a time, so a new row with the start or end of a missing record
     // of its account is that event under another tag. REQUIRES: called before compare().
@@ -218,11 +223,15 @@ private:
     void choose_lines();
     void drop_exempt(ImportWarnings& warnings);
     bool is_copy(const std::filesystem::path& list) const;
-    bool is_outdated_row(const Tag& key, const OldRecord& old, const Hash& content) const;
+    void adopt_shared(const std::vector<EarlierImport>& others, const ErasedAccounts& erased);
+    bool is_disputed(const Tag& key, const Hash& content) const;
+    void note_kept(const CommandId& batch, std::uint32_t record, const std::string& file);
     void find_arriving();
     void displace_outdated();
     void find_heirs(ImportWarnings& warnings);
-    void find_erased_heirs(std::vector<ErasedRides::Loss>& losses, ImportWarnings& warnings);
+    void find_erased_heirs(
+        std::vector<ErasedRides::Loss>& losses, bool may_have_new_tags, ImportWarnings& warnings
+    );
     void announce(const std::vector<Heir>& heirs, ImportWarnings& warnings);
     bool is_retained(const OldRecord& old) const;
     bool is_outdated(const OldRecord& old) const;
@@ -269,6 +278,10 @@ private:
     std::vector<std::filesystem::path> other_lists_;
     std::vector<std::filesystem::path> copies_;
     bool has_gates_ = false;
+    bool counts_anyway_ = false;
+    std::uint64_t disputed_ = 0;
+    BatchRecords kept_;               // for other files, although a new row may be theirs
+    std::string keeper_;              // one of those files
     std::set<Tag> gone_without_row_;  // keys of `gone_`
     std::map<Tag, Heir> heirs_;       // by key
     std::map<std::filesystem::path, std::vector<ErasedRide>> erased_heirs_;
@@ -325,7 +338,6 @@ std::vector<EarlierImport> other_imports(
     const std::filesystem::path& list,
     const std::filesystem::path& folder
 );
-bool was_corrected(const std::filesystem::path& list);
 
 // Who ran such a service in earlier files, the newest answer first. Also reads the maps in `home`.
 std::vector<std::string> earlier_operators(

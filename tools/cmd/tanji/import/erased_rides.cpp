@@ -36,6 +36,28 @@ std::string erased_line_of(const ErasedRide& ride) {
     return fmt::format("{} {} {} {}", ride.batch.hex(), ride.record, ride.tag.hex(), ride.amounts);
 }
 
+std::vector<ErasedRide> read_erased_rides(const fs::path& folder) {
+    std::vector<ErasedRide> rides;
+    for (const std::string& line : read_erased_lines(folder)) {
+        std::istringstream cells(line);
+        std::string batch;
+        std::string tag;
+        ErasedRide ride;
+        cells >> batch >> ride.record >> tag >> std::ws;
+        std::getline(cells, ride.amounts);
+        if (!CommandId::from_hex(batch) || !Tag::from_hex(tag)) {
+            fail(
+                "{} is damaged, or a later release has written it",
+                (folder / erased_rides_name).string()
+            );
+        }
+        ride.batch = CommandId::from_hex(batch).value();
+        ride.tag = Tag::from_hex(tag).value();
+        rides.push_back(ride);
+    }
+    return rides;
+}
+
 // Both are valued alike, so that newer factors or a cap lower no ride.
 bool is_worth_as_much(
     ledger::Evaluator& evaluator,
@@ -85,22 +107,32 @@ void hand_over_erased(
 }
 
 void ErasedRides::open(const fs::path& folder) {
-    for (const std::string& line : read_erased_lines(folder)) {
-        std::istringstream cells(line);
-        std::string batch;
-        std::string tag;
-        ErasedRide ride;
-        cells >> batch >> ride.record >> tag >> std::ws;
-        std::getline(cells, ride.amounts);
-        if (!CommandId::from_hex(batch) || !Tag::from_hex(tag)) {
-            fail(
-                "{} is damaged, or a later release has written it",
-                (folder / erased_rides_name).string()
-            );
-        }
-        ride.batch = CommandId::from_hex(batch).value();
-        ride.tag = Tag::from_hex(tag).value();
+    for (const ErasedRide& ride : read_erased_rides(folder)) {
         insert(ride);
+    }
+}
+
+void ErasedRides::share(const ListedRow& row) {
+    if (!rides_.contains(row.tag)) {
+        shared_[row.tag] = amounts_in(row.content);
+    }
+}
+
+void ErasedRides::adopt(const fs::path& folder) {
+    if (shared_.empty()) {
+        return;
+    }
+    for (ErasedRide& ride : read_erased_rides(folder)) {
+        if (shared_.contains(ride.tag)) {
+            ride.list = folder.string();
+            insert(ride);
+        }
+    }
+}
+
+void ErasedRides::adopt(const fs::path& folder, const ListedRow& row) {
+    if (shared_.contains(row.tag)) {
+        insert({row.batch, row.record, row.tag, amounts_in(row.content), folder.string()});
     }
 }
 
@@ -163,7 +195,14 @@ std::vector<ErasedRides::Loss> ErasedRides::find_losses(const ImportRules& rules
     );
     std::vector<Loss> losses;
     for (const auto& [tag, ride] : rides_) {
-        losses.push_back({ride, rows_.contains(tag) || moved_.contains(tag)});
+        const auto row = rows_.find(tag);
+        const bool has_row = row != rows_.end();
+        losses.push_back({
+            .ride = ride,
+            .has_row = has_row || moved_.contains(tag),
+            .is_unchanged = has_row && !ride.list.empty() &&
+                            shared_.at(tag) == amounts_in(content_of(row->second.record)),
+        });
     }
     return losses;
 }

@@ -21,7 +21,8 @@ struct ErasedRide {
     CommandId batch;
     std::uint32_t record = 0;
     Tag tag;
-    std::string amounts;  // the end of ListedRow::content
+    std::string amounts;    // the end of ListedRow::content
+    std::string list = {};  // the folder of another import that has the record
 };
 
 // Repeating it adds nothing.
@@ -39,6 +40,11 @@ public:
     void open(const std::filesystem::path& folder);
     // For a line that is still in the list.
     void add(const ListedRow& row);
+    // A shared row (shared_rows.h) of the corrected version. REQUIRES: after open() and add().
+    void share(const ListedRow& row);
+    // Also compares the records that another list has for those rows.
+    void adopt(const std::filesystem::path& folder);
+    void adopt(const std::filesystem::path& folder, const ListedRow& row);
     std::set<CommandId> batches() const;
     void keep_if(const std::function<bool(const ErasedRide&)>& counts);
 
@@ -53,7 +59,8 @@ public:
 
     struct Loss {
         ErasedRide ride;
-        bool has_row = false;  // which lowers or moves it
+        bool has_row = false;       // which lowers or moves it
+        bool is_unchanged = false;  // a shared row, which had these amounts before
     };
     // REQUIRES: called once, after the last row.
     std::vector<Loss> find_losses(const ImportRules& rules);
@@ -69,6 +76,7 @@ private:
     std::set<std::pair<CommandId, std::uint32_t>> positions_;
     std::multimap<Tag, ImportedRecord> rows_;  // zero: no record has its tag
     std::set<Tag> moved_;
+    std::map<Tag, std::string> shared_;  // their amounts
 };
 
 }  // namespace tanji::tools

@@ -168,7 +168,7 @@ void add_import_options(Subcommand& command, ImportOptions& options) {
     command.option(
         "--count-anyway",
         &options.count_anyway,
-        "the rows are new, although the same people and times were sent under another name"
+        "count the rows as they stand, although they look sent before, or another file disagrees"
     );
     command.option("--dry-run", &options.dry_run, "show the preview, and send nothing");
     command.option(

@@ -178,7 +178,7 @@ private:
     bool is_correction() const { return !options_.corrects.empty(); }
     // The import does not send these records.
     bool stays(Earlier earlier) const {
-        return earlier == Earlier::erased ||
+        return earlier == Earlier::erased || earlier == Earlier::disputed ||
                (is_correction() && (earlier == Earlier::same || earlier == Earlier::left_out));
     }
 
@@ -199,9 +199,8 @@ private:
         }
     }
 
-    // A plain import into a corrected list may be an outdated version, and so shares nothing.
     void prepare_sharing() {
-        if (!options_.dry_run && (is_correction() || !was_corrected(list_))) {
+        if (!options_.dry_run) {
             shared_.emplace(folder_);
             sender_->on_conflict(std::bind_front(&ImportRun::share, this));
         }
@@ -369,7 +368,7 @@ private:
         const auto others = other_imports(
             earlier_imports(home_of(options_)), setup_.header.provider, kind, list_, folder_
         );
-        earlier_->share_with(others, has_gates, setup_.erased);
+        earlier_->share_with(others, has_gates, options_.count_anyway, setup_.erased);
         if (std::error_code error; !has_gates && !fs::equivalent(list_, folder_, error)) {
             earlier_->take_over(folder_, setup_.erased);
         }
@@ -619,6 +618,11 @@ private:
                             options_.files[record.row.file], record.row.line, "number_reused"
                         );
                     }
+                    if (earlier == Earlier::disputed) {
+                        warnings_->name_row(
+                            options_.files[record.row.file], record.row.line, "disputed"
+                        );
+                    }
                     unchanged += is_correction() && stays(earlier) ? 1U : 0U;
                     if (record_pool_) {
                         gather(record, earlier);
@@ -681,7 +685,7 @@ private:
         sender_->report().count_row();
         if (stays(earlier)) {
             ++sender_->report().others().unchanged;
-            if (earlier == Earlier::same) {
+            if (earlier == Earlier::same || earlier == Earlier::disputed) {
                 share(record);
             }
         } else if (record.repeated) {

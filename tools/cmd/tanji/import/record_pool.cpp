@@ -287,7 +287,8 @@ void RecordPool::warn(ImportWarnings& warnings) const {
     if (outdated_ > 0) {
         warnings.add(
             "{} rows do not count, because a correction has removed or changed them. To restore "
-            "them, import them with --corrects",
+            "them, unless they have other numbers now, import them with --corrects and "
+            "--count-anyway",
             outdated_
         );
     }

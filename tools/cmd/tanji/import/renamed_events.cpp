@@ -110,7 +110,8 @@ Message advice(const RenamedRecords& found, const TableMap& map, bool on_page) {
     }
     if (found.renamed + found.alike == 0) {
         return tr(
-            "If they are the same, add --corrects {}. If they are new, add --count-anyway",
+            "If they are the same, add --corrects {} to replace that whole file, or remove their "
+            "rows. If they are new, add --count-anyway",
             shell_quote(found.file)
         );
     }
@@ -374,7 +375,10 @@ std::optional<std::string> settle_names(
             // Gate files of different days share rides, and must not correct each other.
             if (options.corrects.empty() && options.home.empty() && !setup.map->gates) {
                 tool.log_info(
-                    tr("If rows have changed since, add --corrects {}", shell_quote(found.file))
+                    tr("If this file replaces all of that one, add --corrects {}, which revokes "
+                       "the rows that it lacks. If it only overlaps and has newer values, correct "
+                       "it with itself afterwards",
+                       shell_quote(found.file))
                 );
             }
         }

@@ -15,6 +15,10 @@ fs::path shared_list_of(const fs::path& list) {
     return list / "shared";
 }
 
+fs::path copy_mark_of(const fs::path& list) {
+    return shared_list_of(list) / "copy";
+}
+
 ListedRow shared_line_of(const ImportedRecord& row, const std::string& file) {
     return {
         .file = file,
@@ -56,6 +60,8 @@ void SharedRows::append_to(const fs::path& list) {
         return;
     }
     make_folder(shared_list_of(list));
+    std::error_code error;
+    fs::remove(copy_mark_of(list), error);
     append_lines(list, "");
     TempFileReader reader(*rows_, 0, rows_->size());
     std::string lines;
@@ -97,6 +103,15 @@ void keep_as_shared(const fs::path& list, const std::vector<ListedRow>& lines) {
         shared_list_of(list),
         std::views::transform(lines, line_of) | std::views::join | std::ranges::to<std::string>()
     );
+}
+
+void mark_as_copy(const fs::path& list) {
+    write_file(copy_mark_of(list), "");
+}
+
+bool is_marked_as_copy(const fs::path& list) {
+    std::error_code error;
+    return fs::exists(copy_mark_of(list), error);
 }
 
 void clear_shared_rows(const fs::path& list) {

@@ -49,6 +49,10 @@ void read_shared_rows(
 );
 // For lines that leave the list, although its file still has their rows.
 void keep_as_shared(const std::filesystem::path& list, const std::vector<ListedRow>& lines);
+// The rows of a copy keep no ride, until its file is imported again. They stay, because they tell
+// a correction of that file what it has changed.
+void mark_as_copy(const std::filesystem::path& list);
+bool is_marked_as_copy(const std::filesystem::path& list);
 void clear_shared_rows(const std::filesystem::path& list);
 void forget_shared_rows(
     const std::filesystem::path& list, const ErasedUntil& erased, Revocable revocable
