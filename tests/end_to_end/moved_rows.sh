@@ -215,6 +215,8 @@ recorrect 8 ab aa-y aa-z:5
 has '1 rows are left out: another import'
 holds aa-y=933 aa-z=466
 recorrect 8 ab aa-y:5 aa-z:5
+recorrect 2 ab aa-y:10:third-aa aa-z:5
+has 'the ledger would count them again'
 recorrect 0 ab aa-y:10:new-aa aa-z:5
 holds aa-y=933
 overlap ba bb
@@ -304,6 +306,11 @@ said 0 attest "$(sed -n 2p data/ja.csv.tanji/rows.csv | cut -d, -f2)" --reject -
     --token-file certco.token --yes
 correct 0 jb jb
 holds ja-x=0 ja-y=933
+# Its first file then pays it under no other number.
+recorrect 2 ja ja-x ja-y:10:new-ja
+recorrect 0 jb ja-z
+recorrect 0 ja ja-x ja-y:10:new-ja
+holds ja-x=933 ja-y=933
 
 # A corrected exit time gives another tag, which must not pay after an erasure or after `account forget`.
 printf 'from,to,km\nA,B,10\n' >metro-distances.csv

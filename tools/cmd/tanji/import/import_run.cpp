@@ -565,6 +565,9 @@ private:
         renamed_ = compare_with_earlier_files(
             options_, setup_, folder_, is_correction() ? list_ : fs::path()
         );
+        if (renamed_ && is_correction()) {
+            renamed_->leave_out([this](const Tag& tag) { return earlier_->has_event(tag); });
+        }
         if (record_pool_ && renamed_) {
             record_pool_->add_queued(*renamed_);
         }
@@ -596,10 +599,10 @@ private:
                         progress.at(rows);
                     }
                     note_.add(setup_.rules, read, source);
-                    if (renamed_) {
+                    const Earlier earlier = earlier_ ? earlier_->compare(read) : Earlier::unknown;
+                    if (renamed_ && !stays(earlier)) {
                         renamed_->take(read, source);
                     }
-                    const Earlier earlier = earlier_ ? earlier_->compare(read) : Earlier::unknown;
                     const auto changed = earlier == Earlier::different
                                              ? std::optional(earlier_->as_replacement(read))
                                              : std::nullopt;

@@ -111,7 +111,7 @@ Message advice(const RenamedRecords& found, const TableMap& map, bool on_page) {
     if (found.renamed + found.alike == 0) {
         return tr(
             "If they are the same, add --corrects {} to replace that whole file, or remove their "
-            "rows. If they are new, add --count-anyway",
+            "rows from one of the files. If they are new, add --count-anyway",
             shell_quote(found.file)
         );
     }
@@ -238,7 +238,8 @@ void RenamedEvents::read_list(const EarlierImport& import) {
     // What is readable of a damaged list still helps.
     read_intact_rows(import.folder, [&](const ListedRow& row) {
         const auto span = span_of(row);
-        if (span && span->first - shift >= first_ && span->first - shift <= last_) {
+        if (span && span->first - shift >= first_ && span->first - shift <= last_ &&
+            !is_corrected_(row.tag)) {
             add_earlier(
                 row.account,
                 span->first - shift,
@@ -363,8 +364,8 @@ std::optional<std::string> settle_names(
     const ImportSetup& setup,
     const RenamedRecords& found
 ) {
-    // A correction revokes the old numbers itself.
-    const bool is_renumbered = options.corrects.empty() &&
+    // A correction of gate files revokes overlapping rides itself.
+    const bool is_renumbered = (options.corrects.empty() || !setup.map->gates) &&
                                is_one_at_a_time(setup.methodology->kind) &&
                                found.is_a_tenth(found.renumbered);
     if (!found.are_a_question() && !is_renumbered) {

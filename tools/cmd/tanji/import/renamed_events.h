@@ -63,6 +63,10 @@ public:
     void take(const ImportedRecord& imported, const SourceRow& source);
     // A record of an earlier import that is still queued, and its file.
     void load_queued(const ledger::Record& record, const std::string& file);
+    // Leaves out the earlier records that a correction replaces or revokes itself.
+    void leave_out(std::function<bool(const Tag&)> is_corrected) {
+        is_corrected_ = std::move(is_corrected);
+    }
     // REQUIRES: called once, after all records.
     RenamedRecords finish(const StillCounts& still_counts);
 
@@ -101,6 +105,7 @@ private:
     TimeS first_ = 0;
     TimeS last_ = 0;
     std::uint64_t records_ = 0;
+    std::function<bool(const Tag&)> is_corrected_ = [](const Tag&) { return false; };
 };
 
 // The check as a step of an import run.
