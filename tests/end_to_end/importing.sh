@@ -96,7 +96,7 @@ said 0 account of 990000001 --cards cards.csv
 # A ride that ends in three days is rejected before anything is sent, and the other one counts.
 {
     echo '流水号,卡号,日期,进站时间,出站时间,里程（公里）'
-    echo "7002,880011220,$day,06:05:00,06:35:00,5"
+    echo "7002,880011220,$day,07:05:00,07:35:00,5"
     echo "7003,880011220,$(date -d "3 days" +%Y/%-m/%-d),06:05:00,06:35:00,5"
 } >early.csv
 said 8 import early.csv --map gates.toml --yes
@@ -132,9 +132,9 @@ XDG_STATE_HOME=$work/elsewhere/empty said 2 import "${sent[@]}" --operator TRAM
 has '^tanji: map_overridden: batch .* use --operator BUS'
 said 2 import "${sent[@]}" --operator TRAM --cards moved.csv
 has '^tanji: map_overridden: '
-said 2 import "${sent[@]}" --zone Asia/Tokyo
+said 2 import "${sent[@]}" --zone Asia/Kolkata
 has '^tanji: map_overridden: .* omit --zone'
-said 0 import "${sent[@]}" --zone Asia/Tokyo --count-anyway --dry-run
+said 0 import "${sent[@]}" --zone Asia/Kolkata --count-anyway --dry-run
 
 # Nobody can report what is too old.
 sed "s/^20[0-9-]*,/$(date -d '70 days ago' +%F),/" two.csv >old.csv
