@@ -8,6 +8,7 @@
 /* global console, fetch, localStorage, process */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { promisify } from 'node:util';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
 import { freePorts, startProgram, stopProgram, until } from '../../../tests/end_to_end/story.mjs';
@@ -88,6 +89,9 @@ async function needsANewPinForASuccessor(till) {
   await init('second', 'metro', port, '--genesis', 'two.json', '--from', 'backup');
   await start('second', port);
   await until(async () => (await fetch(`${url}/log/checkpoint`)).ok, 'the successor has a certified checkpoint');
+  const { ledger } = await (await fetch(`${url}/v1/ledger`)).json();
+  const allClear = createHash('sha256').update(`all clear ${ledger} wallet 0`).digest('hex').slice(0, 32);
+  await shop.tanji(shop.keyFile('wallet'), 'open', allClear, '--venue');
   await till.page.reload();
   await till.page.waitForSelector('[data-failed=pin]');
   assert.equal(await scan(till, await shop.reserve()), 'bad');
