@@ -49,7 +49,7 @@ describe('the wallet page', () => {
       });
       await page.route(`${wallet.url}/v1/me/cosign`, async (route) => {
         beginSignUp();
-        await page.waitForFunction("Object.values(localStorage).some((text) => text.includes('Renamed'))");
+        await page.waitForFunction(() => Object.values(globalThis.localStorage).some((text) => text.includes('Renamed')));
         await route.fallback();
       });
       await acceptAndSignUp(page);

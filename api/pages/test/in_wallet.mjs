@@ -60,7 +60,7 @@ export async function keepsPosition(page) {
   await shows(page, '.w-trip');
   await page.click('.w-back');
   await older.waitFor();
-  await page.waitForFunction('scrollY > 0');
+  await page.waitForFunction(() => globalThis.scrollY > 0);
 }
 
 /** A hidden tab gives up its long poll, and takes it up again when it is shown. */

@@ -238,7 +238,7 @@ describe('Today', () => {
       await page.route(`${city.url}/v1/members*`, answer);
       await page.reload();
       await page.locator('.sources', { hasText: 'City Metro' }).waitFor();
-      await page.waitForFunction("localStorage['tanji.office.names'].includes('City Metro')");
+      await page.waitForFunction(() => globalThis.localStorage['tanji.office.names'].includes('City Metro'));
     }
   });
 
