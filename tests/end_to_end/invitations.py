@@ -187,7 +187,7 @@ def invitations():
     Path("used/data/keys").mkdir(parents=True)
     refused(join("city", "used"), "another installation")
 
-    found(join("metro", "astray"), "see a draft")
+    found(join("metro", "astray"), "cannot take part")
     refused("assemble metro.reply.json", "missing from: cafe, certco, city")
     for member in MEMBERS:
         found(join(member))

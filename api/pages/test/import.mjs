@@ -109,7 +109,8 @@ async function nextMonth(window) {
   await page.getByRole('alert').filter({ hasText: /照片\.png/ }).waitFor();
   assert.equal(await page.locator('.understood').count(), 0, 'the table of June stands below a photo');
   await page.route('**/look', (route) => route.abort(), { times: 1 });
-  await drop(window, '七月.csv', `${rides('07')}\n${rides('06').split('\n')[1]}`);
+  const july = rides('07', (row) => row.replace(':05:00', ':40:00').replace(':35:10', ':59:10'));
+  await drop(window, '七月.csv', `${july}\n${rides('06').split('\n')[1]}`);
   await page.click('[data-act=retry]');
   await page.getByText('13 条地铁出行').waitFor();
   await page.click('[data-act=keys]');
