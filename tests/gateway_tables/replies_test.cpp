@@ -131,7 +131,7 @@ private:
     }
 
     template <typename Value>
-    void compare(Value value, const JsonValue& schema, const std::string& path) const {
+    void compare(const Value& value, const JsonValue& schema, const std::string& path) const {
         constexpr bool is_optional = requires { value.has_value(); };
         for (const JsonValue* each : alternatives(schema)) {
             if constexpr (!is_optional) {
@@ -143,10 +143,11 @@ private:
     }
 
     template <typename Value>
-    void compare_alternative(Value value, const JsonValue& schema, const std::string& path) const {
+    void compare_alternative(const Value&, const JsonValue& schema, const std::string& path) const {
         const std::string type = schema.text_in("type");
         if constexpr (boost::describe::has_describe_members<Value>::value) {
             EXPECT_EQ(type, "object") << path;
+            Value value{};
             each_field(value, [&](std::string_view name, const auto& member, bool may_omit) {
                 const std::string field = fmt::format("{}.{}", path, name);
                 const bool is_required = std::ranges::contains(words_of(schema, "required"), name);

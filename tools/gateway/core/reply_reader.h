@@ -79,7 +79,7 @@ void read_field(const JsonValue& json, std::string_view name, Reply& reply) {
 template <typename Value>
 void read_field(const JsonValue& json, std::string_view name, std::optional<Value>& value) {
     if (!json.is_null()) {
-        read_field(json, name, value.emplace());
+        read_field(json, name, value.emplace(Value{}));
     }
 }
 
