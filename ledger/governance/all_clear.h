@@ -16,7 +16,7 @@
 
 namespace tanji::ledger {
 
-// Anybody can sign up under such an ID, so the all-clear takes the first free one, from 0 on.
+// A citizen can sign up under such an ID, so the all-clear takes the first free one, from 0 on.
 inline std::string all_clear_account(
     const Hash& ledger, std::string_view custodian, std::uint64_t number
 ) {

@@ -61,7 +61,7 @@ const begunError = (): Error =>
   new Error(
     say(
       '这笔款项已有人确认，但可能只确认了一部分。请刷新查看已收金额，并联系原经办人。',
-      'Somebody has confirmed this payment, but perhaps only in part. Reload to see what is paid, and ask them to finish it.',
+      'A colleague has confirmed this payment, but perhaps only in part. Reload to see what is paid, and ask them to finish it.',
     ),
   );
 
